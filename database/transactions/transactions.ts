@@ -12,6 +12,7 @@ import { HASH_BYTES } from "../records/transaction-record.js";
 import { ItemReader } from "./held-items.js";
 import { TransactionKeeper } from "./keeper.js";
 import { Participants } from "./participants.js";
+import { TransactionSweeper } from "./sweeper.js";
 import {
   mismatch,
   WriteTransaction,
@@ -34,6 +35,7 @@ export class Transactions {
   readonly #options: TransactionsOptions;
   readonly #participants: Participants;
   readonly #keeper: TransactionKeeper;
+  readonly #sweeper: TransactionSweeper;
   readonly #background = new Set<Promise<unknown>>();
   #attempts = 0;
 
@@ -43,15 +45,18 @@ export class Transactions {
     this.#participants = new Participants(partitions);
     this.items = new ItemReader(partitions, this.#participants);
     this.#keeper = new TransactionKeeper({ participants: this.#participants, local, clock });
+    this.#sweeper = new TransactionSweeper({ participants: this.#participants, local, clock });
   }
 
   start(): void {
     this.#keeper.start();
+    this.#sweeper.start();
   }
 
   /** Resolves when nothing is under way here any more. */
   async stop(): Promise<void> {
-    await this.#keeper.stop();
+    this.#keeper.stop();
+    await this.#sweeper.stop();
     await Promise.allSettled(this.#background);
   }
 

@@ -7,10 +7,37 @@ const ITEM_READ = "database/replica/item-read.ts";
 const WRITER = "database/transactions/write-transaction.ts";
 const READER = "database/transactions/held-items.ts";
 const KEEPER = "database/transactions/keeper.ts";
+const SWEEPER = "database/transactions/sweeper.ts";
+const TOKENS = "database/transactions/transactions.ts";
 
 const foundBy = "transactions";
 
 export const TRANSACTION_MUTANTS: readonly Mutant[] = [
+  {
+    name: "a transaction in one partition leaves no record",
+    rule: "T1",
+    foundBy,
+    patches: [
+      {
+        file: REPLICA,
+        from: 'value: encodeCommitted({ kind: "committed", hash, timeMs, attempt: undefined, places: [] }),',
+        to: "",
+      },
+    ],
+  },
+  {
+    name: "a retry has another decider",
+    rule: "T2",
+    foundBy,
+    patches: [
+      {
+        file: WRITER,
+        from: "request.actions[0]!.partition",
+        to: "request.actions.at(context.retry ? -1 : 0)!.partition",
+      },
+      { file: REPLICA, from: 'if (isOther) return answered({ kind: "mismatch" });', to: "" },
+    ],
+  },
   {
     name: "a prepare locks nothing",
     rule: "T3",
@@ -20,10 +47,34 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
+    name: "a condition check locks nothing",
+    rule: "T3",
+    foundBy,
+    patches: [
+      {
+        file: REPLICA,
+        from: "...items.map(({ key }) => ({ key: lockKey(key), value: lock })),",
+        to: "...items.filter((_, i) => !actions[i].isCheck).map(({ key }) => ({ key: lockKey(key), value: lock })),",
+      },
+    ],
+  },
+  {
     name: "single-item writes ignore locks",
     rule: "T4",
     foundBy,
     patches: [{ file: MACHINE, from: "context.lockOf(command.key) === undefined", to: "true" }],
+  },
+  {
+    name: "a decision takes any prepare of its attempt",
+    rule: "T5",
+    foundBy,
+    patches: [{ file: REPLICA, from: "partition === record.decider && index === record.index", to: "true" }],
+  },
+  {
+    name: "a finish applies any prepare of its attempt",
+    rule: "T6",
+    foundBy,
+    patches: [{ file: REPLICA, from: "if (index === record.index &&", to: "if (index !== 0 &&" }],
   },
   {
     name: "success is returned before all parts have finished",
@@ -53,7 +104,25 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     name: "nobody looks for abandoned prepares",
     rule: "T8",
     foundBy,
-    patches: [{ file: KEEPER, from: "if (before.has(name) &&", to: "if (before.has(`no ${name}`) &&" }],
+    patches: [{ file: KEEPER, from: "if (isAbandoned &&", to: "if (false &&" }],
+  },
+  {
+    name: "only proposers look for abandoned prepares",
+    rule: "T8",
+    foundBy,
+    patches: [{ file: KEEPER, from: ": LOOKS_OF_OTHERS)", to: ": Infinity)" }],
+  },
+  {
+    name: "a canceled attempt is prepared again",
+    rule: "T9",
+    foundBy,
+    patches: [{ file: REPLICA, from: 'return answered({ kind: "fenced" });', to: ";" }],
+  },
+  {
+    name: "a decision is forgotten before all parts have finished",
+    rule: "T10",
+    foundBy,
+    patches: [{ file: SWEEPER, from: "if (attempt !== undefined)", to: "if (false)" }],
   },
   {
     name: "a retry is executed again",
@@ -68,6 +137,18 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
+    name: "the refusal of a retry is not noted",
+    rule: "T12",
+    foundBy,
+    patches: [{ file: WRITER, from: "this.#context.retry !== true && isHeard", to: "isHeard" }],
+  },
+  {
+    name: "a token is taken for any request",
+    rule: "T13",
+    foundBy,
+    patches: [{ file: TOKENS, from: "Buffer.compare(known, hash) !== 0", to: "false" }],
+  },
+  {
     name: "strong reads ignore locks",
     rule: "T14",
     foundBy,
@@ -80,5 +161,11 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     rule: "T15",
     foundBy,
     patches: [{ file: READER, from: "reads.map((read) => this.#look(read, options, false))", to: "first" }],
+  },
+  {
+    name: "an absent item has no version",
+    rule: "T16",
+    foundBy,
+    patches: [{ file: ITEM_READ, from: "readLastDeletion(records[i])", to: "0" }],
   },
 ];

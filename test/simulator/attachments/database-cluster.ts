@@ -11,7 +11,7 @@ import type { FlipPlace } from "../world/flipped-bits.js";
 import type { SimulatedNode } from "../node.js";
 import { request } from "../request.js";
 import type { World } from "../world/world.js";
-import { DatabaseLayer, type RunningDatabase } from "./database-layer.js";
+import { DatabaseLayer, type DatabaseLayerOptions, type RunningDatabase } from "./database-layer.js";
 
 /** What is not covered by a checksum of replication's own is by that of the database. */
 const FLIP_PLACES: readonly FlipPlace[] = [
@@ -38,7 +38,10 @@ export class DatabaseCluster extends SimulatedCluster {
   onFeed: ((target: number, run: FeedCommand) => void) | undefined;
   readonly #layers: Map<SimulatedNode, DatabaseLayer>;
 
-  constructor(world: World, options: Omit<ClusterOptions, "layer" | "machine">) {
+  constructor(
+    world: World,
+    options: Omit<ClusterOptions, "layer" | "machine"> & Pick<DatabaseLayerOptions, "disturb">,
+  ) {
     const layers = new Map<SimulatedNode, DatabaseLayer>();
     super(world, {
       ...options,
@@ -57,6 +60,7 @@ export class DatabaseCluster extends SimulatedCluster {
               .filter((id) => id !== node.nodeId && transport.isLinked(id)),
           lastRecovery: () => this.lastRecovery,
           onFeed: (target, run) => this.onFeed?.(target, run),
+          disturb: options.disturb,
           fail: (error) => {
             if (!clock.stopped) world.fail(error);
           },

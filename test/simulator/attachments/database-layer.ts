@@ -9,6 +9,7 @@ import { FeedDriver } from "../../../database/feed/feed-driver.js";
 import { createMachine } from "../../../database/machine.js";
 import { TableCatalog } from "../../../database/tables/table-catalog.js";
 import type { PartitionMachine } from "../../../replication/machine.js";
+import type { Partitions } from "../../../replication/partitions.js";
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { SystemGroupFollower } from "../../../replication/system-group/follower.js";
 import type { OnApplied } from "../../../replication/partition/applied-state.js";
@@ -35,6 +36,8 @@ export interface DatabaseLayerOptions {
   readonly outboxScale: number;
   /** Told of every run of changes that this node feeds. */
   readonly onFeed: (target: PartitionId, run: FeedCommand) => void;
+  /** Puts more faults between the database and the partitions. */
+  readonly disturb?: ((partitions: Partitions, clock: SimulatedClock) => Partitions) | undefined;
   readonly fail: (error: unknown) => void;
 }
 
@@ -88,7 +91,8 @@ export class DatabaseLayer implements NodeLayer {
     this.#systemGroup = new SystemGroupFollower({ replication, clock, peers, fail });
     await this.#systemGroup.start();
     const tables = new TableCatalog(this.#systemGroup, lastRecovery);
-    const partitions = new LateCopies({ partitions: replication, clock, random, onFeed, fail });
+    const disturbed = this.#options.disturb?.(replication, clock) ?? replication;
+    const partitions = new LateCopies({ partitions: disturbed, clock, random, onFeed, fail });
     const feed = new FeedDriver({ partitions, local: replication, clock });
     const database = createDatabase({
       partitions,

@@ -14,7 +14,7 @@ const REPEATED = 0.05;
 const LATE_MS = 3_000;
 const BLOCKED_SHARE = 0.3;
 const BLOCKED_MS = 5_000;
-const OF_CLIENTS: ReadonlySet<string> = new Set(["put", "update", "delete", "transact"]);
+const OF_CLIENTS: ReadonlySet<string> = new Set(["put", "update", "delete", "transaction"]);
 
 export class LateCopies implements Partitions {
   readonly partitionCount: number;
@@ -51,9 +51,7 @@ export class LateCopies implements Partitions {
     if (kind === "feed" && blockedMs > 0 && blockedMs < BLOCKED_MS)
       throw new CoveyError("ServiceUnavailable", "the target has no majority");
     if (kind === "feed") this.#onFeed(partition, decoded);
-    // One transaction is one write of a client if it is one entry (T1).
-    const isOfClient = OF_CLIENTS.has(kind === "transaction" ? decoded.step : kind);
-    if (!isOfClient && this.#random.next() < REPEATED) {
+    if (!OF_CLIENTS.has(kind) && this.#random.next() < REPEATED) {
       const copy = Uint8Array.from(command);
       this.#clock.after(nextBetween(this.#random, 0, LATE_MS), () => {
         this.#partitions.write(partition, copy, options).catch((error: unknown) => {

@@ -1,13 +1,15 @@
 /**
- * One seeded run like that of chaos.ts, with the same faults, in which clients transfer between accounts. What they saw must have an
- * order that is true to real time; and soon after everything is healed, no item is held any more (T8).
+ * One seeded run like that of chaos.ts, with the same faults and some of its own, in which clients run transactions. What they
+ * saw must be strictly serializable, and no item may stay locked.
  */
+import { nextInteger } from "../../../core/random.js";
 import { LogAgreement } from "../../checkers/log-agreement.js";
 import { InvariantViolation } from "../../checkers/violation.js";
+import { TransactionClients } from "../../support/transaction-clients.js";
 import { faultsOf, type AttachmentsOptions } from "../attachments/attachments-chaos.js";
 import { DatabaseCluster } from "../attachments/database-cluster.js";
 import { ItemClients } from "../attachments/item-clients.js";
-import { newTable } from "../attachments/things.js";
+import { newTable, THINGS } from "../attachments/things.js";
 import { describeFault } from "../faults/faults.js";
 import { Nemesis } from "../faults/nemesis.js";
 import { Recovery, type Clients } from "../recovery.js";
@@ -15,11 +17,16 @@ import type { SeedReport } from "../seeds/tally.js";
 import { drawShape } from "../shape.js";
 import { Watch } from "../watch.js";
 import { World } from "../world/world.js";
-import { TransferClients } from "./transfer-clients.js";
+import { checkLocksOfDeadCoordinator, checkTokenMisuse, lockCount } from "./calm-checks.js";
+import { Coordinators } from "./coordinators.js";
+import { SlowSteps } from "./slow-steps.js";
 
 const CHAOS_MS = 10_000;
 const CALM_MS = 1_500;
 const CLIENTS = 6;
+/** A decider and two others. */
+const PARTITIONS = 3;
+const FORGET_MS = 250;
 const CREATED_MS = 15_000;
 const READ_MS = 60_000;
 /** Since the last client was answered. */
@@ -29,7 +36,7 @@ const FREE_MS = 10_000;
 export async function runTransactionsChaos(options: AttachmentsOptions): Promise<SeedReport> {
   const log = options.log ?? ((): void => undefined);
   const world = new World(options.seed);
-  const shape = drawShape(world.stream("shape"));
+  const shape = { ...drawShape(world.stream("shape")), partitionCount: PARTITIONS };
   log(JSON.stringify(shape));
   const watch = new Watch({
     world,
@@ -38,13 +45,28 @@ export async function runTransactionsChaos(options: AttachmentsOptions): Promise
     onStopped: (node) => nemesis.nodeStopped(node),
     corruptible: shape.corruptible.map((number) => `n${number + 1}`),
   });
-  const cluster = new DatabaseCluster(world, { ...shape, observer: watch });
+  const slowSteps = new SlowSteps(world);
+  const cluster = new DatabaseCluster(world, {
+    ...shape,
+    observer: watch,
+    disturb: (partitions, clock) => slowSteps.around(partitions, clock),
+  });
   const nemesis = new Nemesis(cluster, shape.corruptible, log);
-  const transfers = new TransferClients(cluster);
+  const coordinators = new Coordinators(cluster);
+  const random = world.stream("transactions");
+  const forgetsEarly = random.next() < 0.5;
+  const transactions = new TransactionClients({
+    table: THINGS,
+    itemCount: 2 + nextInteger(random, 6),
+    pauseMsMax: 100,
+    send: (call, ofClient) => coordinators.send(call, ofClient),
+    sleep: (ms) => world.sleep(ms),
+    onTokenDone: (token) => coordinators.tokenDone(token),
+  });
   const others = new ItemClients(cluster);
   const clients: Clients = {
     get active() {
-      return transfers.active;
+      return transactions.active + coordinators.running;
     },
     probeWrite: (random, node, partition) => others.probeWrite(random, node, partition),
     probeRead: (node, partition) => others.probeRead(node, partition),
@@ -55,29 +77,32 @@ export async function runTransactionsChaos(options: AttachmentsOptions): Promise
   // Until there are links.
   await world.run(world.nowMs + 1_000);
   await world.within(CREATED_MS, cluster.databaseOf(cluster.nodesUp[0]!).tables.create(newTable()));
-  transfers.start(CLIENTS);
+  for (let i = 0; i < CLIENTS; i++)
+    transactions.run(world.stream(`client ${i}`)).catch((error: unknown) => world.fail(error));
   nemesis.start(faultsOf(options), describeFault);
-  await world.run(world.nowMs + CHAOS_MS);
+  for (let ms = 0; ms < CHAOS_MS; ms += FORGET_MS) {
+    await world.run(world.nowMs + FORGET_MS);
+    if (forgetsEarly) coordinators.forgetEarly();
+  }
   nemesis.heal();
+  slowSteps.heal();
   log(`${world.nowMs.toFixed(0)} ms: healed`);
   await world.run(world.nowMs + CALM_MS);
-  transfers.stop();
+  transactions.stop();
   await new Recovery(cluster, clients).complete();
-  await world.run(world.nowMs + FREE_MS, () => heldItems(cluster) === 0);
-  const held = heldItems(cluster);
-  if (held > 0) throw new InvariantViolation("T8", `${held} items are held for ever`);
-  transfers.checker.check(await world.within(READ_MS, transfers.finalBalances()));
-  const { ok, failed, unknown } = transfers.counts;
+  await world.run(world.nowMs + FREE_MS, () => lockCount(cluster) === 0);
+  if (lockCount(cluster) > 0) throw new InvariantViolation("T8", "items stay locked");
+  await world.within(READ_MS, transactions.check(random));
+  // A flipped bit that is found now could cost a majority.
+  if (shape.corruptible.length === 0) {
+    await checkTokenMisuse(cluster, coordinators);
+    log(`locks outlived their coordinator by ${await checkLocksOfDeadCoordinator(cluster, coordinators)} ms`);
+  }
+  const { ok, ...counts } = transactions.counts;
   return {
     seed: world.seed,
     traceHash: world.traceHash(),
-    counts: { operations: ok, failed, unknown, reads: transfers.checker.reads },
+    counts: { operations: ok, ...counts },
     faults: { ...nemesis.bitten },
   };
-}
-
-function heldItems(cluster: DatabaseCluster): number {
-  return cluster.partitions
-    .flatMap(({ replicas }) => replicas)
-    .reduce((sum, { replica }) => sum + replica.locks().length, 0);
 }

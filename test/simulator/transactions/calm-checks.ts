@@ -1,0 +1,63 @@
+/** What transactions promise only while every partition has its majority. */
+import { nextBetween, shuffle } from "../../../core/random.js";
+import { InvariantViolation } from "../../checkers/violation.js";
+import type { Call } from "../../support/transaction-clients.js";
+import type { DatabaseCluster } from "../attachments/database-cluster.js";
+import { keyIn, THINGS } from "../attachments/things.js";
+import type { Coordinators } from "./coordinators.js";
+
+/** How long a lock may outlive its coordinator. */
+const LOCK_MS_MAX = 3_000;
+const REPLY_MS = 20_000;
+
+/** The locks on all replicas that are up. */
+export function lockCount(cluster: DatabaseCluster): number {
+  return cluster.partitions
+    .flatMap(({ replicas }) => replicas)
+    .reduce((sum, { replica }) => sum + replica.locks().length, 0);
+}
+
+/** A token is refused for another request, even one that shares no partition with the first (T13). Throws InvariantViolation. */
+export async function checkTokenMisuse(cluster: DatabaseCluster, coordinators: Coordinators): Promise<void> {
+  const send = (partitions: readonly number[]) =>
+    cluster.world.within(
+      REPLY_MS,
+      coordinators.sendTo(cluster.nodesUp[0]!, putInto(cluster, partitions, "misused")),
+    );
+  const [first, second] = shuffle(cluster.world.stream("misuse"), [[0], [1, 2]]);
+  if ((await send(first!)).end === "ok" && (await send(second!)).end === "ok")
+    throw new InvariantViolation("T13", "two different requests were committed with one token");
+}
+
+/**
+ * Kills a coordinator in the middle of a transaction, while no other request could bring about a new proposer (T8). Resolves
+ * to the milliseconds until the last lock was gone. Throws InvariantViolation.
+ */
+export async function checkLocksOfDeadCoordinator(
+  cluster: DatabaseCluster,
+  coordinators: Coordinators,
+): Promise<number> {
+  const { world } = cluster;
+  const random = world.stream("dead coordinator");
+  const victim = cluster.anyNode(random)!;
+  void coordinators.sendTo(victim, putInto(cluster, shuffle(random, [0, 1, 2]), "abandoned"));
+  await world.run(world.nowMs + nextBetween(random, 0, 8));
+  victim.crash({ powerCut: false });
+  const diedMs = world.nowMs;
+  let lockedMs = 0;
+  // A prepare that the dead node left uncommitted takes its locks later.
+  while (world.nowMs < diedMs + 2 * LOCK_MS_MAX) {
+    await world.run(world.nowMs + 50);
+    if (lockCount(cluster) > 0) lockedMs = Math.round(world.nowMs - diedMs);
+  }
+  if (lockedMs >= LOCK_MS_MAX)
+    throw new InvariantViolation("T8", `an item is locked ${lockedMs} ms after its coordinator died`);
+  return lockedMs;
+}
+
+function putInto(cluster: DatabaseCluster, partitions: readonly number[], ClientRequestToken: string): Call {
+  const TransactItems = partitions.map((partition) => ({
+    Put: { TableName: THINGS, Item: { pk: { S: keyIn(partition, cluster.options.partitionCount) } } },
+  }));
+  return { operation: "TransactWriteItems", input: { TransactItems, ClientRequestToken } };
+}

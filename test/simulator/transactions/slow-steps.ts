@@ -1,0 +1,74 @@
+/**
+ * Faults between a coordinator and the partitions: single steps of a transaction are late, or arrive once more. The network's
+ * faults seldom do that, because they hit all steps that share a link.
+ */
+import { CoveyError } from "../../../core/errors.js";
+import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
+import { decodeReadRequest } from "../../../database/commands/read-request.js";
+import { decodeCommand } from "../../../database/commands/write-command.js";
+import type { Partitions } from "../../../replication/partitions.js";
+import type { SimulatedClock } from "../world/clock.js";
+import type { World } from "../world/world.js";
+
+/** Longer than a prepare is left alone (T8). */
+const STALL_MS_MAX = 3_000;
+const COPY_MS_MAX = 1_000;
+
+export class SlowSteps {
+  readonly #world: World;
+  readonly #random: Random;
+  /** Each seed has its own mix: with all faults at once, items are locked all the time. */
+  readonly #shares: Readonly<Record<"lateRead" | "lateWrite" | "stalled" | "copied", number>>;
+  #isOn = true;
+
+  constructor(world: World) {
+    this.#world = world;
+    this.#random = world.stream("slow steps");
+    const sometimes = (share: number): number => (nextInteger(this.#random, 3) === 0 ? share : 0);
+    this.#shares = {
+      lateRead: 0.1 + sometimes(0.3),
+      lateWrite: sometimes(0.3),
+      stalled: sometimes(0.04),
+      copied: sometimes(0.4),
+    };
+  }
+
+  /** Copies that are under way still arrive. */
+  heal(): void {
+    this.#isOn = false;
+  }
+
+  /** The partitions as one life of a node sees them. */
+  around(partitions: Partitions, clock: SimulatedClock): Partitions {
+    const upTo = (ms: number): Promise<void> =>
+      new Promise((resolve) => clock.after(nextBetween(this.#random, 0, ms), resolve));
+    const { lateRead, lateWrite, stalled, copied } = this.#shares;
+    return {
+      partitionCount: partitions.partitionCount,
+      read: async (partition, request, options) => {
+        const { kind } = decodeReadRequest(request);
+        if ((kind === "look" || kind === "record") && this.#happens(lateRead)) await upTo(200);
+        return await partitions.read(partition, request, options);
+      },
+      write: async (partition, bytes, options) => {
+        const write = (): Promise<Uint8Array> => partitions.write(partition, bytes, options);
+        const command = decodeCommand(bytes);
+        // A transaction in one entry is a client's own write: R11 bounds how late it is.
+        if (command.kind !== "transaction" || command.step === "transact") return await write();
+        if (this.#happens(copied))
+          upTo(COPY_MS_MAX)
+            .then(write)
+            .catch((error: unknown) => {
+              if (!(error instanceof CoveyError) && !clock.stopped) this.#world.fail(error);
+            });
+        if (this.#happens(stalled)) await upTo(STALL_MS_MAX);
+        else if (this.#happens(lateWrite)) await upTo(100);
+        return await write();
+      },
+    };
+  }
+
+  #happens(share: number): boolean {
+    return this.#isOn && this.#random.next() < share;
+  }
+}

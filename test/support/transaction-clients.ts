@@ -1,0 +1,246 @@
+/**
+ * Clients that run transactions and single-item operations on a few items, and record what they saw for the checker of strict
+ * serializability. The simulator and the tests of real processes share them.
+ */
+import { nextBetween, nextInteger, shuffle, type Random } from "../../core/random.js";
+import {
+  checkStrictlySerializable,
+  type Step,
+  type Transaction,
+} from "../checkers/strict-serializability.js";
+import { InvariantViolation } from "../checkers/violation.js";
+
+export interface Call {
+  readonly operation: string;
+  readonly input: object;
+  /** Of a write. */
+  readonly operationId?: string;
+  /** The same operation was sent before. */
+  readonly retry?: boolean;
+}
+
+export interface Reply {
+  readonly end: Transaction["outcome"];
+  /** The name of the error. */
+  readonly code?: string | undefined;
+  /** The response, or the members of the error. */
+  readonly body?: object | undefined;
+}
+
+export interface TransactionClientsOptions {
+  /** Its only key is the string `pk`. */
+  readonly table: string;
+  /** How many lists there are, and how many registers. */
+  readonly itemCount: number;
+  readonly pauseMsMax: number;
+  /** One attempt, through any node. */
+  readonly send: (call: Call, random: Random) => Promise<Reply>;
+  readonly sleep: (ms: number) => Promise<void>;
+  /** No client will send this token again. */
+  readonly onTokenDone?: (token: string) => void;
+}
+
+interface StoredItem {
+  readonly writer?: { readonly S: string };
+  readonly writers?: { readonly L: readonly { readonly S: string }[] };
+}
+
+interface Body {
+  readonly Item?: StoredItem;
+  readonly Items?: readonly StoredItem[];
+  readonly Responses?: readonly { readonly Item?: StoredItem }[];
+  readonly CancellationReasons?: readonly { readonly Code: string }[];
+}
+
+interface Action {
+  readonly kind: "Put" | "Update" | "Delete" | "ConditionCheck";
+  readonly input: object;
+  readonly steps: readonly Step[];
+}
+
+const RETRIES_MAX = 3;
+
+export class TransactionClients {
+  /** Writes by their outcome, successful reads, and how many of both were transactions that succeeded. */
+  readonly counts = { ok: 0, failed: 0, unknown: 0, reads: 0, transactions: 0 };
+  active = 0;
+  readonly #options: TransactionClientsOptions;
+  readonly #lists: readonly string[];
+  readonly #registers: readonly string[];
+  readonly #history: Transaction[] = [];
+  #moment = 0;
+  #isRunning = true;
+
+  constructor(options: TransactionClientsOptions) {
+    this.#options = options;
+    this.#lists = Array.from({ length: options.itemCount }, (_, i) => `list${i}`);
+    this.#registers = Array.from({ length: options.itemCount }, (_, i) => `register${i}`);
+  }
+
+  /** Runs one client until `stop`. Throws InvariantViolation. */
+  async run(random: Random): Promise<void> {
+    this.active++;
+    while (this.#isRunning) {
+      const keys = shuffle(random, [...this.#lists, ...this.#registers]);
+      const dice = random.next();
+      if (dice < 0.4) await this.#transact(random, keys);
+      else if (dice < 0.5) await this.#writeOne(random, keys[0]!);
+      else if (dice < 0.75) await this.#readTogether(random, keys.slice(0, 2 + nextInteger(random, 2)));
+      else if (dice < 0.9) await this.#get(random, keys[0]!);
+      else await this.#query(random, this.#firstList(keys));
+      await this.#options.sleep(nextBetween(random, 1, this.#options.pauseMsMax));
+    }
+    this.active--;
+  }
+
+  /** Nothing new is begun. */
+  stop(): void {
+    this.#isRunning = false;
+  }
+
+  /** Reads all items and checks the history. Call it when all clients have ended. Throws InvariantViolation. */
+  async check(random: Random): Promise<void> {
+    while (!(await this.#readTogether(random, [...this.#lists, ...this.#registers])))
+      await this.#options.sleep(100);
+    const lists = this.#history.at(-1)!.steps.filter((step) => step.kind === "readList");
+    checkStrictlySerializable(this.#history, new Map(lists.map(({ key, names }) => [key, names])));
+  }
+
+  /** Every transaction appends to a list, so that the end shows whether it happened. */
+  async #transact(random: Random, keys: readonly string[]): Promise<void> {
+    const name = this.#newName();
+    const chosen = new Set([...keys.slice(0, 2 + nextInteger(random, 2)), this.#firstList(keys)]);
+    const actions = Array.from(chosen, (key) => this.#action(random, key, name, true));
+    const TransactItems = actions.map(({ kind, input }) => ({ [kind]: input }));
+    const hasToken = random.next() < 0.7;
+    const input = { TransactItems, ...(hasToken && { ClientRequestToken: name }) };
+    const call = { operation: "TransactWriteItems", input };
+    if (await this.#write(random, name, call, actions)) {
+      this.counts.transactions++;
+      if (hasToken && random.next() < 0.2) await this.#repeat(random, name, call);
+    }
+    if (hasToken) this.#options.onTokenDone?.(name);
+  }
+
+  /** An application sends a committed transaction again: only its token says that it is the same one (T11). */
+  async #repeat(random: Random, name: string, call: Call): Promise<void> {
+    const { code } = await this.#options.send({ ...call, operationId: `${name}-again` }, random);
+    if (code === "TransactionCanceledException" || code === "IdempotentParameterMismatchException")
+      throw new InvariantViolation("T11", `${name} was committed, and sending it again gives ${code}`);
+  }
+
+  async #writeOne(random: Random, key: string): Promise<void> {
+    const name = this.#newName();
+    const action = this.#action(random, key, name, false);
+    await this.#write(random, name, { operation: `${action.kind}Item`, input: action.input }, [action]);
+  }
+
+  #action(random: Random, key: string, name: string, mayOnlyCheck: boolean): Action {
+    const target = this.#target(key);
+    if (this.#lists.includes(key)) {
+      const input = {
+        ...target,
+        UpdateExpression: "SET writers = list_append(if_not_exists(writers, :none), :name)",
+        ExpressionAttributeValues: { ":none": { L: [] }, ":name": { L: [{ S: name }] } },
+      };
+      return { kind: "Update", input, steps: [{ kind: "append", key }] };
+    }
+    const kind = (["Put", "Delete", "ConditionCheck"] as const)[nextInteger(random, mayOnlyCheck ? 3 : 2)]!;
+    const exists = random.next() < 0.5;
+    const hasCondition = kind === "ConditionCheck" || random.next() < 0.2;
+    const steps: Step[] = hasCondition ? [{ kind: "check", key, exists }] : [];
+    if (kind !== "ConditionCheck") steps.push({ kind: "set", key, value: kind === "Put" ? name : undefined });
+    const input = {
+      ...(kind === "Put"
+        ? { TableName: target.TableName, Item: { ...target.Key, writer: { S: name } } }
+        : target),
+      ...(hasCondition && { ConditionExpression: `attribute_${exists ? "" : "not_"}exists(pk)` }),
+    };
+    return { kind, input, steps };
+  }
+
+  /** Whether it succeeded. A definite refusal of a retry holds for all attempts (R11, T12). */
+  async #write(random: Random, name: string, call: Call, actions: readonly Action[]): Promise<boolean> {
+    const called = ++this.#moment;
+    let reply = await this.#options.send({ ...call, operationId: name }, random);
+    for (let i = 0; i < RETRIES_MAX && reply.end === "unknown" && random.next() < 0.8; i++)
+      reply = await this.#options.send({ ...call, operationId: name, retry: true }, random);
+    const times = { called, returned: ++this.#moment };
+    this.#history.push({ name, steps: actions.flatMap(({ steps }) => steps), outcome: reply.end, ...times });
+    this.counts[reply.end]++;
+    // A condition that failed is a read of its item.
+    const reasons = (reply.body as Body | undefined)?.CancellationReasons?.map(({ Code }) => Code) ?? [
+      reply.code,
+    ];
+    for (const [i, reason] of reasons.entries()) {
+      if (reason?.startsWith("ConditionalCheckFailed") !== true) continue;
+      const check = actions[i]!.steps[0]!;
+      if (check.kind !== "check")
+        throw new InvariantViolation("T3", `action ${i} of ${name} has no condition`);
+      const steps = [{ ...check, exists: !check.exists }];
+      this.#history.push({ name: `${name}.${i}`, steps, outcome: "ok", ...times });
+    }
+    return reply.end === "ok";
+  }
+
+  async #readTogether(random: Random, keys: readonly string[]): Promise<boolean> {
+    const input = { TransactItems: keys.map((key) => ({ Get: this.#target(key) })) };
+    const isRead = await this.#read(random, keys, { operation: "TransactGetItems", input });
+    if (isRead) this.counts.transactions++;
+    return isRead;
+  }
+
+  async #get(random: Random, key: string): Promise<void> {
+    await this.#read(random, [key], {
+      operation: "GetItem",
+      input: { ...this.#target(key), ConsistentRead: true },
+    });
+  }
+
+  async #query(random: Random, key: string): Promise<void> {
+    const input = {
+      TableName: this.#options.table,
+      ConsistentRead: true,
+      KeyConditionExpression: "pk = :pk",
+      ExpressionAttributeValues: { ":pk": { S: key } },
+    };
+    await this.#read(random, [key], { operation: "Query", input });
+  }
+
+  /** Whether it succeeded. */
+  async #read(random: Random, keys: readonly string[], call: Call): Promise<boolean> {
+    const called = ++this.#moment;
+    const { end, body } = await this.#options.send(call, random);
+    if (end !== "ok") return false;
+    const { Item, Items, Responses } = body as Body;
+    const items = Responses?.map((response) => response.Item) ?? Items ?? [Item];
+    const steps = keys.map((key, i): Step =>
+      this.#lists.includes(key)
+        ? { kind: "readList", key, names: items[i]?.writers?.L.map(({ S }) => S) ?? [] }
+        : { kind: "read", key, value: items[i]?.writer?.S },
+    );
+    const isReadCommitted = call.operation === "Query";
+    this.#history.push({
+      name: `r${called}`,
+      steps,
+      outcome: end,
+      called,
+      returned: ++this.#moment,
+      isReadCommitted,
+    });
+    this.counts.reads++;
+    return true;
+  }
+
+  #firstList(keys: readonly string[]): string {
+    return keys.find((key) => this.#lists.includes(key))!;
+  }
+
+  #target(key: string): { readonly TableName: string; readonly Key: object } {
+    return { TableName: this.#options.table, Key: { pk: { S: key } } };
+  }
+
+  #newName(): string {
+    return `w${++this.#moment}`;
+  }
+}
