@@ -51,6 +51,7 @@ export interface DatabaseDependencies {
   readonly newUuid: () => string;
   /** Names this life of this node, for transactions: no other has the same. */
   readonly coordinator: TransactionsOptions["coordinator"];
+  readonly isLinked?: TransactionsOptions["isLinked"];
   readonly config?: Partial<DatabaseConfig>;
 }
 
@@ -80,6 +81,7 @@ class Coordinator implements Database {
       isResponsible = () => true,
       onIndexFault: onFault = () => undefined,
       meter = NO_METER,
+      isLinked,
     } = dependencies;
     const parts = { partitions, tables, clock, random };
     const sweeper = new TableSweeper(parts);
@@ -95,7 +97,7 @@ class Coordinator implements Database {
     });
     tables.onOwnChange = (table) => keeper.changed(table);
     const trimmer = new StreamTrimmer({ ...parts, local });
-    const transactions = new Transactions({ partitions, local, clock, newUuid, coordinator });
+    const transactions = new Transactions({ partitions, local, clock, newUuid, coordinator, isLinked });
     this.#background = [sweeper, trimmer, keeper, mender, transactions, ...(feed ? [feed] : [])];
     this.#services = {
       partitions,

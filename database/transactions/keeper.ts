@@ -1,24 +1,25 @@
 /**
- * Frees the items of coordinators that are slow or gone: a prepare that is still there after a second is settled and finished (T8).
+ * Frees the items of coordinators that are slow or gone: a prepare is settled and finished if it is still there after a
+ * second, or if its coordinator cannot be reached (T8).
  *
  * The partition's proposer does this. The other replicas do it a little later, because the coordinator may have been the
  * proposer, too, and a partition gets a new one only when it gets a request.
  */
 import type { Clock } from "../../core/clock.js";
-import type { PartitionId } from "../../core/ids.js";
+import type { NodeId, PartitionId } from "../../core/ids.js";
 import type { LocalPartitions } from "../../replication/local-partitions.js";
 import { decodeLock, type Lock } from "../records/transaction-record.js";
 import { unlessRefused, type Participants } from "./participants.js";
 
 const LOOK_MS = 500;
 /** A prepare is abandoned when so many looks in a row have found it. */
-const LOOKS_OF_PROPOSER = 3;
-const LOOKS_OF_OTHERS = 4;
+const LOOKS = { reachable: 3, unreachable: 1 };
 
 export interface TransactionKeeperOptions {
   readonly participants: Participants;
   readonly local: LocalPartitions;
   readonly clock: Clock;
+  readonly isReachable: (nodeId: NodeId) => boolean;
 }
 
 export class TransactionKeeper {
@@ -50,7 +51,8 @@ export class TransactionKeeper {
         const name = `${replica.partition}/${lock.index}`;
         const count = (this.#looks.get(name) ?? 0) + 1;
         looks.set(name, count);
-        const isAbandoned = count >= (replica.isProposing ? LOOKS_OF_PROPOSER : LOOKS_OF_OTHERS);
+        const limit = this.#options.isReachable(lock.attempt.nodeId) ? LOOKS.reachable : LOOKS.unreachable;
+        const isAbandoned = count >= (replica.isProposing ? limit : limit + 1);
         if (isAbandoned && !this.#concluding.has(name)) void this.#conclude(name, replica.partition, lock);
       }
     this.#looks = looks;

@@ -26,6 +26,8 @@ export interface TransactionsOptions {
   readonly clock: Clock;
   /** Names this life of this node: its attempts are never made again (T9). */
   readonly coordinator: { readonly nodeId: NodeId; readonly boot: number };
+  /** Whether this node has a link to another one. Default: it has. */
+  readonly isLinked?: ((nodeId: NodeId) => boolean) | undefined;
   /** A random UUID in text. */
   readonly newUuid: () => string;
 }
@@ -40,11 +42,13 @@ export class Transactions {
   #attempts = 0;
 
   constructor(options: TransactionsOptions) {
-    const { partitions, local, clock } = options;
+    const { partitions, local, clock, coordinator, isLinked } = options;
     this.#options = options;
     this.#participants = new Participants(partitions);
     this.items = new ItemReader(partitions, this.#participants);
-    this.#keeper = new TransactionKeeper({ participants: this.#participants, local, clock });
+    const isReachable = (nodeId: NodeId): boolean =>
+      nodeId === coordinator.nodeId || (isLinked?.(nodeId) ?? true);
+    this.#keeper = new TransactionKeeper({ participants: this.#participants, local, clock, isReachable });
     this.#sweeper = new TransactionSweeper({ participants: this.#participants, local, clock });
   }
 

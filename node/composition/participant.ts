@@ -143,6 +143,7 @@ export class Participant {
       random,
       newUuid: randomUUID,
       coordinator: { nodeId: directory.nodeId, boot: directory.bootCount },
+      isLinked: (nodeId) => this.#options.transport.isLinked(nodeId),
       config: { endpoint },
     });
     this.#database.start();

@@ -11,6 +11,8 @@ import type { Replica } from "../consensus/replica.js";
 
 /** How long entries may wait for the replica whose turn it is to commit them, before it is the next one's. Milliseconds. */
 const FINISH_MS = 3_000;
+/** The same when their proposer is gone: they may lock items (T8). */
+const FINISH_ORPHANED_MS = 200;
 
 /** What to do with a request that only a proposer can answer. */
 export type Lead =
@@ -141,7 +143,8 @@ export class Leadership {
     if (lastIndex > commitIndex && this.#unfinished?.commitIndex !== commitIndex)
       this.#unfinished = { commitIndex, sinceMs: nowMs };
     const { sinceMs } = this.#unfinished ?? { sinceMs: nowMs };
-    const inTurn = lastIndex > commitIndex && nowMs - sinceMs >= FINISH_MS * (1 + here.indexOf(self));
+    const turnMs = this.#otherProposer === undefined ? FINISH_ORPHANED_MS : FINISH_MS;
+    const inTurn = lastIndex > commitIndex && nowMs - sinceMs >= turnMs * (1 + here.indexOf(self));
     if (this.#otherProposer !== undefined) return inTurn;
     return here[0] === self || this.#consensus.proposer === self || inTurn;
   }

@@ -100,6 +100,8 @@ function checkReadCommitted(read: Transaction, history: readonly Transaction[]):
         !seen.has(one.name) &&
         listsOf(one).includes(step.key),
     );
+    const early = history.find(({ name, called }) => seen.has(name) && called > read.returned);
+    if (early) throw violation(`a Query of ${step.key} shows ${early.name} before it was sent`);
     if (missed) throw violation(`${missed.name} was acknowledged, and a Query of ${step.key} misses it`);
   }
 }

@@ -110,7 +110,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     name: "only proposers look for abandoned prepares",
     rule: "T8",
     foundBy,
-    patches: [{ file: KEEPER, from: ": LOOKS_OF_OTHERS)", to: ": Infinity)" }],
+    patches: [{ file: KEEPER, from: ": limit + 1)", to: ": Infinity)" }],
   },
   {
     name: "a canceled attempt is prepared again",

@@ -59,6 +59,9 @@ interface Action {
 }
 
 const RETRIES_MAX = 3;
+/** What a valid request may be refused with. */
+const REFUSALS =
+  /^(Transaction(Canceled|Conflict|InProgress)|ConditionalCheckFailed|Throttling|ServiceUnavailable)/;
 
 export class TransactionClients {
   /** Writes by their outcome, successful reads, and how many of both were transactions that succeeded. */
@@ -115,18 +118,16 @@ export class TransactionClients {
     const hasToken = random.next() < 0.7;
     const input = { TransactItems, ...(hasToken && { ClientRequestToken: name }) };
     const call = { operation: "TransactWriteItems", input };
-    if (await this.#write(random, name, call, actions)) {
-      this.counts.transactions++;
-      if (hasToken && random.next() < 0.2) await this.#repeat(random, name, call);
+    const end = await this.#write(random, name, call, actions);
+    if (end === "ok") this.counts.transactions++;
+    if (!hasToken) return;
+    // The application sends it again as a new operation: only the token says that it is the same one (T11).
+    if (end === "unknown" || (end === "ok" && random.next() < 0.2)) {
+      const { code } = await this.#send({ ...call, operationId: `${name}-again` }, random);
+      if (end === "ok" && code === "TransactionCanceledException")
+        throw new InvariantViolation("T11", `${name} was committed, and is canceled when it is sent again`);
     }
-    if (hasToken) this.#options.onTokenDone?.(name);
-  }
-
-  /** An application sends a committed transaction again: only its token says that it is the same one (T11). */
-  async #repeat(random: Random, name: string, call: Call): Promise<void> {
-    const { code } = await this.#options.send({ ...call, operationId: `${name}-again` }, random);
-    if (code === "TransactionCanceledException" || code === "IdempotentParameterMismatchException")
-      throw new InvariantViolation("T11", `${name} was committed, and sending it again gives ${code}`);
+    this.#options.onTokenDone?.(name);
   }
 
   async #writeOne(random: Random, key: string): Promise<void> {
@@ -159,12 +160,12 @@ export class TransactionClients {
     return { kind, input, steps };
   }
 
-  /** Whether it succeeded. A definite refusal of a retry holds for all attempts (R11, T12). */
-  async #write(random: Random, name: string, call: Call, actions: readonly Action[]): Promise<boolean> {
+  /** A definite refusal of a retry holds for all attempts (R11, T12). */
+  async #write(random: Random, name: string, call: Call, actions: readonly Action[]): Promise<Reply["end"]> {
     const called = ++this.#moment;
-    let reply = await this.#options.send({ ...call, operationId: name }, random);
+    let reply = await this.#send({ ...call, operationId: name }, random);
     for (let i = 0; i < RETRIES_MAX && reply.end === "unknown" && random.next() < 0.8; i++)
-      reply = await this.#options.send({ ...call, operationId: name, retry: true }, random);
+      reply = await this.#send({ ...call, operationId: name, retry: true }, random);
     const times = { called, returned: ++this.#moment };
     this.#history.push({ name, steps: actions.flatMap(({ steps }) => steps), outcome: reply.end, ...times });
     this.counts[reply.end]++;
@@ -180,7 +181,7 @@ export class TransactionClients {
       const steps = [{ ...check, exists: !check.exists }];
       this.#history.push({ name: `${name}.${i}`, steps, outcome: "ok", ...times });
     }
-    return reply.end === "ok";
+    return reply.end;
   }
 
   async #readTogether(random: Random, keys: readonly string[]): Promise<boolean> {
@@ -210,7 +211,7 @@ export class TransactionClients {
   /** Whether it succeeded. */
   async #read(random: Random, keys: readonly string[], call: Call): Promise<boolean> {
     const called = ++this.#moment;
-    const { end, body } = await this.#options.send(call, random);
+    const { end, body } = await this.#send(call, random);
     if (end !== "ok") return false;
     const { Item, Items, Responses } = body as Body;
     const items = Responses?.map((response) => response.Item) ?? Items ?? [Item];
@@ -230,6 +231,16 @@ export class TransactionClients {
     });
     this.counts.reads++;
     return true;
+  }
+
+  async #send(call: Call, random: Random): Promise<Reply> {
+    const reply = await this.#options.send(call, random);
+    if (reply.code !== undefined && !REFUSALS.test(reply.code))
+      throw new InvariantViolation(
+        "T",
+        `${call.operation} ${call.operationId} was refused with ${reply.code}`,
+      );
+    return reply;
   }
 
   #firstList(keys: readonly string[]): string {

@@ -104,6 +104,7 @@ export class DatabaseLayer implements NodeLayer {
       random: new SeededRandom(nextInteger(random, 2 ** 32)),
       newUuid: () => `uuid-${nextInteger(random, 2 ** 32)}`,
       coordinator: { nodeId, boot: clock.monotonicMs() },
+      isLinked: (id) => peers().includes(id),
     });
     this.#running = { database, tables, feed };
     database.start();

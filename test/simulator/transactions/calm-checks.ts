@@ -25,8 +25,12 @@ export async function checkTokenMisuse(cluster: DatabaseCluster, coordinators: C
       coordinators.sendTo(cluster.nodesUp[0]!, putInto(cluster, partitions, "misused")),
     );
   const [first, second] = shuffle(cluster.world.stream("misuse"), [[0], [1, 2]]);
-  if ((await send(first!)).end === "ok" && (await send(second!)).end === "ok")
-    throw new InvariantViolation("T13", "two different requests were committed with one token");
+  const [used, misused] = [await send(first!), await send(second!)];
+  if (used.end === "ok" && misused.code !== "IdempotentParameterMismatchException")
+    throw new InvariantViolation(
+      "T13",
+      `another request with a used token ends as ${misused.code ?? misused.end}`,
+    );
 }
 
 /**
@@ -40,13 +44,16 @@ export async function checkLocksOfDeadCoordinator(
   const { world } = cluster;
   const random = world.stream("dead coordinator");
   const victim = cluster.anyNode(random)!;
+  // Then its last entries are on one other replica only.
+  const other = cluster.anyNode(random)!;
+  if (other !== victim) cluster.network.cut(victim.nodeId, other.nodeId, true);
   void coordinators.sendTo(victim, putInto(cluster, shuffle(random, [0, 1, 2]), "abandoned"));
   await world.run(world.nowMs + nextBetween(random, 0, 8));
   victim.crash({ powerCut: false });
   const diedMs = world.nowMs;
   let lockedMs = 0;
   // A prepare that the dead node left uncommitted takes its locks later.
-  while (world.nowMs < diedMs + 2 * LOCK_MS_MAX) {
+  while (world.nowMs < diedMs + 3 * LOCK_MS_MAX) {
     await world.run(world.nowMs + 50);
     if (lockCount(cluster) > 0) lockedMs = Math.round(world.nowMs - diedMs);
   }

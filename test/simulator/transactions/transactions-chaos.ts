@@ -93,16 +93,18 @@ export async function runTransactionsChaos(options: AttachmentsOptions): Promise
   await world.run(world.nowMs + FREE_MS, () => lockCount(cluster) === 0);
   if (lockCount(cluster) > 0) throw new InvariantViolation("T8", "items stay locked");
   await world.within(READ_MS, transactions.check(random));
+  let lockedMs = 0;
   // A flipped bit that is found now could cost a majority.
   if (shape.corruptible.length === 0) {
     await checkTokenMisuse(cluster, coordinators);
-    log(`locks outlived their coordinator by ${await checkLocksOfDeadCoordinator(cluster, coordinators)} ms`);
+    lockedMs = await checkLocksOfDeadCoordinator(cluster, coordinators);
+    log(`locks outlived their coordinator by ${lockedMs} ms`);
   }
   const { ok, ...counts } = transactions.counts;
   return {
     seed: world.seed,
     traceHash: world.traceHash(),
-    counts: { operations: ok, ...counts },
+    counts: { operations: ok, ...counts, "coordinators killed with locks": Math.sign(lockedMs) },
     faults: { ...nemesis.bitten },
   };
 }
