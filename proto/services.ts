@@ -79,6 +79,7 @@ export const databaseMethods = methodsOf("Database", [
   "TransactWriteItems",
   "ExecuteStatement",
   "BatchExecuteStatement",
+  "ExecuteTransaction",
   "TagResource",
   "UntagResource",
   "ListTagsOfResource",

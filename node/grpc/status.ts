@@ -35,6 +35,13 @@ const STATUS: Readonly<Record<ErrorCode, status>> = {
   InternalServerError: status.INTERNAL,
 };
 
+/**
+ * Many gRPC libraries accept 8 KiB of metadata, and lose the status of a call that ends with more. That must hold the
+ * error in base64 and the status text, percent-encoded. The codes of 100 cancellation reasons always fit.
+ */
+const ERROR_BYTES_MAX = 5_000;
+const TEXT_BYTES_MAX = 350;
+
 export function errorMessage(error: CoveyError): covey.v1.Error.$Properties {
   return {
     code: error.code,
@@ -47,8 +54,37 @@ export function errorMessage(error: CoveyError): covey.v1.Error.$Properties {
 /** What ends a unary call. */
 export function serviceError(error: CoveyError): Pick<ServiceError, "code" | "details" | "metadata"> {
   const metadata = new Metadata();
-  metadata.set(ERROR_METADATA, covey.v1.Error.encode(errorMessage(error)).finish() as Buffer);
+  metadata.set(ERROR_METADATA, encodeForMetadata(error));
   // An unknown outcome must not look like one of the statuses that clients repeat.
   const code = error.outcome === "unknown" ? status.UNKNOWN : STATUS[error.code];
-  return { code, details: error.message, metadata };
+  return { code, details: shortened(error.message), metadata };
+}
+
+/** Leaves out as little as it must: the end of the message, then the messages of reasons, then items. */
+function encodeForMetadata(error: CoveyError): Buffer {
+  const whole = errorMessage(error);
+  let encoded = covey.v1.Error.encode(whole).finish();
+  for (const omitted of [[], ["Message"], ["Item"], ["Message", "Item"]]) {
+    if (encoded.length <= ERROR_BYTES_MAX) break;
+    encoded = covey.v1.Error.encode({
+      ...whole,
+      message: shortened(error.message),
+      ...(error.details && { details: Buffer.from(JSON.stringify(without(omitted, error.details))) }),
+      truncated: true,
+    }).finish();
+  }
+  return encoded as Buffer;
+}
+
+function without(omitted: readonly string[], details: object): object {
+  const kept: Record<string, unknown> = Object.fromEntries(
+    Object.entries(details).filter(([name]) => !omitted.includes(name)),
+  );
+  const reasons = kept["CancellationReasons"] as readonly object[] | undefined;
+  return { ...kept, CancellationReasons: reasons?.map((reason) => without(omitted, reason)) };
+}
+
+function shortened(message: string): string {
+  const bytes = Buffer.from(message);
+  return bytes.length <= TEXT_BYTES_MAX ? message : `${bytes.toString("utf8", 0, TEXT_BYTES_MAX)}…`;
 }

@@ -11778,6 +11778,245 @@ export namespace covey {
         }
 
         /**
+         * Properties of an ExecuteTransactionRequest.
+         * @deprecated Use covey.v1.ExecuteTransactionRequest.$Properties instead.
+         */
+        interface IExecuteTransactionRequest extends covey.v1.ExecuteTransactionRequest.$Properties {
+        }
+
+        /** Represents an ExecuteTransactionRequest. */
+        class ExecuteTransactionRequest {
+
+            /**
+             * Constructs a new ExecuteTransactionRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ExecuteTransactionRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ExecuteTransactionRequest transactStatements. */
+            transactStatements: covey.v1.ParameterizedStatement.$Properties[];
+
+            /** Up to 36 characters; the same token with the same statements has no second effect for 10 minutes. */
+            clientRequestToken?: (string|null);
+
+            /** ExecuteTransactionRequest returnConsumedCapacity. */
+            returnConsumedCapacity: covey.v1.ReturnConsumedCapacity;
+
+            /**
+             * Creates a new ExecuteTransactionRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ExecuteTransactionRequest instance
+             */
+            static create(properties: covey.v1.ExecuteTransactionRequest.$Shape): covey.v1.ExecuteTransactionRequest & covey.v1.ExecuteTransactionRequest.$Shape;
+            static create(properties?: covey.v1.ExecuteTransactionRequest.$Properties): covey.v1.ExecuteTransactionRequest;
+
+            /**
+             * Encodes the specified ExecuteTransactionRequest message. Does not implicitly {@link covey.v1.ExecuteTransactionRequest.verify|verify} messages.
+             * @param message ExecuteTransactionRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ExecuteTransactionRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an ExecuteTransactionRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ExecuteTransactionRequest & covey.v1.ExecuteTransactionRequest.$Shape} ExecuteTransactionRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ExecuteTransactionRequest & covey.v1.ExecuteTransactionRequest.$Shape;
+        }
+
+        namespace ExecuteTransactionRequest {
+
+            /** Properties of an ExecuteTransactionRequest. */
+            interface $Properties {
+
+                /** ExecuteTransactionRequest transactStatements */
+                transactStatements?: (covey.v1.ParameterizedStatement.$Properties[]|null);
+
+                /** Up to 36 characters; the same token with the same statements has no second effect for 10 minutes. */
+                clientRequestToken?: (string|null);
+
+                /** ExecuteTransactionRequest returnConsumedCapacity */
+                returnConsumedCapacity?: (covey.v1.ReturnConsumedCapacity|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an ExecuteTransactionRequest. */
+            type $Shape = {
+              transactStatements?: covey.v1.ParameterizedStatement.$Shape[]|null;
+              clientRequestToken?: string|null;
+              returnConsumedCapacity?: covey.v1.ReturnConsumedCapacity|null;
+              $unknowns?: Uint8Array[];
+            };
+        }
+
+        /**
+         * Properties of a ParameterizedStatement.
+         * @deprecated Use covey.v1.ParameterizedStatement.$Properties instead.
+         */
+        interface IParameterizedStatement extends covey.v1.ParameterizedStatement.$Properties {
+        }
+
+        /** Represents a ParameterizedStatement. */
+        class ParameterizedStatement {
+
+            /**
+             * Constructs a new ParameterizedStatement.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ParameterizedStatement.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ParameterizedStatement statement. */
+            statement: string;
+
+            /** One for each question mark of the statement. */
+            parameters: covey.v1.AttributeValue.$Properties[];
+
+            /** ParameterizedStatement returnValuesOnConditionCheckFailure. */
+            returnValuesOnConditionCheckFailure: covey.v1.ReturnValuesOnConditionCheckFailure;
+
+            /**
+             * Creates a new ParameterizedStatement instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ParameterizedStatement instance
+             */
+            static create(properties: covey.v1.ParameterizedStatement.$Shape): covey.v1.ParameterizedStatement & covey.v1.ParameterizedStatement.$Shape;
+            static create(properties?: covey.v1.ParameterizedStatement.$Properties): covey.v1.ParameterizedStatement;
+
+            /**
+             * Encodes the specified ParameterizedStatement message. Does not implicitly {@link covey.v1.ParameterizedStatement.verify|verify} messages.
+             * @param message ParameterizedStatement message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ParameterizedStatement.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ParameterizedStatement message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ParameterizedStatement & covey.v1.ParameterizedStatement.$Shape} ParameterizedStatement
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ParameterizedStatement & covey.v1.ParameterizedStatement.$Shape;
+        }
+
+        namespace ParameterizedStatement {
+
+            /** Properties of a ParameterizedStatement. */
+            interface $Properties {
+
+                /** ParameterizedStatement statement */
+                statement?: (string|null);
+
+                /** One for each question mark of the statement. */
+                parameters?: (covey.v1.AttributeValue.$Properties[]|null);
+
+                /** ParameterizedStatement returnValuesOnConditionCheckFailure */
+                returnValuesOnConditionCheckFailure?: (covey.v1.ReturnValuesOnConditionCheckFailure|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ParameterizedStatement. */
+            type $Shape = {
+              statement?: string|null;
+              parameters?: covey.v1.AttributeValue.$Shape[]|null;
+              returnValuesOnConditionCheckFailure?: covey.v1.ReturnValuesOnConditionCheckFailure|null;
+              $unknowns?: Uint8Array[];
+            };
+        }
+
+        /**
+         * Properties of an ExecuteTransactionResponse.
+         * @deprecated Use covey.v1.ExecuteTransactionResponse.$Properties instead.
+         */
+        interface IExecuteTransactionResponse extends covey.v1.ExecuteTransactionResponse.$Properties {
+        }
+
+        /** Represents an ExecuteTransactionResponse. */
+        class ExecuteTransactionResponse {
+
+            /**
+             * Constructs a new ExecuteTransactionResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ExecuteTransactionResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** What each SELECT found, in the order of the request. Empty for writes. */
+            responses: covey.v1.ItemResponse.$Properties[];
+
+            /** ExecuteTransactionResponse consumedCapacity. */
+            consumedCapacity: covey.v1.ConsumedCapacity.$Properties[];
+
+            /**
+             * Creates a new ExecuteTransactionResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ExecuteTransactionResponse instance
+             */
+            static create(properties: covey.v1.ExecuteTransactionResponse.$Shape): covey.v1.ExecuteTransactionResponse & covey.v1.ExecuteTransactionResponse.$Shape;
+            static create(properties?: covey.v1.ExecuteTransactionResponse.$Properties): covey.v1.ExecuteTransactionResponse;
+
+            /**
+             * Encodes the specified ExecuteTransactionResponse message. Does not implicitly {@link covey.v1.ExecuteTransactionResponse.verify|verify} messages.
+             * @param message ExecuteTransactionResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ExecuteTransactionResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an ExecuteTransactionResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ExecuteTransactionResponse & covey.v1.ExecuteTransactionResponse.$Shape} ExecuteTransactionResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ExecuteTransactionResponse & covey.v1.ExecuteTransactionResponse.$Shape;
+        }
+
+        namespace ExecuteTransactionResponse {
+
+            /** Properties of an ExecuteTransactionResponse. */
+            interface $Properties {
+
+                /** What each SELECT found, in the order of the request. Empty for writes. */
+                responses?: (covey.v1.ItemResponse.$Properties[]|null);
+
+                /** ExecuteTransactionResponse consumedCapacity */
+                consumedCapacity?: (covey.v1.ConsumedCapacity.$Properties[]|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an ExecuteTransactionResponse. */
+            type $Shape = {
+              responses?: covey.v1.ItemResponse.$Shape[]|null;
+              consumedCapacity?: covey.v1.ConsumedCapacity.$Shape[]|null;
+              $unknowns?: Uint8Array[];
+            };
+        }
+
+        /**
          * Properties of a TagResourceRequest.
          * @deprecated Use covey.v1.TagResourceRequest.$Properties instead.
          */
@@ -13087,6 +13326,12 @@ export namespace covey {
             details: Uint8Array;
 
             /**
+             * The error was shortened to fit into the 8 KiB of metadata that gRPC libraries accept by default: `details` may lack
+             * items, and the messages of cancellation reasons, but never their codes. Pipelined calls always get the whole error.
+             */
+            truncated: boolean;
+
+            /**
              * Creates a new Error instance using the specified properties.
              * @param [properties] Properties to set
              * @returns Error instance
@@ -13129,6 +13374,12 @@ export namespace covey {
 
                 /** Further members, as one JSON object in UTF-8, such as {"Item": ...} or {"CancellationReasons": ...}. Empty: none. */
                 details?: (Uint8Array|null);
+
+                /**
+                 * The error was shortened to fit into the 8 KiB of metadata that gRPC libraries accept by default: `details` may lack
+                 * items, and the messages of cancellation reasons, but never their codes. Pipelined calls always get the whole error.
+                 */
+                truncated?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -17607,6 +17607,334 @@ export const covey = $root.covey = (() => {
             return BatchStatementError;
         })();
 
+        v1.ExecuteTransactionRequest = (function() {
+
+            const ExecuteTransactionRequest = function (properties) {
+                this.transactStatements = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ExecuteTransactionRequest.prototype.transactStatements = $util.emptyArray;
+            ExecuteTransactionRequest.prototype.clientRequestToken = null;
+            ExecuteTransactionRequest.prototype.returnConsumedCapacity = 0;
+
+            let $oneOfFields;
+
+            // Virtual OneOf for proto3 optional field
+            $Object.defineProperty(ExecuteTransactionRequest.prototype, "_clientRequestToken", {
+                get: $util.oneOfGetter($oneOfFields = ["clientRequestToken"]),
+                set: $util.oneOfSetter($oneOfFields)
+            });
+
+            ExecuteTransactionRequest.create = function(properties) {
+                return new ExecuteTransactionRequest(properties);
+            };
+
+            ExecuteTransactionRequest.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.transactStatements != null && message.transactStatements.length)
+                    for (let i = 0; i < message.transactStatements.length; ++i)
+                        $root.covey.v1.ParameterizedStatement.encode(message.transactStatements[i], writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.clientRequestToken != null && $Object.hasOwnProperty.call(message, "clientRequestToken"))
+                    writer.uint32(18).string(message.clientRequestToken);
+                if (message.returnConsumedCapacity != null && $Object.hasOwnProperty.call(message, "returnConsumedCapacity") && message.returnConsumedCapacity !== 0)
+                    writer.uint32(24).int32(message.returnConsumedCapacity);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ExecuteTransactionRequest.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ExecuteTransactionRequest();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.transactStatements && message.transactStatements.length))
+                                message.transactStatements = [];
+                            message.transactStatements.push($root.covey.v1.ParameterizedStatement.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            message.clientRequestToken = reader.stringVerify();
+                            message._clientRequestToken = "clientRequestToken";
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.returnConsumedCapacity = value;
+                            else
+                                delete message.returnConsumedCapacity;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ExecuteTransactionRequest;
+        })();
+
+        v1.ParameterizedStatement = (function() {
+
+            const ParameterizedStatement = function (properties) {
+                this.parameters = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ParameterizedStatement.prototype.statement = "";
+            ParameterizedStatement.prototype.parameters = $util.emptyArray;
+            ParameterizedStatement.prototype.returnValuesOnConditionCheckFailure = 0;
+
+            ParameterizedStatement.create = function(properties) {
+                return new ParameterizedStatement(properties);
+            };
+
+            ParameterizedStatement.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.statement != null && $Object.hasOwnProperty.call(message, "statement") && message.statement !== "")
+                    writer.uint32(10).string(message.statement);
+                if (message.parameters != null && message.parameters.length)
+                    for (let i = 0; i < message.parameters.length; ++i)
+                        $root.covey.v1.AttributeValue.encode(message.parameters[i], writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.returnValuesOnConditionCheckFailure != null && $Object.hasOwnProperty.call(message, "returnValuesOnConditionCheckFailure") && message.returnValuesOnConditionCheckFailure !== 0)
+                    writer.uint32(24).int32(message.returnValuesOnConditionCheckFailure);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ParameterizedStatement.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ParameterizedStatement();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.statement = value;
+                            else
+                                delete message.statement;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.parameters && message.parameters.length))
+                                message.parameters = [];
+                            message.parameters.push($root.covey.v1.AttributeValue.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.int32())
+                                message.returnValuesOnConditionCheckFailure = value;
+                            else
+                                delete message.returnValuesOnConditionCheckFailure;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ParameterizedStatement;
+        })();
+
+        v1.ExecuteTransactionResponse = (function() {
+
+            const ExecuteTransactionResponse = function (properties) {
+                this.responses = [];
+                this.consumedCapacity = [];
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ExecuteTransactionResponse.prototype.responses = $util.emptyArray;
+            ExecuteTransactionResponse.prototype.consumedCapacity = $util.emptyArray;
+
+            ExecuteTransactionResponse.create = function(properties) {
+                return new ExecuteTransactionResponse(properties);
+            };
+
+            ExecuteTransactionResponse.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.responses != null && message.responses.length)
+                    for (let i = 0; i < message.responses.length; ++i)
+                        $root.covey.v1.ItemResponse.encode(message.responses[i], writer.uint32(10).fork(), _depth + 1).ldelim();
+                if (message.consumedCapacity != null && message.consumedCapacity.length)
+                    for (let i = 0; i < message.consumedCapacity.length; ++i)
+                        $root.covey.v1.ConsumedCapacity.encode(message.consumedCapacity[i], writer.uint32(18).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ExecuteTransactionResponse.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ExecuteTransactionResponse();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.responses && message.responses.length))
+                                message.responses = [];
+                            message.responses.push($root.covey.v1.ItemResponse.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.consumedCapacity && message.consumedCapacity.length))
+                                message.consumedCapacity = [];
+                            message.consumedCapacity.push($root.covey.v1.ConsumedCapacity.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ExecuteTransactionResponse;
+        })();
+
         v1.TagResourceRequest = (function() {
 
             const TagResourceRequest = function (properties) {
@@ -19325,6 +19653,7 @@ export const covey = $root.covey = (() => {
             Error.prototype.message = "";
             Error.prototype.outcome = 0;
             Error.prototype.details = $util.newBuffer([]);
+            Error.prototype.truncated = false;
 
             Error.create = function(properties) {
                 return new Error(properties);
@@ -19345,6 +19674,8 @@ export const covey = $root.covey = (() => {
                     writer.uint32(24).int32(message.outcome);
                 if (message.details != null && $Object.hasOwnProperty.call(message, "details") && message.details.length)
                     writer.uint32(34).bytes(message.details);
+                if (message.truncated != null && $Object.hasOwnProperty.call(message, "truncated") && message.truncated !== false)
+                    writer.uint32(40).bool(message.truncated);
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -19412,6 +19743,15 @@ export const covey = $root.covey = (() => {
                                 message.details = value;
                             else
                                 delete message.details;
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.bool())
+                                message.truncated = value;
+                            else
+                                delete message.truncated;
                             continue;
                         }
                     }

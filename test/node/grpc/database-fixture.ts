@@ -1,0 +1,34 @@
+/** A gRPC server with a real database of one node behind it, and a table "accounts" whose key is the string `id`. */
+import { SingleNode } from "../../support/single-node.js";
+import type { Execution } from "./fake-database.js";
+import { nodeView, startFixture, type Fixture } from "./grpc-fixture.js";
+
+export interface DatabaseFixture extends Fixture {
+  /** What `database.answer` does until a test replaces it. */
+  readonly execute: (execution: Execution) => Promise<unknown>;
+}
+
+export async function startDatabaseFixture(): Promise<DatabaseFixture> {
+  const node = new SingleNode();
+  await node.run("CreateTable", {
+    TableName: "accounts",
+    BillingMode: "PAY_PER_REQUEST",
+    AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+    KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+  });
+  const fixture = await startFixture({ nodeId: "a", shutdownGraceMs: 50 });
+  fixture.cluster.topologyView = {
+    clusterId: "c1",
+    epoch: 1,
+    nodes: [nodeView("a", fixture.address)],
+    partitions: Array.from({ length: node.partitions.partitionCount }, () => ({
+      replicas: ["a"],
+      proposer: "a",
+    })),
+  };
+  // Without the deadline: the node has a clock of its own.
+  const execute = ({ operation, input, context: { operationId, retry } }: Execution): Promise<unknown> =>
+    node.run(operation, input, { operationId, retry: retry === true });
+  fixture.database.answer = execute;
+  return { ...fixture, execute };
+}
