@@ -16,11 +16,14 @@ import { Dispatcher } from "./dispatcher.js";
 import type { NativeValue } from "./marshalling.js";
 import { PartitionKeys } from "./partition-keys.js";
 import { purposeOf, tokenOfRequest, traitsOf } from "./request-route.js";
-import { fromWire, toWire, type Json } from "./request-shape.js";
+import { fromWire, statementOf, toWire, type Json } from "./request-shape.js";
 import type * as requests from "./requests.js";
 import { DEFAULT_RETRY_POLICY, type RetryPolicy } from "./retry-policy.js";
 import { followStream } from "./streams/follow-stream.js";
 import type * as streams from "./streams/stream-requests.js";
+import type { GetAction, TransactionOptions } from "./transactions/actions.js";
+import type { TransactionSender } from "./transactions/transaction-request.js";
+import { readTransaction, SqlTransaction, Transaction } from "./transactions/transaction.js";
 
 export interface CoveyClientOptions {
   /** gRPC addresses to begin with, "host:port": one is enough, a few survive the loss of one. */
@@ -48,6 +51,7 @@ export class CoveyClient {
   readonly #cluster: ClusterConnections;
   readonly #dispatcher: Dispatcher;
   readonly #partitionKeys: PartitionKeys;
+  readonly #transactionSender: TransactionSender;
   readonly #requestTimeoutMs: number;
   /** Operation ids are this and a count. */
   readonly #clientId = newId();
@@ -59,6 +63,7 @@ export class CoveyClient {
     const clock = options.clock ?? new SystemClock();
     this.#clock = clock;
     const random = options.random ?? systemRandom();
+    const retryPolicy = options.retryPolicy ?? DEFAULT_RETRY_POLICY;
     const attemptTimeoutMs = options.attemptTimeoutMs ?? 2_500;
     this.#requestTimeoutMs = options.requestTimeoutMs ?? 10_000;
     this.#cluster = new ClusterConnections({
@@ -73,10 +78,18 @@ export class CoveyClient {
       cluster: this.#cluster,
       clock,
       random,
-      retryPolicy: options.retryPolicy ?? DEFAULT_RETRY_POLICY,
+      retryPolicy,
       attemptTimeoutMs,
       requestsInFlightMax: options.requestsInFlightMax ?? 10_000,
     });
+    this.#transactionSender = {
+      clock,
+      random,
+      retryPolicy,
+      requestTimeoutMs: this.#requestTimeoutMs,
+      newOperationId: () => this.#newOperationId(),
+      send: (operation, input, call) => this.#send(operation, input, undefined, call),
+    };
     this.#partitionKeys = new PartitionKeys(clock, (tableName) =>
       this.#send("DescribeTable", { TableName: tableName }, undefined, {}),
     );
@@ -213,7 +226,7 @@ export class CoveyClient {
     texts: TemplateStringsArray,
     ...parameters: readonly NativeValue[]
   ): Promise<readonly requests.AnsweredItem[]> {
-    const input = { statement: texts.join("?"), ...(parameters.length > 0 && { parameters }) };
+    const input = statementOf(texts, parameters);
     const items: requests.AnsweredItem[] = [];
     let nextToken: string | undefined;
     do {
@@ -230,6 +243,31 @@ export class CoveyClient {
     options?: requests.CallOptions,
   ): Promise<requests.BatchExecuteStatementOutput> {
     return this.#run("BatchExecuteStatement", input, options);
+  }
+
+  /**
+   * Gathers actions on items in any tables, and commits all or none:
+   *
+   *     await client.transaction().put({ tableName: "orders", item }).delete({ tableName: "carts", key }).commit();
+   */
+  transaction(options: TransactionOptions = {}): Transaction {
+    return new Transaction(this.#transactionSender, options);
+  }
+
+  /** Like `transaction`, but gathers PartiQL statements. */
+  sqlTransaction(options: TransactionOptions = {}): SqlTransaction {
+    return new SqlTransaction(this.#transactionSender, options);
+  }
+
+  /**
+   * Reads up to 100 items as of one moment. Resolves to them in order, with `undefined` where there is none. Retries
+   * conflicts with writers; rejects with TransactionCanceledError if they persist, or if the items exceed 4 MB.
+   */
+  readTransaction(
+    gets: readonly GetAction[],
+    options: Pick<requests.CallOptions, "timeoutMs"> = {},
+  ): Promise<(requests.AnsweredItem | undefined)[]> {
+    return readTransaction(this.#transactionSender, gets, options.timeoutMs);
   }
 
   listStreams(
@@ -295,9 +333,9 @@ export class CoveyClient {
     operation: string,
     input: Json,
     token: number | undefined,
-    options: requests.CallOptions,
+    options: requests.CallOptions & { readonly retry?: boolean },
   ): Promise<Json> {
-    const { effect } = traitsOf(operation);
+    const { effect, isTransaction = false } = traitsOf(operation);
     const isWrite = effect === "write";
     const body = await this.#dispatcher.dispatch({
       operation,
@@ -305,7 +343,8 @@ export class CoveyClient {
       token,
       purpose: purposeOf(operation, input),
       operationId: isWrite ? (options.operationId ?? this.#newOperationId()) : undefined,
-      retry: isWrite && options.operationId !== undefined,
+      retry: isWrite && (options.retry ?? options.operationId !== undefined),
+      isTransaction,
       changesNothing: effect === "read",
       timeoutMs: options.timeoutMs ?? this.#requestTimeoutMs,
     });

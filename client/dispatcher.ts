@@ -33,6 +33,7 @@ export interface DispatchRequest {
   /** A write that may have been sent before, by another call with the same operation id. */
   readonly retry: boolean;
   readonly changesNothing: boolean;
+  readonly isTransaction: boolean;
   readonly timeoutMs: number;
 }
 
@@ -131,7 +132,10 @@ function isNodesTrouble(error: CoveyError): boolean {
 function finalError(request: DispatchRequest, last: CoveyError, doubt: CoveyError | undefined): CoveyError {
   // An answer about the request itself stands, whatever came before: it tells what the request met.
   const isAnswer = last.outcome === "none" && !isNodesTrouble(last) && last.code !== "ThrottlingException";
-  if (isAnswer) return last;
+  // But of a transaction only a cancellation rules out that an earlier attempt commits (T11, T12).
+  const leavesDoubt =
+    doubt !== undefined && request.isTransaction && last.code !== "TransactionCanceledException";
+  if (isAnswer && !leavesDoubt) return last;
   if (!doubt) {
     // Of what an earlier call with the same operation id did, the refusal of this one says nothing (R11).
     const refusal = request.retry ? refusalOfRetry(last) : last;

@@ -18,15 +18,68 @@ export class ConditionalCheckFailedError extends CoveyError {
   }
 }
 
+/** Why one action or statement of a transaction failed. */
+export interface ActionFailure {
+  /** Its position in the transaction, from 0. */
+  readonly index: number;
+  /**
+   * DynamoDB's name of the reason: "ConditionalCheckFailed", "DuplicateItem", "ValidationError",
+   * "ItemCollectionSizeLimitExceeded", "TransactionConflict" or "ThrottlingError".
+   */
+  readonly code: string;
+  readonly message?: string;
+  /**
+   * The item whose condition failed, when `returnValuesOnConditionCheckFailure` asked for it. It may be missing if
+   * a response was lost (the cluster remembers a cancellation without its items), or if such items exceed 4 MB.
+   */
+  readonly item?: Record<string, NativeValue>;
+}
+
+/** The transaction failed because of some of its actions. Nothing was changed. */
+export class TransactionCanceledError extends CoveyError {
+  /** The actions that failed, in order. */
+  readonly failures: readonly ActionFailure[] = failuresIn(this.details);
+
+  /** Only conflicts or throttling were in the way: the same transaction may succeed later. */
+  get isTransient(): boolean {
+    const { failures } = this;
+    return (
+      failures.length > 0 &&
+      failures.every(({ code }) => code === "TransactionConflict" || code === "ThrottlingError")
+    );
+  }
+}
+
+function failuresIn(details: CoveyError["details"]): ActionFailure[] {
+  const reasons = (details?.["CancellationReasons"] ?? []) as {
+    Code: string;
+    Message?: string;
+    Item?: Item;
+  }[];
+  return reasons
+    .map(({ Code: code, Message: message, Item: item }, index) => ({
+      index,
+      code,
+      ...(message !== undefined && { message }),
+      ...(item && { item: unmarshalItem(item) }),
+    }))
+    .filter(({ code }) => code !== "None");
+}
+
 /**
  * The write may have taken effect, or may yet do so: nobody can tell. The client has already repeated it where that was
- * safe. Read to find out, or send the write again with the same `operationId`.
+ * safe. Read to find out, or send the write again with the same `operationId`, or commit the transaction again.
  */
 export class UnknownOutcomeError extends CoveyError {
   constructor(message: string, cause: unknown, code: ErrorCode = "InternalServerError") {
     super(code, message, { outcome: "unknown", cause });
   }
 }
+
+const CLASSES: Partial<Record<ErrorCode, typeof CoveyError>> = {
+  ConditionalCheckFailedException: ConditionalCheckFailedError,
+  TransactionCanceledException: TransactionCanceledError,
+};
 
 /** What a reply or the trailing metadata of a call says went wrong. */
 export function errorFromMessage(message: covey.v1.Error.$Properties): CoveyError {
@@ -36,9 +89,7 @@ export function errorFromMessage(message: covey.v1.Error.$Properties): CoveyErro
     ? (JSON.parse(Buffer.from(message.details).toString("utf8")) as Record<string, unknown>)
     : undefined;
   const options = { outcome, ...(details && { details }) };
-  return code === "ConditionalCheckFailedException"
-    ? new ConditionalCheckFailedError(code, message.message ?? "", options)
-    : new CoveyError(code, message.message ?? "", options);
+  return new (CLASSES[code] ?? CoveyError)(code, message.message ?? "", options);
 }
 
 /**

@@ -2,9 +2,16 @@
 export { CoveyError, type ErrorCode, type Outcome } from "../core/errors.js";
 export { CoveyClient, type CoveyClientOptions } from "./covey-client.js";
 export { DecimalNumber } from "./decimal-number.js";
-export { ConditionalCheckFailedError, UnknownOutcomeError } from "./errors.js";
+export {
+  ConditionalCheckFailedError,
+  TransactionCanceledError,
+  UnknownOutcomeError,
+  type ActionFailure,
+} from "./errors.js";
 export type { NativeItem, NativeNumber, NativeValue } from "./marshalling.js";
 export type * from "./requests.js";
 export { DEFAULT_RETRY_POLICY, type RetryPolicy } from "./retry-policy.js";
 export { StreamConsumer, type ConsumerOptions, type ConsumerFigures } from "./streams/consumer.js";
 export type * from "./streams/stream-requests.js";
+export type * from "./transactions/actions.js";
+export type { SqlTransaction, Transaction } from "./transactions/transaction.js";

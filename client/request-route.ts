@@ -21,6 +21,8 @@ interface Traits {
    * tables or their settings and is not.
    */
   readonly effect: "read" | "write" | "definition";
+  /** A write of several items, all or none. */
+  readonly isTransaction?: true;
   /** The member that holds the item's key, or the key condition. */
   readonly key?: "Item" | "Key" | "KeyConditionExpression";
 }
@@ -30,10 +32,11 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   UpdateItem: { effect: "write", key: "Key" },
   DeleteItem: { effect: "write", key: "Key" },
   BatchWriteItem: { effect: "write" },
-  TransactWriteItems: { effect: "write" },
+  TransactWriteItems: { effect: "write", isTransaction: true },
   // Some statements only read, which does no harm here.
   ExecuteStatement: { effect: "write" },
   BatchExecuteStatement: { effect: "write" },
+  ExecuteTransaction: { effect: "write", isTransaction: true },
   GetItem: { effect: "read", key: "Key" },
   Query: { effect: "read", key: "KeyConditionExpression" },
   Scan: { effect: "read" },

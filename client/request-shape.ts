@@ -40,6 +40,14 @@ const BY_NAME: ReadonlySet<string> = new Set([
   "GlobalSecondaryIndexes",
 ]);
 
+/** The PartiQL statement of a tagged template, in the client's form. */
+export function statementOf(
+  texts: TemplateStringsArray,
+  parameters: readonly NativeValue[],
+): { readonly statement: string; readonly parameters?: readonly NativeValue[] } {
+  return { statement: texts.join("?"), ...(parameters.length > 0 && { parameters }) };
+}
+
 /** The request as DynamoDB JSON. Throws TypeError for values that cannot be stored. */
 export function toWire(input: object): Json {
   const wire: Json = {};

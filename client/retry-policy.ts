@@ -41,9 +41,18 @@ const PASSING: ReadonlySet<ErrorCode> = new Set([
 
 /** How long to wait before the next attempt, in milliseconds; `undefined`: give up. */
 export function retryDelayMs(policy: RetryPolicy, failed: FailedAttempt, random: Random): number | undefined {
-  const { error, attempt, repeatable, remainingMs } = failed;
+  const { error, repeatable } = failed;
   if (!PASSING.has(error.code)) return undefined;
   if (error.outcome === "unknown" && !repeatable) return undefined;
+  return backoffMs(policy, failed, random);
+}
+
+/** The delay after a failure that is worth a retry, in milliseconds; `undefined`: attempts or time are used up. */
+export function backoffMs(
+  policy: RetryPolicy,
+  { attempt, remainingMs }: Pick<FailedAttempt, "attempt" | "remainingMs">,
+  random: Random,
+): number | undefined {
   if (attempt >= policy.attemptsMax) return undefined;
   const bound = Math.min(policy.delayMsMax, policy.delayMsMin * 2 ** (attempt - 1));
   const delayMs = nextBetween(random, 0, bound);

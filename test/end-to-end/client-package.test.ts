@@ -50,6 +50,10 @@ describe("the package covey-client, installed in an empty folder", () => {
       await run(process.execPath, ...COMPILER, "example.ts");
       printed.push(await run(process.execPath, "example.js"));
     }
-    expect(printed).toEqual(["The beans are up\n1\nthis message exists\n", "INSERT The beans are up\n"]);
+    expect(printed).toEqual([
+      "The beans are up\n1\nthis message exists\n",
+      "INSERT The beans are up\n",
+      "1 ConditionalCheckFailed The beans are up\n1 Already?\n",
+    ]);
   });
 });

@@ -1,0 +1,88 @@
+/**
+ * One transaction over all its retries, of which there are two kinds. The dispatcher repeats an operation whose outcome is
+ * unknown, under the same id. A transaction that was canceled by a conflict or by throttling needs a new operation id, since
+ * the cluster may remember the refusal of the old one (T12). The token in the input never changes, so at most one of
+ * all these takes effect (T11).
+ */
+import type { Clock } from "../../core/clock.js";
+import { CoveyError } from "../../core/errors.js";
+import type { Random } from "../../core/random.js";
+import { TransactionCanceledError, UnknownOutcomeError } from "../errors.js";
+import type { Json } from "../request-shape.js";
+import { backoffMs, type RetryPolicy } from "../retry-policy.js";
+
+/** What transactions need of their client. */
+export interface TransactionSender {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly retryPolicy: RetryPolicy;
+  readonly requestTimeoutMs: number;
+  newOperationId(): string;
+  /** Dispatches one operation, DynamoDB JSON in and out. `retry`: an earlier call may have taken effect. */
+  send(
+    operation: string,
+    input: Json,
+    options: { readonly operationId: string; readonly retry: boolean; readonly timeoutMs: number },
+  ): Promise<Json>;
+}
+
+interface Call {
+  readonly operation: string;
+  /** DynamoDB JSON. */
+  readonly input: Json;
+  /** The caller chose the token, and may have used it before. */
+  readonly mayBeRepeat?: boolean;
+}
+
+export class TransactionRequest {
+  readonly #sender: TransactionSender;
+  readonly #call: Call;
+  /** The operation whose outcome is unknown: the next run asks about it again. */
+  #unsettledId: string | undefined;
+
+  constructor(sender: TransactionSender, call: Call) {
+    this.#sender = sender;
+    this.#call = call;
+  }
+
+  /** Resolves to the response in DynamoDB JSON. Rejects with CoveyError; then it may be run again. */
+  async run(timeoutMs = this.#sender.requestTimeoutMs): Promise<Json> {
+    const { clock, random, retryPolicy } = this.#sender;
+    const deadlineMs = clock.monotonicMs() + timeoutMs;
+    const remainingMs = (): number => deadlineMs - clock.monotonicMs();
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.#send(remainingMs());
+      } catch (error) {
+        if (!(error instanceof TransactionCanceledError && error.isTransient)) throw error;
+        const delayMs = backoffMs(retryPolicy, { attempt, remainingMs: remainingMs() }, random);
+        if (delayMs === undefined) throw error;
+        await new Promise<void>((resolve) => clock.after(delayMs, resolve));
+        if (remainingMs() <= 0) throw error;
+      }
+    }
+  }
+
+  async #send(timeoutMs: number): Promise<Json> {
+    const { operation, input, mayBeRepeat = false } = this.#call;
+    const isUnsettled = this.#unsettledId !== undefined;
+    const operationId = this.#unsettledId ?? this.#sender.newOperationId();
+    try {
+      return await this.#sender.send(operation, input, {
+        operationId,
+        retry: isUnsettled || mayBeRepeat,
+        timeoutMs,
+      });
+    } catch (error) {
+      if (!(error instanceof CoveyError)) throw error;
+      if (error.outcome === "unknown") this.#unsettledId = operationId;
+      else if (error instanceof TransactionCanceledError) this.#unsettledId = undefined;
+      else if (isUnsettled)
+        throw new UnknownOutcomeError(
+          `an earlier commit may have taken effect, and this one was refused: ${error.message}`,
+          error,
+        );
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,192 @@
+// The client against a real database behind a real gRPC server. Faults strike between the two.
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import {
+  CoveyClient,
+  CoveyError,
+  TransactionCanceledError,
+  UnknownOutcomeError,
+  type TransactionOptions,
+} from "../../client/index.js";
+import { throttled, unknownOutcome } from "../../core/errors.js";
+import { canceled } from "../../database/operations/transactions/cancellation.js";
+import { startDatabaseFixture, type DatabaseFixture } from "../node/grpc/database-fixture.js";
+
+const tableName = "accounts";
+const ATTEMPTS = 4;
+/** The request is carried out, but its response does not arrive. */
+const LOST = unknownOutcome(0, "lost");
+
+const at = (id: string) => ({ tableName, key: { id } });
+const cancellation = (...codes: string[]) => canceled(codes.map((Code) => ({ Code })));
+const always = (fault: CoveyError) => Array.from({ length: ATTEMPTS }, () => fault);
+
+describe("the client's transactions", () => {
+  let node: DatabaseFixture;
+  let client: CoveyClient;
+
+  const connect = (attemptsMax: number, delayMsMax: number) =>
+    new CoveyClient({
+      endpoints: [node.address],
+      attemptTimeoutMs: 60_000,
+      requestTimeoutMs: 120_000,
+      retryPolicy: { attemptsMax, delayMsMin: 1, delayMsMax },
+    });
+
+  beforeEach(async () => {
+    node = await startDatabaseFixture();
+    client = connect(ATTEMPTS, 2);
+    for (const id of ["a", "b"]) await client.putItem({ tableName, item: { id, balance: 100 } });
+  });
+
+  afterEach(async () => {
+    client.close();
+    await node.stop();
+  });
+
+  /** The next requests fail, one with each fault. */
+  function inject(...faults: CoveyError[]): void {
+    node.database.answer = async (execution) => {
+      const fault = faults.shift();
+      if (fault === undefined) return await node.execute(execution);
+      if (fault === LOST) await node.execute(execution);
+      throw fault;
+    };
+  }
+
+  /** The commits that arrived; operations and tokens are named by the position of their first use. */
+  function sent() {
+    const commits = node.database.executions.filter(({ input }) => "ClientRequestToken" in input);
+    const numbered = (values: unknown[]) => values.map((value) => values.indexOf(value));
+    return {
+      operations: numbered(commits.map(({ context }) => context.operationId)),
+      tokens: numbered(commits.map(({ input }) => input["ClientRequestToken"])),
+      retries: commits.map(({ context }) => context.retry),
+    };
+  }
+
+  function transfer(options?: TransactionOptions) {
+    const add = (n: number) => ({
+      updateExpression: "ADD balance :n",
+      expressionAttributeValues: { ":n": n },
+    });
+    return client
+      .transaction(options)
+      .update({ ...at("a"), ...add(-1) })
+      .update({ ...at("b"), ...add(1) });
+  }
+
+  function sqlTransfer(options?: TransactionOptions) {
+    return client.sqlTransaction(options).sql`UPDATE accounts SET balance = balance - ${1} WHERE id = ${"a"}`
+      .sql`UPDATE accounts SET balance = balance + 1 WHERE id = 'b'`;
+  }
+
+  const balances = async () =>
+    (await client.readTransaction([at("a"), at("b")])).map((item) => item?.["balance"]);
+
+  it("commit actions of every kind, as they were when they were added", async () => {
+    const item = { id: "c", large: 2n ** 70n };
+    const expressionAttributeNames = { "#n": "balance" };
+    const transaction = client
+      .transaction()
+      .put({ tableName, item })
+      .delete(at("a"))
+      .conditionCheck({ ...at("b"), conditionExpression: "attribute_exists(#n)", expressionAttributeNames });
+    expressionAttributeNames["#n"] = "other";
+    await transaction.commit();
+    expect(await client.readTransaction(["c", "a", "b"].map(at))).toEqual([
+      item,
+      undefined,
+      { id: "b", balance: 100 },
+    ]);
+    expect(() => transaction.delete(at("b"))).toThrow(TypeError);
+  });
+
+  it("say which action failed, even with a large item, and do not retry", async () => {
+    const item = { id: "c", note: "x".repeat(300_000) };
+    await client.putItem({ tableName, item });
+    const commit = transfer({ returnValuesOnConditionCheckFailure: "ALL_OLD" })
+      .conditionCheck({ ...at("c"), conditionExpression: "attribute_not_exists(id)" })
+      .commit();
+    await expect(commit).rejects.toBeInstanceOf(TransactionCanceledError);
+    await expect(commit).rejects.toMatchObject({
+      outcome: "none",
+      failures: [{ index: 2, code: "ConditionalCheckFailed", item }],
+    });
+    expect(sent().operations).toEqual([0]);
+    expect(await balances()).toEqual([100, 100]);
+  });
+
+  it("read by statements, and retry reads that conflict", async () => {
+    inject(cancellation("TransactionConflict", "None"));
+    expect(await balances()).toEqual([100, 100]);
+    const read = client.sqlTransaction().sql`SELECT * FROM accounts WHERE id = ${"it's"}`
+      .sql`SELECT balance FROM accounts WHERE id = ${"a"}`;
+    expect(await read.commit()).toEqual([undefined, { balance: 100 }]);
+  });
+
+  it("all commit once when they contend for the same items", async () => {
+    client.close();
+    client = connect(200, 50);
+    await Promise.all(Array.from({ length: 10 }, () => transfer().commit()));
+    expect(await balances()).toEqual([90, 110]);
+    expect(new Set(sent().operations).size).toBeGreaterThan(10);
+  });
+
+  describe.each([
+    ["actions", transfer],
+    ["statements", sqlTransfer],
+  ])("of %s", (_, begin) => {
+    it("retry a cancellation as a new operation, and a lost response as the same", async () => {
+      inject(cancellation("None", "TransactionConflict"), cancellation("ThrottlingError", "None"), LOST);
+      await begin().commit();
+      expect(sent()).toEqual({
+        operations: [0, 1, 2, 2],
+        tokens: [0, 0, 0, 0],
+        retries: [false, false, false, true],
+      });
+      expect(await balances()).toEqual([99, 101]);
+    });
+
+    it("do not retry a conflict beside a failed condition", async () => {
+      inject(cancellation("TransactionConflict", "ConditionalCheckFailed"));
+      await expect(begin().commit()).rejects.toMatchObject({ isTransient: false });
+    });
+
+    it("give up on conflicts when the policy says so", async () => {
+      inject(...always(cancellation("None", "TransactionConflict")));
+      await expect(begin().commit()).rejects.toMatchObject({ isTransient: true, failures: [{ index: 1 }] });
+      expect(sent().operations).toHaveLength(ATTEMPTS);
+    });
+
+    it.each([
+      throttled("tests"),
+      new CoveyError("ResourceNotFoundException", "no table"),
+      new CoveyError("TransactionInProgressException", "in progress"),
+    ])("stay unknown after $code, until a commit finds out", async (refusal) => {
+      const transaction = begin();
+      inject(LOST, ...always(refusal));
+      await expect(transaction.commit()).rejects.toBeInstanceOf(UnknownOutcomeError);
+      inject(...always(refusal));
+      await expect(transaction.commit()).rejects.toBeInstanceOf(UnknownOutcomeError);
+      inject();
+      await transaction.commit();
+      expect(new Set(sent().operations).size).toBe(1);
+      expect(sent().retries.lastIndexOf(false)).toBe(0);
+      expect(await balances()).toEqual([99, 101]);
+    });
+
+    it("fail for certain when every attempt was refused, unless the token may have been used", async () => {
+      inject(...always(throttled("tests")), ...always(throttled("tests")));
+      await expect(begin().commit()).rejects.toMatchObject({ code: "ThrottlingException", outcome: "none" });
+      await expect(begin({ clientRequestToken: "t" }).commit()).rejects.toBeInstanceOf(UnknownOutcomeError);
+    });
+
+    it("take effect once, however often they are committed", async () => {
+      const transaction = begin({ clientRequestToken: "t" });
+      await Promise.all([transaction.commit(), transaction.commit()]);
+      await begin({ clientRequestToken: "t" }).commit();
+      expect(sent().operations).toHaveLength(2);
+      expect(await balances()).toEqual([99, 101]);
+    });
+  });
+});
