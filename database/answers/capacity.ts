@@ -68,6 +68,23 @@ export function consumedCapacity(
   };
 }
 
+/** Transactions report every figure twice: also as ReadCapacityUnits or WriteCapacityUnits. */
+export function withKindOfUnits(capacity: ConsumedCapacity, kind: "Read" | "Write"): ConsumedCapacity {
+  const twice = <T extends Units>(units: T): T => ({
+    ...units,
+    [`${kind}CapacityUnits`]: units.CapacityUnits,
+  });
+  const byName = (indexes: Readonly<Record<string, Units>>): Record<string, Units> =>
+    Object.fromEntries(Object.entries(indexes).map(([name, units]) => [name, twice(units)]));
+  const { Table: table, LocalSecondaryIndexes: local, GlobalSecondaryIndexes: global } = capacity;
+  return {
+    ...twice(capacity),
+    ...(table && { Table: twice(table) }),
+    ...(local && { LocalSecondaryIndexes: byName(local) }),
+    ...(global && { GlobalSecondaryIndexes: byName(global) }),
+  };
+}
+
 /** A global index may be known to the partition that was written and not yet to this node: it has no name here. */
 function namedUnits(
   indexes: readonly TableIndex[],

@@ -9,6 +9,7 @@ import { validationError, type CoveyError } from "../../core/errors.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import type { ConditionNode, OperandNode } from "../expressions/syntax.js";
 import type { TableDefinition } from "../tables/table-definition.js";
+import { UnfitItemError } from "../tables/unfit-item.js";
 import type { StatementValues } from "./statement-values.js";
 
 export interface NamedItem {
@@ -51,7 +52,7 @@ export function refuseRepeatedKeys(
 }
 
 export function mistypedKey({ name }: KeyAttribute): CoveyError {
-  return validationError(
+  return new UnfitItemError(
     `Key attribute's data type should match its data type in table's schema: Key ${name}`,
   );
 }

@@ -9,6 +9,7 @@ import { validationError } from "../../core/errors.js";
 import { canonicalAttributes } from "../../core/items/item-codec.js";
 import type { ActionNode, ConditionNode } from "../expressions/syntax.js";
 import type { TableDefinition } from "../tables/table-definition.js";
+import { UnfitItemError } from "../tables/unfit-item.js";
 import { ExpressionWriter, type Substituted } from "./expression-writer.js";
 import { joinedByAnd, mistypedKey, namedItem, refuseRepeatedKeys, type NamedItem } from "./named-item.js";
 import type { ExistsStatement, ParsedStatement, WriteStatement } from "./statement.js";
@@ -94,7 +95,7 @@ function newItem(table: TableDefinition, value: AttributeValue): Item {
   for (const attribute of sort === undefined ? [partition] : [partition, sort]) {
     const value = attributeOf(item, attribute.name);
     if (value === undefined) {
-      throw validationError(`Key attribute should be present in the item: Key ${attribute.name}`);
+      throw new UnfitItemError(`Key attribute should be present in the item: Key ${attribute.name}`);
     }
     if (value[attribute.type] === undefined) throw mistypedKey(attribute);
   }
@@ -108,7 +109,7 @@ function writtenItem(
 ): NamedItem {
   const named = namedItem(table, where, values);
   if (named === undefined) {
-    throw validationError("Where clause does not contain a mandatory equality on all key attributes");
+    throw new UnfitItemError("Where clause does not contain a mandatory equality on all key attributes");
   }
   refuseRepeatedKeys(table, named.rest, values);
   return named;

@@ -82,7 +82,7 @@ export function addressOfLocalIndexKey(key: Uint8Array): LocalIndexAddress {
 }
 
 /** The record that holds the bytes of all items and local index entries with one partition key. */
-export function collectionKey(address: ItemAddress): Uint8Array {
+export function collectionKey(address: Collection): Uint8Array {
   return collectionWriter(address, COLLECTION_INDEX).key();
 }
 

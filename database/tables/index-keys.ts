@@ -25,6 +25,7 @@ import {
   SORT_KEY_BYTES_MAX,
   sortKeyTooLong,
 } from "./table-key.js";
+import { UnfitItemError } from "./unfit-item.js";
 
 /**
  * The table as the coordinator checks a write against it. A retry may have an earlier attempt that took effect before the table
@@ -122,7 +123,7 @@ export function checkUpdatedIndexKeys(table: TableDefinition, before: Item | und
 }
 
 export function refuseIndexKeyType({ name, type, indexName }: IndexKey, actual: AttributeType): never {
-  throw validationError(
+  throw new UnfitItemError(
     `One or more parameter values were invalid: Type mismatch for Index Key ${name} Expected: ${type} ` +
       `Actual: ${actual} IndexName: ${indexName}`,
   );

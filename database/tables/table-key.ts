@@ -17,6 +17,7 @@ import { tokenOf } from "../../core/token.js";
 import type { KeyAttribute, KeySchema } from "../expressions/expressions.js";
 import type { Collection, ItemAddress } from "../records/record-key.js";
 import type { TableDefinition } from "./table-definition.js";
+import { UnfitItemError } from "./unfit-item.js";
 
 export const PARTITION_KEY_BYTES_MAX = 2048;
 export const SORT_KEY_BYTES_MAX = 1024;
@@ -104,7 +105,7 @@ function keyValue(
 }
 
 export function keyMismatch(): CoveyError {
-  return validationError("The provided key element does not match the schema");
+  return new UnfitItemError("The provided key element does not match the schema");
 }
 
 function itemKeyMismatch(attribute: KeyAttribute, value: AttributeValue | undefined): CoveyError {
@@ -112,7 +113,7 @@ function itemKeyMismatch(attribute: KeyAttribute, value: AttributeValue | undefi
     value === undefined
       ? `Missing the key ${attribute.name} in the item`
       : `Type mismatch for key ${attribute.name} expected: ${attribute.type} actual: ${typeOf(value)}`;
-  return validationError(`One or more parameter values were invalid: ${what}`);
+  return new UnfitItemError(`One or more parameter values were invalid: ${what}`);
 }
 
 export function partitionKeyTooLong(): CoveyError {

@@ -314,6 +314,6 @@ function inProgress(isRetry = false): CoveyError {
 export function mismatch(): CoveyError {
   return new CoveyError(
     "IdempotentParameterMismatchException",
-    "Request parameters do not match those of an earlier request with the same client token",
+    "Specified idempotent token was used with different request parameters within the idempotency window",
   );
 }

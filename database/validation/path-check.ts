@@ -3,6 +3,7 @@ import { validationError } from "../../core/errors.js";
 import type { BoundUpdate, Path } from "../expressions/expressions.js";
 import { checkedIndexKeys, checkIndexKey, refuseIndexKeyType, type IndexKey } from "../tables/index-keys.js";
 import { keyNames, type TableDefinition } from "../tables/table-definition.js";
+import { UnfitItemError } from "../tables/unfit-item.js";
 
 /** Key attributes are scalars: nothing can be inside them. Throws ValidationException. */
 export function refusePathsIntoKeys(table: TableDefinition, paths: readonly Path[] | undefined): void {
@@ -22,7 +23,7 @@ export function refusePathsIntoKeys(table: TableDefinition, paths: readonly Path
 export function refuseKeyUpdates(table: TableDefinition, paths: readonly Path[] | undefined): void {
   for (const name of keyNames(table.key)) {
     if (paths?.some((path) => path[0] === name) === true) {
-      throw validationError(
+      throw new UnfitItemError(
         `One or more parameter values were invalid: Cannot update attribute ${name}. This attribute is part of the key`,
       );
     }

@@ -2,9 +2,9 @@
  * What an update expression sets may be no bigger than an item, even if an `if_not_exists` keeps it all out of the item:
  * the names of the targets and every value that stands for them, once for each use.
  */
-import { validationError } from "../../core/errors.js";
 import { ITEM_BYTES_MAX, utf8Size, valueSize } from "../../core/items/item-size.js";
 import type { BoundUpdate, UpdateValue } from "../expressions/expressions.js";
+import { UnfitItemError } from "../tables/unfit-item.js";
 
 /** Throws ValidationException. */
 export function checkStatementSize(update: BoundUpdate): void {
@@ -13,7 +13,7 @@ export function checkStatementSize(update: BoundUpdate): void {
     if (action.kind === "set") size += utf8Size(action.path[0] as string) + givenSize(action.value);
   }
   if (size > ITEM_BYTES_MAX) {
-    throw validationError("Item size to update has exceeded the maximum allowed size");
+    throw new UnfitItemError("Item size to update has exceeded the maximum allowed size");
   }
 }
 

@@ -9,9 +9,12 @@ import {
   DescribeTableCommand,
   DynamoDBServiceException,
   ExecuteStatementCommand,
+  GetItemCommand,
   PutItemCommand,
   QueryCommand,
   ScanCommand,
+  TransactGetItemsCommand,
+  TransactWriteItemsCommand,
   UpdateItemCommand,
   UpdateTableCommand,
   type DynamoDBClient,
@@ -30,9 +33,12 @@ const COMMANDS = {
   DeleteTable: DeleteTableCommand,
   DescribeTable: DescribeTableCommand,
   ExecuteStatement: ExecuteStatementCommand,
+  GetItem: GetItemCommand,
   PutItem: PutItemCommand,
   Query: QueryCommand,
   Scan: ScanCommand,
+  TransactGetItems: TransactGetItemsCommand,
+  TransactWriteItems: TransactWriteItemsCommand,
   UpdateItem: UpdateItemCommand,
   UpdateTable: UpdateTableCommand,
 };
@@ -54,8 +60,7 @@ export class SdkNode {
     this.client = sdkClient(`http://127.0.0.1:${endpoint.port}`, { maxAttempts: 1 });
   }
 
-  static async start(): Promise<SdkNode> {
-    const node = new SingleNode();
+  static async start(node = new SingleNode()): Promise<SdkNode> {
     const limits = { requestBytesMax: REQUEST_BYTES_MAX };
     return new SdkNode(node, await new Endpoint({ database: node.database, limits }).start());
   }

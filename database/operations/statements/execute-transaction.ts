@@ -1,4 +1,3 @@
-import type { Item } from "../../../core/items/attribute-value.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import type { ReturnConsumedCapacity } from "../../answers/capacity.js";
 import { jsonAnswer } from "../../answers/json-bytes.js";
@@ -10,16 +9,18 @@ import type {
   SelectStatement,
   WriteStatement,
 } from "../../partiql/statement.js";
-import { writeActionOf, type WriteAction } from "../../partiql/write-action.js";
+import { writeActionOf } from "../../partiql/write-action.js";
+import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import type { Operation, Services } from "../operation.js";
-import { canceled, type CancellationReason } from "../transactions/cancellation.js";
+import { canceled, NO_REASON, placeOrCancel, type CancellationReason } from "../transactions/cancellation.js";
 import { transactGetItems } from "../transactions/transact-get-items.js";
-import { transactWriteItems } from "../transactions/transact-write-items.js";
-import { itemSelection } from "./select.js";
-import { inPartiqlWords } from "./statement-error.js";
+import { placeAction, runTransaction, type TransactionWrite } from "../transactions/transact-write-items.js";
+import { ACTIONS_MAX, CLIENT_REQUEST_TOKEN } from "../transactions/transaction-members.js";
+import { transactionGetOf } from "./select.js";
+import { atStatement, inPartiqlWords } from "./statement-error.js";
 import { canonicalParameters, PARAMETERS, STATEMENT, tablesOfStatements } from "./statement-members.js";
 
 interface TransactStatement {
@@ -34,8 +35,13 @@ interface ExecuteTransactionRequest {
   readonly ReturnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
-const STATEMENTS_MAX = 100;
-const TOKEN_LENGTH_MAX = 36;
+/** A statement that was parsed, and whose table was found. */
+interface Resolved extends TransactStatement {
+  readonly parsed: ParsedStatement;
+  readonly table: TableDefinition;
+}
+
+const NO_TABLE: CancellationReason = { Code: "ResourceNotFound", Message: "Requested resource not found" };
 
 /** Statements as one transaction: all of them read, or all of them write or check. */
 export const executeTransaction: Operation<ExecuteTransactionRequest> = {
@@ -45,14 +51,14 @@ export const executeTransaction: Operation<ExecuteTransactionRequest> = {
       kind: "list",
       required: true,
       lengthMin: 1,
-      lengthMax: STATEMENTS_MAX,
+      lengthMax: ACTIONS_MAX,
       of: structure("ParameterizedStatement", {
         Statement: STATEMENT,
         Parameters: PARAMETERS,
         ReturnValuesOnConditionCheckFailure: members.RETURN_VALUES_ON_FAILURE,
       }),
     },
-    ClientRequestToken: { kind: "string", lengthMin: 1, lengthMax: TOKEN_LENGTH_MAX },
+    ClientRequestToken: CLIENT_REQUEST_TOKEN,
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
   }),
   tablesIn: ({ TransactStatements: statements }) =>
@@ -62,69 +68,91 @@ export const executeTransaction: Operation<ExecuteTransactionRequest> = {
 
   run: (request, context, services) =>
     inPartiqlWords(async () => {
-      const parsed = request.TransactStatements.map(({ Statement: text }) => parseStatement(text));
-      const reads = parsed.filter(({ statement }) => statement.kind === "select");
-      if (reads.length === parsed.length) return await read(request, context, services);
-      if (reads.length === 0) return await write(request, context, services);
-      throw validationError("Transactions with both read and write operations are not supported");
+      const statements = await resolve(request.TransactStatements, services);
+      statements.forEach(({ parsed }, i) => atStatement(i, () => refuseReturning(parsed)));
+      const reads = statements.filter(({ parsed }) => parsed.statement.kind === "select");
+      if (reads.length === statements.length) return await read(request, statements, context, services);
+      if (reads.length === 0) return await write(request, statements, context, services);
+      throw validationError(
+        "ExecuteTransaction API does not support both read and write operations in the same request.",
+      );
     }),
 };
 
-async function read(
-  { TransactStatements: statements, ReturnConsumedCapacity }: ExecuteTransactionRequest,
-  context: RequestContext,
+/** Unlike in TransactWriteItems, a missing table cancels the transaction. */
+async function resolve(
+  statements: readonly TransactStatement[],
   services: Services,
-): Promise<Uint8Array> {
-  const selections = await Promise.all(
-    statements.map(({ Statement: text, Parameters: parameters }) => {
-      const parsed = parseStatement(text) as ParsedStatement<SelectStatement>;
-      return itemSelection(
-        { parsed, owner: { text, parameters: canonicalParameters(parameters) } },
-        services,
-      );
-    }),
-  );
-  const TransactItems = selections.map(({ get }) => ({ Get: get }));
-  const body = await transactGetItems.run(
-    { TransactItems, ...(ReturnConsumedCapacity !== undefined && { ReturnConsumedCapacity }) },
-    context,
-    services,
-  );
-  const { Responses, ...more } = JSON.parse(Buffer.from(body).toString("utf8")) as {
-    readonly Responses: readonly { readonly Item?: Item }[];
-  };
-  const shown = Responses.map(({ Item: item }, i) =>
-    item === undefined ? {} : { Item: selections[i]!.show(item) },
-  );
-  return jsonAnswer({ Responses: shown, ...more });
+): Promise<readonly Resolved[]> {
+  const parsed = statements.map(({ Statement: text }, i) => atStatement(i, () => parseStatement(text)));
+  let tables = parsed.map((one) => tableOf(one, services));
+  if (tables.includes(undefined)) {
+    // It may have been made through another node a moment ago.
+    await services.tables.refresh();
+    tables = parsed.map((one) => tableOf(one, services));
+  }
+  if (tables.includes(undefined)) throw canceled(tables.map((table) => (table ? NO_REASON : NO_TABLE)));
+  return statements.map((one, i) => ({ ...one, parsed: parsed[i]!, table: tables[i]! }));
 }
 
-async function write(
-  { TransactStatements: statements, ...more }: ExecuteTransactionRequest,
-  context: RequestContext,
-  services: Services,
-): Promise<Uint8Array> {
-  const actions = statements.map((one) => actionOf(one, services));
+function tableOf({ statement }: ParsedStatement, { tables }: Services): TableDefinition | undefined {
   try {
-    return await transactWriteItems.run({ TransactItems: actions, ...more }, context, services);
+    return tables.usable(tableNameOf(statement.table));
   } catch (error) {
-    if (!(error instanceof CoveyError) || error.code !== "TransactionCanceledException") throw error;
-    const reasons = error.details!["CancellationReasons"] as readonly CancellationReason[];
-    throw canceled(reasons.map((reason, i) => inPartiqlTerms(reason, actions[i]!)));
+    if (error instanceof CoveyError && error.code === "ResourceNotFoundException") return undefined;
+    throw error;
   }
 }
 
-function actionOf(
-  { Statement: text, Parameters, ReturnValuesOnConditionCheckFailure: onFailure }: TransactStatement,
-  { tables }: Services,
-): WriteAction {
-  const parsed = parseStatement(text) as ParsedStatement<WriteStatement | ExistsStatement>;
-  const table = tables.usable(tableNameOf(parsed.statement.table));
-  return writeActionOf(parsed, table, { parameters: canonicalParameters(Parameters), onFailure });
+function refuseReturning({ statement }: ParsedStatement): void {
+  if ("returns" in statement && statement.returns !== "NONE")
+    throw validationError("RETURNING clause is not supported in ExecuteTransaction.");
+}
+
+async function read(
+  { ReturnConsumedCapacity }: ExecuteTransactionRequest,
+  statements: readonly Resolved[],
+  context: RequestContext,
+  services: Services,
+): Promise<Uint8Array> {
+  const gets = placeOrCancel(statements, ({ parsed, table, Parameters }, i) =>
+    atStatement(i, () =>
+      transactionGetOf(parsed as ParsedStatement<SelectStatement>, table, canonicalParameters(Parameters)),
+    ),
+  );
+  const TransactItems = gets.map((Get) => ({ Get }));
+  return await transactGetItems.run({ TransactItems, ReturnConsumedCapacity }, context, services);
+}
+
+async function write(
+  request: ExecuteTransactionRequest,
+  statements: readonly Resolved[],
+  context: RequestContext,
+  services: Services,
+): Promise<Uint8Array> {
+  const writes = placeOrCancel(statements, (one, i) => atStatement(i, () => place(one, context, services)));
+  try {
+    const { ConsumedCapacity } = await runTransaction(request, writes, context, services);
+    return jsonAnswer({ Responses: [], ConsumedCapacity });
+  } catch (error) {
+    if (!(error instanceof CoveyError) || error.code !== "TransactionCanceledException") throw error;
+    const reasons = error.details!["CancellationReasons"] as readonly CancellationReason[];
+    throw canceled(reasons.map((reason, i) => inPartiqlTerms(reason, statements[i]!)));
+  }
+}
+
+function place(
+  { parsed, table, Parameters, ReturnValuesOnConditionCheckFailure: onFailure }: Resolved,
+  context: RequestContext,
+  services: Services,
+): TransactionWrite {
+  const options = { parameters: canonicalParameters(Parameters), onFailure };
+  const action = writeActionOf(parsed as ParsedStatement<WriteStatement | ExistsStatement>, table, options);
+  return placeAction(action, context, services);
 }
 
 /** An INSERT only fails because the item is there. */
-function inPartiqlTerms(reason: CancellationReason, action: WriteAction): CancellationReason {
-  if (!("Put" in action) || reason.Code !== "ConditionalCheckFailed") return reason;
+function inPartiqlTerms(reason: CancellationReason, { parsed }: Resolved): CancellationReason {
+  if (parsed.statement.kind !== "insert" || reason.Code !== "ConditionalCheckFailed") return reason;
   return { ...reason, Code: "DuplicateItem", Message: "Duplicate primary key exists in table" };
 }

@@ -9,7 +9,7 @@ import { jsonList, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
 import type { RequestContext } from "../../database.js";
 import { bindCondition, Substitutions } from "../../expressions/expressions.js";
 import type { Condition } from "../../expressions/condition.js";
-import type { ConditionNode } from "../../expressions/syntax.js";
+import type { ConditionNode, PathNode } from "../../expressions/syntax.js";
 import { ExpressionWriter } from "../../partiql/expression-writer.js";
 import { keyRangesOf, type KeyRanges } from "../../partiql/key-ranges.js";
 import { conjunctsOf, joinedByAnd, namedItem } from "../../partiql/named-item.js";
@@ -17,6 +17,7 @@ import type { OrderTerm, ParsedStatement, SelectStatement } from "../../partiql/
 import { valuesOf, type StatementValues } from "../../partiql/statement-values.js";
 import { schemaOf } from "../../tables/query-range.js";
 import { lastEvaluatedKey } from "../../tables/start-key.js";
+import type { TableDefinition } from "../../tables/table-definition.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import { bindRequestClauses, type ExpressionMembers } from "../../validation/request-clauses.js";
 import { tableNameOf } from "../../validation/table-name.js";
@@ -113,39 +114,41 @@ export async function selectItem(
 }
 
 /** A SELECT of one item as a request of that item. */
-export interface ItemSelection {
-  readonly get: ExpressionMembers & { readonly TableName: string; readonly Key: Item };
-  /** What the statement makes of the item that was got. */
-  readonly show: (item: Item) => Item;
-}
+type ItemGet = ExpressionMembers & { readonly TableName: string; readonly Key: Item };
 
-/** For a transaction, in which a SELECT must name an item and say nothing else. */
-export async function itemSelection(request: SelectRequest, services: Services): Promise<ItemSelection> {
-  const checked = checkedSelect(request.parsed, request.owner.parameters);
-  const selection = selectionOf(await readSource(pageMembers(request), services), checked);
-  if (selection !== undefined) return selection;
+/**
+ * For a transaction, in which a SELECT must name an item and say nothing else. There, as in DynamoDB, selected paths keep
+ * their places in the item.
+ */
+export function transactionGetOf(
+  parsed: ParsedStatement<SelectStatement>,
+  table: TableDefinition,
+  parameters: readonly AttributeValue[],
+): ItemGet {
+  const { index, paths } = parsed.statement;
+  if (index !== undefined) throw validationError("Reads on indices are not supported within transactions.");
+  const get = getOf(table, checkedSelect(parsed, parameters), paths);
+  if (get !== undefined) return get;
   throw validationError(
     "Select statements within ExecuteTransaction must specify the primary key in the where clause.",
   );
 }
 
 /** `undefined`: the statement does not name exactly one item. */
-function selectionOf(
-  { table, index }: ReadSource,
-  { where, values, paths }: CheckedSelect,
-): ItemSelection | undefined {
-  const named = index === undefined ? namedItem(table, where, values) : undefined;
+function getOf(
+  table: TableDefinition,
+  { where, values }: CheckedSelect,
+  paths: readonly PathNode[] | undefined,
+): ItemGet | undefined {
+  const named = namedItem(table, where, values);
   if (named === undefined || named.rest.length > 0) return undefined;
   const writer = new ExpressionWriter({});
-  const projection = paths?.projected.map((path) => writer.path(path)).join(", ");
+  const projection = paths?.map((path) => writer.path(path)).join(", ");
   return {
-    get: {
-      TableName: table.name,
-      Key: named.key,
-      ...(projection !== undefined && { ProjectionExpression: projection }),
-      ...writer.substituted,
-    },
-    show: (item) => paths?.show?.(item) ?? item,
+    TableName: table.name,
+    Key: named.key,
+    ...(projection !== undefined && { ProjectionExpression: projection }),
+    ...writer.substituted,
   };
 }
 
@@ -157,12 +160,13 @@ async function selectNamedItem(
   context: RequestContext,
   services: Services,
 ): Promise<SelectedItem | undefined> {
-  const selection = selectionOf(source, checked);
-  if (selection === undefined) return undefined;
+  const { paths } = checked;
+  const get = source.index === undefined ? getOf(source.table, checked, paths?.projected) : undefined;
+  if (get === undefined) return undefined;
   const { ConsistentRead, ReturnConsumedCapacity } = request;
   const body = await getItem.run(
     {
-      ...selection.get,
+      ...get,
       ...(ConsistentRead !== undefined && { ConsistentRead }),
       ...(ReturnConsumedCapacity !== undefined && { ReturnConsumedCapacity }),
     },
@@ -173,7 +177,7 @@ async function selectNamedItem(
     readonly Item?: Item;
     readonly ConsumedCapacity?: ConsumedCapacity;
   };
-  return { item: item && selection.show(item), capacity };
+  return { item: item && (paths?.show?.(item) ?? item), capacity };
 }
 
 function pageMembers({ parsed, ConsistentRead, ReturnConsumedCapacity }: SelectRequest): PageMembers {

@@ -3,6 +3,7 @@
  * the same sentences without them.
  */
 import { CoveyError } from "../../../core/errors.js";
+import { UnfitItemError } from "../../tables/unfit-item.js";
 
 const REWRITTEN: readonly (readonly [RegExp, string])[] = [
   [/^\d+ validation errors? detected: /, ""],
@@ -19,12 +20,26 @@ export async function inPartiqlWords<T>(run: () => Promise<T>): Promise<T> {
   try {
     return await run();
   } catch (error) {
-    if (!(error instanceof CoveyError) || error.code !== "ValidationException") throw error;
-    const message = REWRITTEN.reduce((text, [from, to]) => text.replace(from, to), error.message);
-    throw new CoveyError(error.code, message, {
-      outcome: error.outcome,
-      cause: error,
-      ...(error.details && { details: error.details }),
-    });
+    throw reworded(error, "");
   }
+}
+
+/** Checks the statement at `position` (from 0) of a transaction. Its ValidationExceptions name the position. */
+export function atStatement<T>(position: number, check: () => T): T {
+  try {
+    return check();
+  } catch (error) {
+    if (error instanceof UnfitItemError) throw error;
+    throw reworded(error, `Validation failed in TransactStatements[${position}]: `);
+  }
+}
+
+function reworded(error: unknown, prefix: string): unknown {
+  if (!(error instanceof CoveyError) || error.code !== "ValidationException") return error;
+  const message = REWRITTEN.reduce((text, [from, to]) => text.replace(from, to), error.message);
+  return new CoveyError(error.code, prefix + message, {
+    outcome: error.outcome,
+    cause: error,
+    ...(error.details && { details: error.details }),
+  });
 }

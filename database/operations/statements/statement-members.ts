@@ -4,8 +4,16 @@ import { CoveyError, validationError } from "../../../core/errors.js";
 import { canonicalValue } from "../../../core/items/item-codec.js";
 import { parseStatement } from "../../partiql/parser.js";
 import type { Shape } from "../../validation/shape.js";
+import { ACTIONS_MAX } from "../transactions/transaction-members.js";
 
-export const STATEMENT: Shape = { kind: "string", required: true, lengthMin: 1, lengthMax: 8192 };
+const STATEMENT_LENGTH_MAX = 8192;
+
+export const STATEMENT: Shape = {
+  kind: "string",
+  required: true,
+  lengthMin: 1,
+  lengthMax: STATEMENT_LENGTH_MAX,
+};
 export const PARAMETERS: Shape = { kind: "list", of: { kind: "value" }, lengthMin: 1 };
 
 /** Throws ValidationException. */
@@ -13,11 +21,12 @@ export function canonicalParameters(parameters: readonly unknown[] = []): readon
   return parameters.map(canonicalValue);
 }
 
-/** The tables of statements, as far as they are valid. */
+/** The tables of statements, as far as they are valid. Also for refused requests, so it parses no more than a request may have. */
 export function tablesOfStatements(texts: readonly unknown[]): readonly string[] {
-  const tables = texts.flatMap((text) => {
+  const tables = texts.slice(0, ACTIONS_MAX).flatMap((text) => {
+    if (typeof text !== "string" || text.length > STATEMENT_LENGTH_MAX) return [];
     try {
-      return typeof text === "string" ? [parseStatement(text).statement.table] : [];
+      return [parseStatement(text).statement.table];
     } catch (error) {
       if (error instanceof CoveyError) return [];
       throw error;

@@ -2,6 +2,7 @@
 import { CoveyError, type ErrorCode } from "../../../core/errors.js";
 import { decodeItem } from "../../../core/items/item-codec.js";
 import { decodeWriteResult } from "../../commands/write-result.js";
+import { UnfitItemError } from "../../tables/unfit-item.js";
 
 export interface CancellationReason {
   readonly Code: string;
@@ -10,7 +11,7 @@ export interface CancellationReason {
   readonly Item?: unknown;
 }
 
-const NONE: CancellationReason = { Code: "None" };
+export const NO_REASON: CancellationReason = { Code: "None" };
 
 /** The service names reasons differently from the errors of single operations. */
 const CODES: Partial<Record<ErrorCode, string>> = {
@@ -34,13 +35,32 @@ export function canceled(reasons: readonly CancellationReason[]): CoveyError {
   );
 }
 
+/** Checks every action with `place`. Throws its errors, but TransactionCanceledException for those that are UnfitItemError. */
+export function placeOrCancel<Action, Placed>(
+  actions: readonly Action[],
+  place: (action: Action, position: number) => Placed,
+): readonly Placed[] {
+  const placed: Placed[] = [];
+  const reasons = actions.map((action, position) => {
+    try {
+      placed.push(place(action, position));
+      return NO_REASON;
+    } catch (error) {
+      if (!(error instanceof UnfitItemError)) throw error;
+      return { Code: "ValidationError", Message: error.message };
+    }
+  });
+  if (placed.length < actions.length) throw canceled(reasons);
+  return placed;
+}
+
 /** `result`: see write-result.ts; empty when it is not known. Throws CoveyError when it concerns the whole request. */
 export function reasonOf(result: Uint8Array): CancellationReason {
-  if (result.length === 0) return NONE;
+  if (result.length === 0) return NO_REASON;
   const decoded = decodeWriteResult(result);
   switch (decoded.kind) {
     case "written":
-      return NONE;
+      return NO_REASON;
     case "conditionFailed":
       return {
         Code: "ConditionalCheckFailed",
@@ -54,5 +74,3 @@ export function reasonOf(result: Uint8Array): CancellationReason {
     }
   }
 }
-
-export { NONE as NO_REASON };

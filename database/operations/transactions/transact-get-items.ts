@@ -1,8 +1,11 @@
-import { bytesToMapKey } from "../../../core/bytes.js";
-import { validationError } from "../../../core/errors.js";
 import { canonicalAttributes } from "../../../core/items/item-codec.js";
 import { partitionOfToken } from "../../../core/token.js";
-import { consumedCapacity, readUnits, type ReturnConsumedCapacity } from "../../answers/capacity.js";
+import {
+  consumedCapacity,
+  readUnits,
+  withKindOfUnits,
+  type ReturnConsumedCapacity,
+} from "../../answers/capacity.js";
 import { jsonList, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
 import type { FoundItem } from "../../commands/read-result.js";
 import { itemKey } from "../../records/record-key.js";
@@ -17,11 +20,17 @@ import {
   type ExpressionMembers,
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
-import { tableNameOf } from "../../validation/table-name.js";
 import { PROJECTION_PARAMETERS } from "../items/read-members.js";
 import type { Operation, Services } from "../operation.js";
-import { tablesOfActions } from "./action-tables.js";
-import { canceled, CONFLICT, NO_REASON } from "./cancellation.js";
+import { canceled, CONFLICT, NO_REASON, placeOrCancel } from "./cancellation.js";
+import {
+  ACTIONS_MAX,
+  refuseRepeatedItems,
+  requestOf,
+  tablesOfActions,
+  TRANSACTION_BYTES_MAX,
+  UNITS_FACTOR,
+} from "./transaction-members.js";
 
 interface Get extends ExpressionMembers {
   readonly TableName: string;
@@ -38,10 +47,12 @@ export interface TransactionGet extends ItemsRead {
   readonly table: TableDefinition;
 }
 
-const ITEMS_MAX = 100;
-const BYTES_MAX = 4 * 1024 * 1024;
-/** Transactional reads cost twice as much as strong ones. */
-const UNITS_FACTOR = 2;
+const GET = structure("Get", {
+  TableName: members.TABLE_NAME,
+  Key: members.REQUIRED_ATTRIBUTES,
+  ProjectionExpression: members.TEXT,
+  ExpressionAttributeNames: members.EXPRESSION_ATTRIBUTE_NAMES,
+});
 
 export const transactGetItems: Operation<TransactGetItemsRequest> = {
   name: "TransactGetItems",
@@ -51,17 +62,9 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
       kind: "list",
       required: true,
       lengthMin: 1,
-      lengthMax: ITEMS_MAX,
+      lengthMax: ACTIONS_MAX,
       of: structure("TransactGetItem", {
-        Get: {
-          ...structure("Get", {
-            TableName: members.TABLE_NAME,
-            Key: members.REQUIRED_ATTRIBUTES,
-            ProjectionExpression: members.TEXT,
-            ExpressionAttributeNames: members.EXPRESSION_ATTRIBUTE_NAMES,
-          }),
-          required: true,
-        },
+        Get: { ...GET, required: true },
       }),
     },
   }),
@@ -69,10 +72,8 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
   tablesIn: ({ TransactItems: items }) => tablesOfActions(items),
 
   async run(request, { deadlineMs, session, trace }, services) {
-    const gets = request.TransactItems.map(({ Get: get }) => place(get, services));
-    const keys = new Set(gets.map((get) => bytesToMapKey(get.keys[0]!)));
-    if (keys.size < gets.length)
-      throw validationError("Transaction request cannot include multiple operations on one item");
+    const gets = placeOrCancel(request.TransactItems, ({ Get: get }) => place(requestOf(get, GET), services));
+    refuseRepeatedItems(gets.flatMap(({ keys }) => keys));
     const options = { deadlineMs, session, trace };
     const read = await services.transactions.items.readTogether(gets, options);
     if ("steady" in read) throw canceled(read.steady.map(([isSteady]) => (isSteady ? NO_REASON : CONFLICT)));
@@ -86,7 +87,7 @@ function place(get: Get, { tables, partitions }: Services): TransactionGet {
   checkExpressionParameters(get, PROJECTION_PARAMETERS);
   const key = canonicalAttributes(get.Key);
   const { clauses, projection } = bindRequestClauses(get);
-  const table = tables.usable(tableNameOf(get.TableName));
+  const table = tables.usable(get.TableName);
   const address = addressOfKey(table, key);
   refusePathsIntoKeys(table, projection?.paths);
   const partition = partitionOfToken(address.token, partitions.partitionCount);
@@ -97,10 +98,10 @@ function refuseTooLarge(items: readonly (FoundItem | undefined)[]): void {
   let bytes = 0;
   const reasons = items.map((item) => {
     bytes += item?.size ?? 0;
-    if (bytes <= BYTES_MAX) return NO_REASON;
+    if (bytes <= TRANSACTION_BYTES_MAX) return NO_REASON;
     return { Code: "ValidationError", Message: "The items of the transaction exceed 4 MB" };
   });
-  if (bytes > BYTES_MAX) throw canceled(reasons);
+  if (bytes > TRANSACTION_BYTES_MAX) throw canceled(reasons);
 }
 
 function answer(
@@ -114,12 +115,12 @@ function answer(
     const cost = UNITS_FACTOR * readUnits(items[i]?.size ?? 0, { strong: true, least: 1 });
     units.set(table, (units.get(table) ?? 0) + cost);
   }
-  const capacities = Array.from(units, ([table, tableUnits]) =>
-    consumedCapacity(asked, { table, tableUnits }, meter.read),
-  );
+  const capacities = [...units]
+    .flatMap(([table, tableUnits]) => consumedCapacity(asked, { table, tableUnits }, meter.read) ?? [])
+    .map((capacity) => withKindOfUnits(capacity, "Read"));
   const responses = items.map((item) => splicedAnswer([["Item", item?.json]]));
   return splicedAnswer([
     ["Responses", jsonList(responses)],
-    ["ConsumedCapacity", capacities[0] === undefined ? undefined : jsonText(capacities)],
+    ["ConsumedCapacity", capacities.length === 0 ? undefined : jsonText(capacities)],
   ]);
 }

@@ -1,7 +1,14 @@
 import { bytesToMapKey } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
+import { itemSize } from "../../../core/items/item-size.js";
 import { partitionOfToken } from "../../../core/token.js";
-import { consumedCapacity, mergeIndexUnits, type ReturnConsumedCapacity } from "../../answers/capacity.js";
+import {
+  consumedCapacity,
+  mergeIndexUnits,
+  withKindOfUnits,
+  type ConsumedCapacity,
+  type ReturnConsumedCapacity,
+} from "../../answers/capacity.js";
 import {
   itemCollectionMetrics,
   type ItemCollectionMetrics,
@@ -14,14 +21,21 @@ import type { RequestContext } from "../../database.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure, type Shape } from "../../validation/shape.js";
-import { tableNameOf } from "../../validation/table-name.js";
 import { placeDelete } from "../items/delete-item.js";
 import { placePut } from "../items/put-item.js";
 import { placeUpdate } from "../items/update-item.js";
 import type { PlacedWrite, WriteRequest } from "../items/write-members.js";
 import type { Operation, Services } from "../operation.js";
-import { canceled, reasonOf } from "./cancellation.js";
-import { tablesOfActions } from "./action-tables.js";
+import { canceled, placeOrCancel, reasonOf } from "./cancellation.js";
+import {
+  ACTIONS_MAX,
+  CLIENT_REQUEST_TOKEN,
+  refuseRepeatedItems,
+  requestOf,
+  tablesOfActions,
+  TRANSACTION_BYTES_MAX,
+  UNITS_FACTOR,
+} from "./transaction-members.js";
 
 interface KeyedRequest extends WriteRequest {
   readonly Key: unknown;
@@ -34,11 +48,19 @@ interface TransactWriteItem {
   readonly Update?: KeyedRequest;
 }
 
-interface TransactWriteItemsRequest {
-  readonly TransactItems: readonly TransactWriteItem[];
+interface TransactionMembers {
   readonly ClientRequestToken?: string;
   readonly ReturnConsumedCapacity?: ReturnConsumedCapacity;
   readonly ReturnItemCollectionMetrics?: ReturnItemCollectionMetrics;
+}
+
+interface TransactWriteItemsRequest extends TransactionMembers {
+  readonly TransactItems: readonly TransactWriteItem[];
+}
+
+interface TransactionAnswer {
+  readonly ConsumedCapacity?: readonly ConsumedCapacity[];
+  readonly ItemCollectionMetrics?: Readonly<Record<string, readonly ItemCollectionMetrics[]>>;
 }
 
 /** One action of a transaction, checked. */
@@ -47,12 +69,6 @@ export interface TransactionWrite extends PlacedWrite {
   readonly isCheck: boolean;
 }
 
-const ACTIONS_MAX = 100;
-const BYTES_MAX = 4 * 1024 * 1024;
-const TOKEN_LENGTH_MAX = 36;
-/** Of each item: once to prepare, once to commit. */
-const UNITS_FACTOR = 2;
-
 const REQUIRED_TEXT: Shape = { kind: "string", required: true };
 const CONDITION = {
   TableName: members.TABLE_NAME,
@@ -60,104 +76,111 @@ const CONDITION = {
   ExpressionAttributeValues: members.EXPRESSION_ATTRIBUTE_VALUES,
   ReturnValuesOnConditionCheckFailure: members.RETURN_VALUES_ON_FAILURE,
 };
+const KEYED = { ...CONDITION, Key: members.REQUIRED_ATTRIBUTES, ConditionExpression: members.TEXT };
+const CHECK = structure("ConditionCheck", { ...KEYED, ConditionExpression: REQUIRED_TEXT });
+const PUT = structure("Put", {
+  ...CONDITION,
+  Item: members.REQUIRED_ATTRIBUTES,
+  ConditionExpression: members.TEXT,
+});
+const DELETE = structure("Delete", KEYED);
+const UPDATE = structure("Update", { ...KEYED, UpdateExpression: REQUIRED_TEXT });
 
 export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
   name: "TransactWriteItems",
   shape: structure("TransactWriteItemsInput", {
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
     ReturnItemCollectionMetrics: members.RETURN_ITEM_COLLECTION_METRICS,
-    ClientRequestToken: { kind: "string", lengthMin: 1, lengthMax: TOKEN_LENGTH_MAX },
+    ClientRequestToken: CLIENT_REQUEST_TOKEN,
     TransactItems: {
       kind: "list",
       required: true,
       lengthMin: 1,
       lengthMax: ACTIONS_MAX,
-      of: structure("TransactWriteItem", {
-        ConditionCheck: structure("ConditionCheck", {
-          ...CONDITION,
-          Key: members.REQUIRED_ATTRIBUTES,
-          ConditionExpression: REQUIRED_TEXT,
-        }),
-        Put: structure("Put", {
-          ...CONDITION,
-          Item: members.REQUIRED_ATTRIBUTES,
-          ConditionExpression: members.TEXT,
-        }),
-        Delete: structure("Delete", {
-          ...CONDITION,
-          Key: members.REQUIRED_ATTRIBUTES,
-          ConditionExpression: members.TEXT,
-        }),
-        Update: structure("Update", {
-          ...CONDITION,
-          Key: members.REQUIRED_ATTRIBUTES,
-          ConditionExpression: members.TEXT,
-          UpdateExpression: REQUIRED_TEXT,
-        }),
-      }),
+      of: structure("TransactWriteItem", { ConditionCheck: CHECK, Put: PUT, Delete: DELETE, Update: UPDATE }),
     },
   }),
 
   tablesIn: ({ TransactItems: items }) => tablesOfActions(items),
 
   async run(request, context, services) {
-    const writes = request.TransactItems.map((item) => place(item, context, services));
-    const names = { clientToken: request.ClientRequestToken, request: request.TransactItems };
-    const written = await runTransaction(writes, names, context, services);
-    return answer(request, writes, written, services);
+    const writes = placeOrCancel(request.TransactItems, (item) => placeAction(item, context, services));
+    return jsonAnswer(await runTransaction(request, writes, context, services));
   },
 };
 
-/** Does all writes or none. Answers what each did; `undefined`: the token says that it was done before. Throws CoveyError. */
+/** Does all writes or none, once for a token. Throws CoveyError. */
 export async function runTransaction(
+  request: TransactionMembers,
   writes: readonly TransactionWrite[],
-  names: { readonly clientToken: string | undefined; readonly request: unknown },
   context: RequestContext,
-  { partitions, transactions }: Services,
-): Promise<readonly Written[] | undefined> {
-  refuseUnfit(writes);
+  services: Services,
+): Promise<TransactionAnswer> {
+  const { partitions, transactions } = services;
+  refuseRepeatedItems(writes.map(({ command }) => command.key));
+  refuseTooLarge(writes);
+  const names = { clientToken: request.ClientRequestToken, request: writes.map(identityOf) };
   const actions = writes.map(({ address, isCheck, command }) => ({
     partition: partitionOfToken(address.token, partitions.partitionCount),
     action: { isCheck, write: command },
   }));
   const { isCommitted, results } = await transactions.write(actions, names, context);
   if (!isCommitted) throw canceled(results!.map(reasonOf));
-  return results?.map(decodeWriteResult).filter((result) => result.kind === "written");
+  const written = results?.map(decodeWriteResult).filter((result) => result.kind === "written");
+  return answer(request, writes, written, services);
 }
 
-function place(action: TransactWriteItem, context: RequestContext, services: Services): TransactionWrite {
+/** Checks an action as its single-item operation does. Throws CoveyError. */
+export function placeAction(
+  action: TransactWriteItem,
+  context: RequestContext,
+  services: Services,
+): TransactionWrite {
   const { ConditionCheck: check, Put: put, Delete: deletion, Update: update } = action;
   if ([check, put, deletion, update].filter((one) => one !== undefined).length !== 1)
     throw validationError("TransactItems can only contain one of Check, Put, Update or Delete");
-  if (put !== undefined) return { ...placePut(named(put), context, services), isCheck: false };
-  if (update !== undefined) return { ...placeUpdate(named(update), context, services), isCheck: false };
+  if (put !== undefined) return { ...placePut(requestOf(put, PUT), context, services), isCheck: false };
+  if (update !== undefined)
+    return { ...placeUpdate(requestOf(update, UPDATE), context, services), isCheck: false };
   return {
-    ...placeDelete(named((check ?? deletion)!), context, services),
+    ...placeDelete(requestOf((check ?? deletion)!, DELETE), context, services),
     isCheck: check !== undefined,
   };
 }
 
-function named<Request extends WriteRequest>(request: Request): Request {
-  return { ...request, TableName: tableNameOf(request.TableName) };
+/** What must be the same when a token is used again. */
+function identityOf({ table, isCheck, item, command }: TransactionWrite): unknown {
+  return sortedByName([table.name, command.kind, isCheck, command.failsWithItem, item, command.clauses]);
 }
 
-function refuseUnfit(writes: readonly TransactionWrite[]): void {
-  const keys = new Set(writes.map(({ command }) => bytesToMapKey(command.key)));
-  if (keys.size < writes.length)
-    throw validationError("Transaction request cannot include multiple operations on one item");
-  const bytes = writes.reduce((sum, { command }) => sum + (command.kind === "put" ? command.size : 0), 0);
-  if (bytes > BYTES_MAX) throw validationError("Transaction request cannot exceed 4 MB");
+/** A copy of JSON data. Some SDKs, such as Go's, send the members of a map in another order each time. */
+function sortedByName(value: unknown): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(sortedByName);
+  const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(entries.map(([name, member]) => [name, sortedByName(member)]));
 }
 
+/** Counts what the request carries: new items, keys and the values of expressions. */
+function refuseTooLarge(writes: readonly TransactionWrite[]): void {
+  let bytes = 0;
+  for (const { item, command } of writes)
+    bytes +=
+      (command.kind === "put" ? command.size : itemSize(item)) + itemSize(command.clauses.values ?? {});
+  if (bytes > TRANSACTION_BYTES_MAX)
+    throw validationError(`Transaction payload size cannot exceed 4MB. Payload Size: ${bytes}`);
+}
+
+/** `written` is `undefined` when the token says that the transaction was done before. */
 function answer(
-  request: TransactWriteItemsRequest,
+  request: TransactionMembers,
   writes: readonly TransactionWrite[],
   written: readonly Written[] | undefined,
   { meter }: Services,
-): Uint8Array {
+): TransactionAnswer {
   const byTable = new Map<TableDefinition, number[]>();
   for (const [i, { table }] of writes.entries()) byTable.set(table, [...(byTable.get(table) ?? []), i]);
-  const capacities: unknown[] = [];
+  const capacities: ConsumedCapacity[] = [];
   const metrics = new Map<string, ItemCollectionMetrics[]>();
   for (const [table, positions] of byTable) {
     const done = written && positions.map((i) => written[i]!);
@@ -171,15 +194,20 @@ function answer(
       { table, tableUnits, indexUnits },
       count,
     );
-    if (capacity !== undefined) capacities.push(capacity);
-    const made = positions.flatMap((i) => {
-      const collection = { key: writes[i]!.item, schema: table.key, bytes: written?.[i]!.collectionBytes };
-      return itemCollectionMetrics(request.ReturnItemCollectionMetrics, collection) ?? [];
-    });
-    if (made.length > 0) metrics.set(table.name, made);
+    if (capacity !== undefined)
+      capacities.push(withKindOfUnits(capacity, written === undefined ? "Read" : "Write"));
+    // The last action in a collection knows its size.
+    const collections = new Map<string, ItemCollectionMetrics>();
+    for (const i of positions) {
+      const { item: key, address } = writes[i]!;
+      const collection = { key, schema: table.key, bytes: written?.[i]!.collectionBytes };
+      const made = itemCollectionMetrics(request.ReturnItemCollectionMetrics, collection);
+      if (made !== undefined) collections.set(bytesToMapKey(address.partitionKey), made);
+    }
+    if (collections.size > 0) metrics.set(table.name, [...collections.values()]);
   }
-  return jsonAnswer({
+  return {
     ...(capacities.length > 0 && { ConsumedCapacity: capacities }),
     ...(metrics.size > 0 && { ItemCollectionMetrics: Object.fromEntries(metrics) }),
-  });
+  };
 }

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NO_METER } from "../../../../database/tables/table-meter.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
+import { fillCollection, fillOutboxes } from "../transactions/accounts.js";
 import { Statements } from "./statements.js";
 
 describe("BatchExecuteStatement", () => {
@@ -134,6 +135,47 @@ describe("BatchExecuteStatement", () => {
     expect((await statements.run("SELECT * FROM Things WHERE pk = 'never'")).Items).toEqual([]);
   });
 
+  it("reads each item as consistently as its statement asks", async () => {
+    const Statements = [true, false].map((ConsistentRead, sk) => ({
+      Statement: `SELECT * FROM Things WHERE pk = 'a' AND sk = ${sk}`,
+      ConsistentRead,
+    }));
+    expect(await batch([], { Statements, ReturnConsumedCapacity: "TOTAL" })).toMatchObject({
+      ConsumedCapacity: [{ TableName, CapacityUnits: 1.5 }],
+    });
+  });
+
+  it("returns what writes ask for, and adds up their capacity by table", async () => {
+    const writes = [
+      "UPDATE Things SET n = 1 WHERE pk = 'a' AND sk = 1 RETURNING MODIFIED NEW *",
+      "DELETE FROM users WHERE user_id = 1",
+      "DELETE FROM users WHERE user_id = 2",
+    ];
+    expect(await batch(writes, { ReturnConsumedCapacity: "TOTAL" })).toEqual({
+      Responses: [{ TableName, Item: { n: { N: "1" } } }, { TableName: "users" }, { TableName: "users" }],
+      ConsumedCapacity: [
+        { TableName, CapacityUnits: 1 },
+        { TableName: "users", CapacityUnits: 2 },
+      ],
+    });
+  });
+
+  it("reports a full collection and throttling as single statements do", async () => {
+    await fillCollection(statements.sdk, TableName, "full");
+    fillOutboxes(statements.sdk);
+    const full = "INSERT INTO Things VALUE {'pk': 'full', 'sk': 1}";
+    const indexed = "INSERT INTO Things VALUE {'pk': 'x', 'sk': 1, 'group': 'g', 'weight': 1}";
+    expect(await batch([full, indexed])).toMatchObject({
+      Responses: [
+        { Error: { Code: "ItemCollectionSizeLimitExceeded" } },
+        { Error: { Code: "ThrottlingError" } },
+      ],
+    });
+    expect((await error([indexed])).name).toBe("ThrottlingException");
+    expect(await statements.error(full)).toMatch(/^ItemCollectionSizeLimitExceededException/);
+    expect(await statements.error(indexed)).toMatch(/^ThrottlingException/);
+  });
+
   it("takes 1 to 25 statements", async () => {
     const read = "SELECT * FROM Things WHERE pk = 'a' AND sk = 1";
     expect(await batch(Array.from({ length: 25 }, () => read))).toMatchObject({ Responses: { length: 25 } });
@@ -160,6 +202,8 @@ describe("BatchExecuteStatement", () => {
     await node.run("BatchExecuteStatement", {
       Statements: [one, two, one, { Statement: "SELECT * FROM Nothing" }],
     });
+    // A statement that is too long is not even parsed.
+    await node.error("ExecuteStatement", { Statement: "SELECT * FROM Two".padEnd(8193) });
     expect(counted).toEqual([
       "ExecuteStatement One",
       "BatchExecuteStatement One",

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { canceledFor, FAILED, NONE, numbered } from "../transactions/accounts.js";
 import { Statements } from "./statements.js";
 
 describe("ExecuteTransaction", () => {
@@ -48,9 +49,104 @@ describe("ExecuteTransaction", () => {
     expect(await userNames()).toEqual([]);
   });
 
-  it("refuses reads beside writes, and a SELECT without a key", async () => {
-    const mixed = await error("SELECT * FROM users WHERE user_id = 1", "DELETE FROM users WHERE user_id = 1");
-    expect(mixed.name).toBe("ValidationException");
-    expect((await error("SELECT * FROM users")).message).toContain("must specify the primary key");
+  it("takes parameters, and shows the item whose condition failed", async () => {
+    const Item = { pk: { S: "shown" }, sk: { N: "1" } };
+    await statements.put(Item);
+    const TransactStatements = [
+      {
+        Statement: "DELETE FROM Things WHERE pk = ? AND sk = ? AND v = 1",
+        Parameters: [Item.pk, Item.sk],
+        ReturnValuesOnConditionCheckFailure: "ALL_OLD",
+      },
+    ];
+    await expect(statements.sdk.run("ExecuteTransaction", { TransactStatements })).rejects.toMatchObject(
+      canceledFor({ ...FAILED, Item }),
+    );
+  });
+
+  it("leaves selected paths in their places", async () => {
+    await run("INSERT INTO Things VALUE {'pk': 'nested', 'sk': 1, 'm': {'x': 1, 'y': 2}, 'l': [3, 4]}");
+    expect(await run("SELECT m.x, l[1] FROM Things WHERE pk = 'nested' AND sk = 1")).toEqual({
+      Responses: [{ Item: { m: { M: { x: { N: "1" } } }, l: { L: [{ N: "4" }] } } }],
+    });
+  });
+
+  it("is done once for a token, and counts capacity", async () => {
+    const send = (Statement: string, S: string, ClientRequestToken?: string) =>
+      statements.sdk.run("ExecuteTransaction", {
+        TransactStatements: [{ Statement, Parameters: [{ S }] }],
+        ClientRequestToken,
+        ReturnConsumedCapacity: "TOTAL",
+      });
+    const insert = "INSERT INTO Things VALUE {'pk': ?, 'sk': 1}";
+    const cost = (kind: string) => ({
+      ConsumedCapacity: [{ TableName: "Things", CapacityUnits: 2, [kind]: 2 }],
+    });
+    expect(await send(insert, "once", "t")).toEqual({ Responses: [], ...cost("WriteCapacityUnits") });
+    expect(await send(insert, "once", "t")).toEqual({ Responses: [], ...cost("ReadCapacityUnits") });
+    await expect(send(insert, "other", "t")).rejects.toMatchObject({
+      name: "IdempotentParameterMismatchException",
+    });
+    await expect(send(insert, "other", "t".repeat(37))).rejects.toThrow("less than or equal to 36");
+    expect(await send("SELECT sk FROM Things WHERE pk = ? AND sk = 1", "once")).toEqual({
+      Responses: [{ Item: { sk: { N: "1" } } }],
+      ...cost("ReadCapacityUnits"),
+    });
+  });
+
+  it("takes 1 to 100 statements, and 4 MB", async () => {
+    const insert = (sk: string) => `INSERT INTO Things VALUE {'pk': 'many', 'sk': ${sk}}`;
+    expect((await error()).message).toContain("greater than or equal to 1");
+    expect((await error(...numbered(101, insert))).message).toContain("less than or equal to 100");
+    await run(...numbered(100, insert));
+    const TransactStatements = numbered(11, (sk) => ({
+      Statement: `UPDATE Things SET v = ? WHERE pk = 'many' AND sk = ${sk}`,
+      Parameters: [{ S: "x".repeat(400_000) }],
+    }));
+    await expect(statements.sdk.run("ExecuteTransaction", { TransactStatements })).rejects.toThrow(
+      "cannot exceed 4MB",
+    );
+  });
+
+  const deletion = "DELETE FROM users WHERE user_id = 1";
+  const selection = "SELECT * FROM users WHERE user_id = 1";
+
+  it.each([
+    ["ResourceNotFound", "DELETE FROM Nothing WHERE pk = 1"],
+    ["ValidationError", "INSERT INTO Things VALUE {'pk': 'x', 'sk': 1, 'weight': 'heavy'}"],
+    ["ValidationError", "INSERT INTO Things VALUE {'pk': 'x'}"],
+    ["ValidationError", "DELETE FROM users"],
+    ["ValidationError", "DELETE FROM users WHERE user_id = 'two'"],
+    ["ValidationError", "UPDATE users SET user_id = 3 WHERE user_id = 2"],
+    ["ConditionalCheckFailed", "UPDATE users SET v = 1 WHERE user_id = 2"],
+  ])("is canceled with %s by %s", async (Code, statement) => {
+    await expect(run(deletion, statement)).rejects.toMatchObject(canceledFor(NONE, { Code }));
+  });
+
+  it.each([
+    [
+      selection,
+      deletion,
+      "ExecuteTransaction API does not support both read and write operations in the same request.",
+    ],
+    [deletion, deletion, "Transaction request cannot include multiple operations on one item"],
+    [selection, selection, "Transaction request cannot include multiple operations on one item"],
+  ])("refuses %s beside %s", async (first, second, message) => {
+    expect(await error(first, second)).toEqual({ name: "ValidationException", message });
+  });
+
+  it.each([
+    ["SELECT * FROM users", "Select statements within ExecuteTransaction must specify the primary key"],
+    [`SELECT * FROM Things."by-group"`, "Reads on indices are not supported within transactions."],
+    ["SELECT * FROM users WHERE user_id = ?", "Number of parameters in request and statement don't match."],
+    ["DELETE users", "Statement wasn't well formed, can't be processed: Expected FROM at 1:8:5"],
+    ["DELETE FROM users WHERE user_id = 2 RETURNING ALL OLD *", "RETURNING clause is not supported"],
+    ["UPDATE users SET v = 1, v = 2 WHERE user_id = 2", "Two document paths overlap"],
+    ["EXISTS(SELECT * FROM users WHERE user_id = 2)", "EXISTS() must contain a single item read"],
+  ])("refuses %s, and says which statement it is", async (statement, text) => {
+    expect(await error(statement.startsWith("SELECT") ? selection : deletion, statement)).toEqual({
+      name: "ValidationException",
+      message: expect.stringContaining(`Validation failed in TransactStatements[1]: ${text}`),
+    });
   });
 });

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { createTable } from "../../../support/tables.js";
 import { Statements, type Answer } from "./statements.js";
 
 describe("SELECT", () => {
@@ -73,6 +74,15 @@ describe("SELECT", () => {
     ["pk = 'a' AND m.n = 7.0 AND m.l[1] = 'q'", "3"],
     ["pk = 'a' AND m['n'] = 7", "3"],
     ["sk = 4", "4"],
+    ["NOT NOT sk = 4", "4"],
+    ["NOT (v IS NOT NULL)", "2"],
+    ["NOT (sk NOT IN [1, 2])", "1 2"],
+    ["((sk = 1 OR sk = 2)) AND NOT (sk = 2 OR sk = 3)", "1"],
+    ["weight > sk", "1 4"],
+    ["begins_with(pk, 'it')", "5"],
+    ["contains(s, 'x') OR contains(l, 1)", "2 4"],
+    ["attribute_exists(v) AND attribute_not_exists(l)", "1"],
+    ["pk = 'a' AND sk > 2 AND sk < 2", ""],
     ["s = <<'y', 'x'>>", "4"],
     ["l = [1, {'x': 'deep'}]", "2"],
     ["pk = 'it''s' AND \"a.b\" = true", "5"],
@@ -140,6 +150,20 @@ describe("SELECT", () => {
       ["SELECT * FROM users WHERE user_id = 101", 1, [1]],
     ])("%s LIMIT %i", async (statement, limit, sizes) => {
       expect(await pages(statement, limit)).toEqual(sizes);
+    });
+
+    it("a page ends after 1 MB", async () => {
+      await createTable(statements.sdk.node, "Large", "pk:S sk:N");
+      for (let sk = 0; sk < 5; sk++)
+        await run(`INSERT INTO Large VALUE {'pk': 'a', 'sk': ${sk}, 't': ?}`, [{ S: "x".repeat(400_000) }]);
+      for (const where of ["", "WHERE pk = 'a'", "WHERE pk = 'a' AND sk IN [0, 1, 2, 3, 4]"])
+        expect(await pages(`SELECT sk FROM Large ${where}`, 100)).toEqual([3, 2]);
+    });
+
+    it("refuses a token of more than 32,768 characters", async () => {
+      expect(await error("SELECT * FROM Things", undefined, { NextToken: "x".repeat(32_769) })).toContain(
+        "less than or equal to 32768",
+      );
     });
 
     it("a scan returns everything once", async () => {

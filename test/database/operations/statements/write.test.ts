@@ -44,6 +44,15 @@ describe("statements that write", () => {
       expect(await stored()).toMatchObject(key);
     });
 
+    it("takes an item of 400 KB, and no larger one", async () => {
+      const insert = "INSERT INTO Things VALUE {'pk': 'a', 'sk': 1, 't': ?}";
+      const S = "x".repeat(409_600 - 8);
+      expect(await error(insert, [{ S: `${S}x` }])).toBe(
+        "ValidationException: Item size has exceeded the maximum allowed size",
+      );
+      await run(insert, [{ S }]);
+    });
+
     it("refuses an item that exists", async () => {
       await statements.put({ ...key, v: { S: "old" } });
       expect(await error("INSERT INTO Things VALUE {'pk': 'a', 'sk': 1}")).toBe(
@@ -99,6 +108,12 @@ describe("statements that write", () => {
       expect(Items).toEqual([]);
     });
 
+    it("subtracts, and sets defaults and elements of lists", async () => {
+      const changes = "SET n = n - 7, d = if_not_exists(d, 1) + 1, l[0] = m.k";
+      await run(`UPDATE Things ${changes} WHERE pk = 'a' AND sk = 1`);
+      expect(await stored()).toMatchObject({ n: { N: "-2" }, d: { N: "2" }, l: { L: [{ S: "old" }] } });
+    });
+
     it("never makes an item", async () => {
       expect(await error("UPDATE Things SET n = 1 WHERE pk = 'b' AND sk = 1")).toBe(failed);
       expect(
@@ -110,11 +125,9 @@ describe("statements that write", () => {
       const update = "UPDATE Things SET n = 1 WHERE pk = 'a' AND sk = 1 AND";
       expect(await error(`${update} (n = 6 OR n < 3)`)).toBe(failed);
       const onFailure = { ReturnValuesOnConditionCheckFailure: "ALL_OLD" };
-      const shown = await statements.sdk.node.error("ExecuteStatement", {
-        Statement: `${update} n > 5`,
-        ...onFailure,
+      await expect(run(`${update} n > 5`, undefined, onFailure)).rejects.toMatchObject({
+        Item: { ...key, n: { N: "5" } },
       });
-      expect(shown.details).toMatchObject({ Item: { ...key, n: { N: "5" } } });
       await run(`${update} (n = 5 OR n < 3) AND m.k IS NOT MISSING`);
       expect(await stored()).toMatchObject({ n: { N: "1" } });
     });

@@ -1,47 +1,98 @@
+/** TransactGetItems through the AWS SDK. */
 import { beforeEach, describe, expect, it } from "vitest";
-import { SingleNode } from "../../../support/single-node.js";
+import type { SdkNode } from "../../../support/sdk-node.js";
 import { createTable } from "../../../support/tables.js";
+import {
+  account,
+  add,
+  canceledFor,
+  CONFLICT,
+  get,
+  NONE,
+  numbered,
+  putSized,
+  startAccounts,
+  TABLE_ARN,
+  TableName,
+} from "./accounts.js";
 
 describe("TransactGetItems", () => {
-  let node: SingleNode;
+  let sdk: SdkNode;
+  const read = (TransactItems: object[], more: object = {}) =>
+    sdk.run("TransactGetItems", { TransactItems, ...more });
 
   beforeEach(async () => {
-    node = new SingleNode();
-    await createTable(node, "Plain", "id:S");
-    for (const id of ["a", "b", "c"])
-      await node.run("PutItem", { TableName: "Plain", Item: { id: { S: id }, v: { N: "1" } } });
-  });
-
-  const get = (id: string, more: object = {}) => ({
-    Get: { TableName: "Plain", Key: { id: { S: id } }, ...more },
+    sdk = await startAccounts();
   });
 
   it("answers the items in order, and an empty place where there is none", async () => {
-    const TransactItems = [get("c"), get("nobody"), get("a", { ProjectionExpression: "v" })];
-    expect(await node.run("TransactGetItems", { TransactItems, ReturnConsumedCapacity: "TOTAL" })).toEqual({
-      Responses: [{ Item: { id: { S: "c" }, v: { N: "1" } } }, {}, { Item: { v: { N: "1" } } }],
-      ConsumedCapacity: [{ TableName: "Plain", CapacityUnits: 6 }],
+    const projection = { ProjectionExpression: "#b", ExpressionAttributeNames: { "#b": "balance" } };
+    expect(await read([get("c", { TableName: TABLE_ARN }), get("nobody"), get("a", projection)])).toEqual({
+      Responses: [{ Item: account("c", 10) }, {}, { Item: { balance: { N: "10" } } }],
     });
   });
 
-  it("is canceled when an item changes all the time", async () => {
-    const read = node.partitions.read.bind(node.partitions);
-    let writes = 0;
-    node.partitions.read = async (...request) => {
-      await node.run("PutItem", { TableName: "Plain", Item: { id: { S: "b" }, v: { N: `${++writes}` } } });
-      return await read(...request);
-    };
-    const error = await node.error("TransactGetItems", { TransactItems: [get("a"), get("b")] });
-    expect(error.code).toBe("TransactionCanceledException");
-    expect(error.details.CancellationReasons).toMatchObject([
-      { Code: "None" },
-      { Code: "TransactionConflict" },
+  it("charges each table 2 units for each 4 KB of a whole item, and for a missing one", async () => {
+    await createTable(sdk.node, "Others", "id:S");
+    await sdk.run("PutItem", putSized("a", 4097).Put);
+    const gets = [get("a", { ProjectionExpression: "id" }), get("a", { TableName: "Others" }), get("b")];
+    const capacity = async (ReturnConsumedCapacity: string) =>
+      (await read(gets, { ReturnConsumedCapacity })).ConsumedCapacity;
+    const units = (count: number) => ({ CapacityUnits: count, ReadCapacityUnits: count });
+    expect(await capacity("TOTAL")).toEqual([
+      { TableName, ...units(6) },
+      { TableName: "Others", ...units(2) },
     ]);
+    expect(await capacity("INDEXES")).toMatchObject([{ Table: units(6) }, { Table: units(2) }]);
+    expect(await capacity("NONE")).toBeUndefined();
   });
 
-  it("refuses the same item twice", async () => {
-    expect(await node.error("TransactGetItems", { TransactItems: [get("a"), get("a")] })).toMatchObject({
-      code: "ValidationException",
+  it("reads 100 items, and 4 MB but no more", async () => {
+    for (const { Put } of numbered(16, (id) => putSized(id, 2 ** 18))) await sdk.node.run("PutItem", Put);
+    expect((await read(numbered(100, get))).Responses).toHaveLength(100);
+    await expect(read([...numbered(16, get), get("a")])).rejects.toMatchObject(
+      canceledFor(...numbered(16, () => NONE), { Code: "ValidationError" }),
+    );
+  });
+
+  it("is canceled when an item changes all the time", async () => {
+    const { partitions } = sdk.node;
+    const readPartition = partitions.read.bind(partitions);
+    partitions.read = async (...request) => {
+      await sdk.node.run("UpdateItem", add("b", 1).Update);
+      return await readPartition(...request);
+    };
+    await expect(read([get("a"), get("b")])).rejects.toMatchObject(canceledFor(NONE, CONFLICT));
+  });
+
+  it("is canceled for a key that does not fit its table", async () => {
+    await expect(read([get("a"), get("b", { Key: {} })])).rejects.toMatchObject(
+      canceledFor(NONE, {
+        Code: "ValidationError",
+        Message: "The provided key element does not match the schema",
+      }),
+    );
+  });
+
+  it.each([
+    ["length greater than or equal to 1", []],
+    ["length less than or equal to 100", numbered(101, get)],
+    ["cannot include multiple operations on one item", [get("a"), get("a")]],
+    ["null at 'transactItems.1.member.get'", [{}]],
+    ["null at 'transactItems.1.member.get.key'", [get("a", { Key: undefined })]],
+    ["cannot contain an empty string value", [get("")]],
+    ["Invalid ProjectionExpression: Syntax error", [get("a", { ProjectionExpression: "v," })]],
+    ["ExpressionAttributeNames can only be", [get("a", { ExpressionAttributeNames: { "#n": "n" } })]],
+  ])("refuses a request: %s", async (text, gets) => {
+    await expect(read(gets)).rejects.toMatchObject({
+      name: "ValidationException",
+      message: expect.stringContaining(text),
+    });
+  });
+
+  it("refuses a table that does not exist", async () => {
+    await expect(read([get("a", { TableName: "Missing" })])).rejects.toMatchObject({
+      name: "ResourceNotFoundException",
     });
   });
 });

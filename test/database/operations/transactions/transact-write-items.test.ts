@@ -1,175 +1,210 @@
+/** TransactWriteItems through the AWS SDK. Tokens, conflicts and indexes have their own files. */
 import { beforeEach, describe, expect, it } from "vitest";
-import { SeededRandom } from "../../../../core/random.js";
-import { SingleNode } from "../../../support/single-node.js";
+import type { SdkNode } from "../../../support/sdk-node.js";
 import { createTable } from "../../../support/tables.js";
+import {
+  account,
+  add,
+  balances,
+  canceledFor,
+  check,
+  FAILED,
+  NONE,
+  numbered,
+  put,
+  putSized,
+  remove,
+  startAccounts,
+  TABLE_ARN,
+  TableName,
+} from "./accounts.js";
 
-const TABLE = "Accounts";
-const IDS = Array.from({ length: 12 }, (_, i) => `account ${i}`);
+const UNCHANGED = { a: 10, b: 10, c: 10, d: 10, e: 10, f: 10 };
 
-describe("TransactWriteItems", () => {
-  let node: SingleNode;
+let sdk: SdkNode;
+const write = (TransactItems: object[], more: object = {}) =>
+  sdk.run("TransactWriteItems", { TransactItems, ...more });
+const invalid = (Message: string) => ({ Code: "ValidationError", Message });
+const refusal = (text: string) => ({ name: "ValidationException", message: expect.stringContaining(text) });
 
+describe.each([1, 8])("TransactWriteItems on %i partitions", (partitionCount) => {
   beforeEach(async () => {
-    node = new SingleNode();
-    await createTable(node, TABLE, "id:S");
+    sdk = await startAccounts(partitionCount);
   });
 
-  const put = (id: string, balance = 0) => ({
-    Put: { TableName: TABLE, Item: { id: { S: id }, balance: { N: `${balance}` } } },
-  });
-  const add = (id: string, amount: number, condition?: string) => ({
-    Update: {
-      TableName: TABLE,
-      Key: { id: { S: id } },
-      UpdateExpression: "SET balance = balance + :amount",
+  const locks = () => sdk.node.partitions.localPartitions().flatMap((replica) => replica.locks());
+  /** Every kind of action, each on the condition that the balance is above `amount`. */
+  const conditional = (amount: number, more: object = {}) => {
+    const members = {
+      ConditionExpression: "#b > :amount",
+      ExpressionAttributeNames: { "#b": "balance" },
       ExpressionAttributeValues: { ":amount": { N: `${amount}` } },
-      ...(condition && { ConditionExpression: condition }),
+      ...more,
+    };
+    return [put("a", 1, members), add("b", amount, members), remove("c", members), check("d", members)];
+  };
+
+  it.each([TableName, TABLE_ARN])("does all actions on %s", async (name) => {
+    expect(await write([...conditional(3, { TableName: name }), add("new", 7), remove("nobody")])).toEqual(
+      {},
+    );
+    expect(await balances(sdk)).toEqual({ a: 1, b: 13, d: 10, e: 10, f: 10, new: 7 });
+    expect(locks()).toEqual([]);
+  });
+
+  it.each([undefined, "NONE", "ALL_OLD"])(
+    "does nothing when conditions fail, and shows %s",
+    async (shown) => {
+      const more = { ReturnValuesOnConditionCheckFailure: shown };
+      const failed = ["a", "b", "c", "d"].map((id) =>
+        shown === "ALL_OLD" ? { ...FAILED, Item: account(id, 10) } : FAILED,
+      );
+      const sent = write([add("e", 1, more), ...conditional(20, more), check("nobody", more)]);
+      await expect(sent).rejects.toEqual(expect.objectContaining(canceledFor(NONE, ...failed, FAILED)));
+      expect(await balances(sdk)).toEqual(UNCHANGED);
+      expect(locks()).toEqual([]);
     },
-  });
-  const remove = (id: string) => ({ Delete: { TableName: TABLE, Key: { id: { S: id } } } });
-  const check = (id: string, condition: string) => ({
-    ConditionCheck: { TableName: TABLE, Key: { id: { S: id } }, ConditionExpression: condition },
-  });
-  const write = (...TransactItems: object[]) => node.run("TransactWriteItems", { TransactItems });
-  const balances = async (): Promise<Record<string, number>> => {
-    const { Items } = await node.run("Scan", { TableName: TABLE, ConsistentRead: true });
-    const entries = (Items as { id: { S: string }; balance: { N: string } }[]).map(
-      ({ id, balance }) => [id.S, Number(balance.N)] as const,
+  );
+
+  it("cancels an update that cannot be applied to the stored item", async () => {
+    await write([putSized("full", 409_600)]);
+    const sent = write([
+      add("a", 1),
+      add("full", 1),
+      add("b", 1, { UpdateExpression: "SET v = id + :amount" }),
+    ]);
+    await expect(sent).rejects.toMatchObject(
+      canceledFor(
+        NONE,
+        invalid("Item size to update has exceeded the maximum allowed size"),
+        invalid("An operand in the update expression has an incorrect data type"),
+      ),
     );
-    return Object.fromEntries(entries.sort());
-  };
-  const expectNothingLeft = async (): Promise<void> => {
-    for (const { partition } of node.partitions.localPartitions())
-      expect(node.partitions.localPartition(partition)!.locks()).toEqual([]);
-  };
-
-  it("does all actions, in many partitions", async () => {
-    await write(...IDS.map((id) => put(id, 10)));
-    expect(Object.keys(await balances())).toHaveLength(IDS.length);
-    await write(
-      add(IDS[0]!, -3),
-      add(IDS[1]!, 3),
-      remove(IDS[2]!),
-      put("new", 7),
-      check(IDS[3]!, "attribute_exists(balance)"),
-    );
-    expect(await balances()).toMatchObject({ [IDS[0]!]: 7, [IDS[1]!]: 13, [IDS[3]!]: 10, new: 7 });
-    expect(await balances()).not.toHaveProperty(IDS[2]!);
-    await expectNothingLeft();
   });
 
-  it("does all actions in one partition", async () => {
-    node = new SingleNode({ partitionCount: 1 });
-    await createTable(node, TABLE, "id:S");
-    await write(put("a", 1), put("b", 2));
-    await write(add("a", 1), remove("b"), put("c", 3));
-    expect(await balances()).toEqual({ a: 2, c: 3 });
+  it("takes 100 actions", async () => {
+    await write(numbered(100, put));
+    expect(Object.keys(await balances(sdk))).toHaveLength(106);
   });
 
-  it("does nothing when one condition fails, and says which", async () => {
-    await write(...IDS.map((id) => put(id, 10)));
-    const before = await balances();
-    const action = add(IDS[5]!, 1, "balance > :amount");
-    const failing = add(IDS[6]!, 20, "balance > :amount");
-    const error = await node.error("TransactWriteItems", {
-      TransactItems: [
-        action,
-        { Update: { ...failing.Update, ReturnValuesOnConditionCheckFailure: "ALL_OLD" } },
-        check("nobody", "attribute_exists(id)"),
+  it("charges each table 2 units for each KB of an item, before or after", async () => {
+    await createTable(sdk.node, "Others", "id:S");
+    await write([putSized("b", 3000), putSized("c", 1024)]);
+    const actions = [putSized("a", 1025), put("a", 1, { TableName: "Others" }), remove("b"), check("c")];
+    expect(await write(actions, { ReturnConsumedCapacity: "TOTAL" })).toEqual({
+      ConsumedCapacity: [
+        { TableName, CapacityUnits: 12, WriteCapacityUnits: 12 },
+        { TableName: "Others", CapacityUnits: 2, WriteCapacityUnits: 2 },
       ],
     });
-    expect(error.code).toBe("TransactionCanceledException");
-    expect(error.message).toContain("[None, ConditionalCheckFailed, ConditionalCheckFailed]");
-    const failed = { Code: "ConditionalCheckFailed", Message: "The conditional request failed" };
-    expect(error.details.CancellationReasons).toEqual([
-      { Code: "None" },
-      { ...failed, Item: { id: { S: IDS[6] }, balance: { N: "10" } } },
-      failed,
+    expect(
+      await write(actions, { ReturnConsumedCapacity: "NONE", ReturnItemCollectionMetrics: "SIZE" }),
+    ).toEqual({});
+  });
+});
+
+describe("the limits of TransactWriteItems", () => {
+  beforeEach(async () => {
+    sdk = await startAccounts(1);
+  });
+
+  const withText = (length: number) => ({ ExpressionAttributeValues: { ":t": { S: "x".repeat(length) } } });
+
+  it("takes 4 MB and not a byte more", async () => {
+    const others = numbered(15, (id) => putSized(id, 2 ** 18));
+    await write([...others, putSized("last", 2 ** 18)]);
+    await expect(write([...others, putSized("last", 2 ** 18 + 1)])).rejects.toMatchObject(
+      refusal("Transaction payload size cannot exceed 4MB. Payload Size: 4194305"),
+    );
+  });
+
+  it("counts the values of updates and conditions toward the 4 MB", async () => {
+    const updates = numbered(10, (id) =>
+      add(id, 0, { UpdateExpression: "SET t = :t", ...withText(400_000) }),
+    );
+    const condition = check("a", { ConditionExpression: "t <> :t", ...withText(400_000) });
+    await expect(write([...updates, condition])).rejects.toMatchObject(refusal("cannot exceed 4MB"));
+  });
+
+  it("cancels what would be too large for one log entry", async () => {
+    for (const { Put } of numbered(45, (id) => putSized(id, 390_000))) await sdk.node.run("PutItem", Put);
+    const reason = invalid(expect.stringContaining("more than 16 MB"));
+    await expect(write(numbered(45, (id) => add(id, 1)))).rejects.toMatchObject(
+      canceledFor(...numbered(45, () => reason)),
+    );
+    await write(numbered(10, (id) => add(id, 1)));
+  });
+
+  it("cancels actions that do not fit their table", async () => {
+    const sent = write([
+      add("a", 1),
+      put("b", 0, { Item: { id: { N: "1" } } }),
+      put("c", 0, { Item: { v: { N: "1" } } }),
+      remove("d", { Key: { id: { N: "1" } } }),
+      add("e", 0, { UpdateExpression: "SET t = :t", ...withText(409_600) }),
     ]);
-    expect(await balances()).toEqual(before);
-    await expectNothingLeft();
+    await expect(sent).rejects.toMatchObject(
+      canceledFor(
+        NONE,
+        invalid("One or more parameter values were invalid: Type mismatch for key id expected: S actual: N"),
+        invalid("One or more parameter values were invalid: Missing the key id in the item"),
+        invalid("The provided key element does not match the schema"),
+        invalid("Item size to update has exceeded the maximum allowed size"),
+      ),
+    );
+    expect(await balances(sdk)).toEqual(UNCHANGED);
   });
 
-  it("cancels with ValidationError what an expression makes of an item", async () => {
-    await write(put("a", 1), put("b", 2));
-    const text = { Put: { TableName: TABLE, Item: { id: { S: "c" }, balance: { S: "much" } } } };
-    await write(text);
-    const error = await node.error("TransactWriteItems", { TransactItems: [add("a", 1), add("c", 1)] });
-    expect(error.details.CancellationReasons).toMatchObject([{ Code: "None" }, { Code: "ValidationError" }]);
+  it.each([
+    ["cannot include multiple operations on one item", check("a", { TableName: TABLE_ARN })],
+    ["can only contain one of Check, Put, Update or Delete", { ...put("b"), ...remove("c") }],
+    ["can only contain one of", {}],
+    ["Item size has exceeded the maximum allowed size", putSized("b", 409_601)],
+    ["cannot contain an empty string value. Key: id", remove("")],
+    ["Size of hashkey has exceeded", remove("x".repeat(2049))],
+    ["null at 'transactItems.2.member.put.item'", put("b", 0, { Item: undefined })],
+    ["null at 'transactItems.2.member.delete.key'", remove("b", { Key: undefined })],
+    ["null at 'transactItems.2.member.delete.tableName'", remove("b", { TableName: undefined })],
+    [
+      "null at 'transactItems.2.member.update.updateExpression'",
+      add("b", 1, { UpdateExpression: undefined }),
+    ],
+    ["conditionCheck.conditionExpression'", check("b", { ConditionExpression: undefined })],
+    ["must satisfy enum value set", check("b", { ReturnValuesOnConditionCheckFailure: "ALL_NEW" })],
+    ["Invalid ConditionExpression: Syntax error", check("b", { ConditionExpression: "v =" })],
+    ["Expression size has exceeded", check("b", { ConditionExpression: "v = w".padEnd(4097) })],
+    ["ExpressionAttributeValues unused", check("b", withText(1))],
+    ["ExpressionAttributeNames unused", check("b", { ExpressionAttributeNames: { "#n": "n" } })],
+  ])("refuses an action: %s", async (text, action) => {
+    await expect(write([add("a", 1), action])).rejects.toMatchObject(refusal(text));
+    expect(await balances(sdk)).toEqual(UNCHANGED);
   });
 
-  it("is done once for a token, whoever asks again", async () => {
-    await write(...IDS.map((id) => put(id, 10)));
-    const request = { ClientRequestToken: "t", TransactItems: [add(IDS[0]!, -1), add(IDS[1]!, 1)] };
-    await node.run("TransactWriteItems", request);
-    await node.run("TransactWriteItems", request);
-    expect(await balances()).toMatchObject({ [IDS[0]!]: 9, [IDS[1]!]: 11 });
-    const other = { ...request, TransactItems: [add(IDS[7]!, 5)] };
-    expect(await node.error("TransactWriteItems", other)).toMatchObject({
-      code: "IdempotentParameterMismatchException",
+  it.each([
+    ["null at 'transactItems'", { TransactItems: undefined }],
+    ["length greater than or equal to 1", { TransactItems: [] }],
+    ["length less than or equal to 100", { TransactItems: numbered(101, put) }],
+    ["'' at 'clientRequestToken'", { ClientRequestToken: "" }],
+    ["length less than or equal to 36", { ClientRequestToken: "x".repeat(37) }],
+    ["at 'returnConsumedCapacity'", { ReturnConsumedCapacity: "ALL" }],
+    ["at 'returnItemCollectionMetrics'", { ReturnItemCollectionMetrics: "ALL" }],
+  ])("refuses a request: %s", async (text, more) => {
+    await expect(write([put("a")], more)).rejects.toMatchObject(refusal(text));
+  });
+
+  it("refuses a table that does not exist", async () => {
+    await expect(write([put("a"), remove("a", { TableName: "Missing" })])).rejects.toMatchObject({
+      name: "ResourceNotFoundException",
+      message: "Requested resource not found",
     });
-    expect(await balances()).toMatchObject({ [IDS[7]!]: 10 });
   });
 
-  it("does each of two requests wholly or not at all that use one token at the same time", async () => {
-    await write(...IDS.map((id) => put(id, 0)));
-    const random = new SeededRandom(7);
-    const anyId = (): string => IDS[Math.floor(random.next() * IDS.length)]!;
-    const expected = new Map(IDS.map((id) => [id, 0]));
-    for (let round = 0; round < 60; round++) {
-      const requests = [0, 1].map(() => {
-        const ids = [...new Set([anyId(), anyId(), anyId()])];
-        const input = { ClientRequestToken: `token ${round}`, TransactItems: ids.map((id) => add(id, 1)) };
-        return { ids, done: node.run("TransactWriteItems", input) };
-      });
-      for (const { ids, done } of requests) {
-        const isDone = await done.then(
-          () => true,
-          () => false,
-        );
-        if (isDone) for (const id of ids) expected.set(id, expected.get(id)! + 1);
-      }
-    }
-    expect(await balances()).toEqual(Object.fromEntries(expected));
-    await expectNothingLeft();
-  });
-
-  it("refuses what would be too large for one entry", async () => {
-    node = new SingleNode({ partitionCount: 1 });
-    await createTable(node, TABLE, "id:S");
-    const ids = Array.from({ length: 45 }, (_, i) => `big ${i}`);
-    const text = { S: "x".repeat(390_000) };
-    for (const id of ids)
-      await node.run("PutItem", { TableName: TABLE, Item: { id: { S: id }, text, balance: { N: "0" } } });
-    const error = await node.error("TransactWriteItems", { TransactItems: ids.map((id) => add(id, 1)) });
-    expect(error.code).toBe("TransactionCanceledException");
-    expect(error.details.CancellationReasons[0]).toMatchObject({ Code: "ValidationError" });
-    await write(...ids.slice(0, 10).map((id) => add(id, 1)));
-  });
-
-  it("refuses what is no transaction", async () => {
-    const refusalOf = async (TransactItems: object[]): Promise<string> =>
-      (await node.error("TransactWriteItems", { TransactItems })).message;
-    expect(await refusalOf([])).toContain("length greater than or equal to 1");
-    expect(await refusalOf([put("a"), remove("a")])).toBe(
-      "Transaction request cannot include multiple operations on one item",
-    );
-    expect(await refusalOf([{ ...put("a"), ...remove("b") }])).toContain("can only contain one of");
-    expect(await refusalOf([{}])).toContain("can only contain one of");
-    expect(await refusalOf(Array.from({ length: 101 }, (_, i) => put(`${i}`)))).toContain("100");
-    const missing = { Put: { TableName: "Missing", Item: { id: { S: "a" } } } };
-    expect((await node.error("TransactWriteItems", { TransactItems: [missing] })).code).toBe(
-      "ResourceNotFoundException",
-    );
-  });
-
-  it("costs twice as much as single writes, and as reads when it was done before", async () => {
-    const request = {
-      ClientRequestToken: "t",
-      ReturnConsumedCapacity: "TOTAL",
-      TransactItems: [put("a"), put("b")],
-    };
-    const { ConsumedCapacity } = await node.run("TransactWriteItems", request);
-    expect(ConsumedCapacity).toEqual([{ TableName: TABLE, CapacityUnits: 4 }]);
+  it("ignores members that only single-item operations have, which no SDK sends", async () => {
+    const TransactItems = [
+      put("a", 1, { Expected: { id: { Exists: false } } }),
+      add("b", 1, { ReturnValues: 5 }),
+    ];
+    await sdk.node.run("TransactWriteItems", { TransactItems });
+    expect(await balances(sdk)).toMatchObject({ a: 1, b: 11 });
   });
 });
