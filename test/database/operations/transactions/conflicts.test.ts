@@ -1,0 +1,88 @@
+/** What the AWS SDK gets for items that a transaction holds. */
+import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import type { SdkNode } from "../../../support/sdk-node.js";
+import {
+  account,
+  add,
+  balances,
+  canceledFor,
+  check,
+  CONFLICT,
+  get,
+  holdBeforeDecision,
+  IDS,
+  keyOf,
+  NONE,
+  put,
+  startAccounts,
+  TableName,
+} from "./accounts.js";
+
+describe("while a transaction is prepared", () => {
+  let sdk: SdkNode;
+  let finish: () => Promise<unknown>;
+  const held = {
+    ClientRequestToken: "held",
+    TransactItems: IDS.map((id) => (id === "b" ? check(id) : add(id, 1))),
+  };
+  const deletion = (id: string) => ({ Statement: `DELETE FROM Accounts WHERE id = '${id}'` });
+  const selection = (id: string) => ({ Statement: `SELECT * FROM Accounts WHERE id = '${id}'` });
+
+  beforeEach(async () => {
+    sdk = await startAccounts();
+    finish = await holdBeforeDecision(sdk, () => sdk.run("TransactWriteItems", held));
+    onTestFinished(async () => {
+      await finish();
+    });
+  });
+
+  it.each([
+    ["PutItem", put("a").Put],
+    ["UpdateItem", add("a", 1).Update],
+    ["DeleteItem", keyOf("b")],
+    ["ExecuteStatement", deletion("a")],
+  ] as const)("%s is refused until it has finished", async (operation, input) => {
+    expect(await sdk.error(operation, input)).toEqual({
+      name: "TransactionConflictException",
+      message: CONFLICT.Message,
+    });
+    await finish();
+    await sdk.run(operation, input);
+  });
+
+  it.each([
+    ["TransactWriteItems", { TransactItems: [put("free"), check("b")] }],
+    ["TransactGetItems", { TransactItems: [get("free"), get("a")] }],
+    ["ExecuteTransaction", { TransactStatements: [deletion("free"), deletion("a")] }],
+    ["ExecuteTransaction", { TransactStatements: [selection("free"), selection("a")] }],
+  ] as const)("%s is canceled until it has finished", async (operation, input) => {
+    await expect(sdk.run(operation, input)).rejects.toMatchObject(canceledFor(NONE, CONFLICT));
+    await finish();
+    await sdk.run(operation, input);
+  });
+
+  it("a batch runs its other statements", async () => {
+    expect(await sdk.run("BatchExecuteStatement", { Statements: [deletion("free"), deletion("a")] })).toEqual(
+      { Responses: [{ TableName }, { TableName, Error: CONFLICT }] },
+    );
+  });
+
+  it("other reads show the old item", async () => {
+    const Item = account("a", 10);
+    expect(await sdk.run("GetItem", { ...keyOf("a"), ConsistentRead: true })).toEqual({ Item });
+    expect(await sdk.run("ExecuteStatement", { ...selection("a"), ConsistentRead: true })).toEqual({
+      Items: [Item],
+    });
+    expect(await balances(sdk)).toMatchObject({ a: 10 });
+  });
+
+  it("its token is in progress", async () => {
+    await expect(sdk.run("TransactWriteItems", held)).rejects.toMatchObject({
+      name: "TransactionInProgressException",
+      message: "The transaction with the given request token is already in progress.",
+    });
+    await finish();
+    await sdk.run("TransactWriteItems", held);
+    expect(await balances(sdk)).toEqual({ a: 11, b: 10, c: 11, d: 11, e: 11, f: 11 });
+  });
+});
