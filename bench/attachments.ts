@@ -11,6 +11,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { CoveyClient, CoveyError, StreamConsumer } from "../client/index.js";
 import { BenchCluster } from "./cluster/bench-cluster.js";
+import { median } from "./load/quantile.js";
 
 const WORKERS = 64;
 const SLICE_MS = 1_000;
@@ -255,9 +256,4 @@ async function measureStream(client: CoveyClient): Promise<void> {
   console.log(
     `one consumer read ${read} records in ${seconds.toFixed(1)} s, ${(read / seconds).toFixed(0)} records/s`,
   );
-}
-
-function median(numbers: readonly number[]): number {
-  const sorted = [...numbers].sort((a, b) => a - b);
-  return sorted[Math.floor(sorted.length / 2)]!;
 }

@@ -9,6 +9,7 @@
 import { CoveyClient } from "../client/index.js";
 import { BenchCluster } from "./cluster/bench-cluster.js";
 import { createCounterTable, increment, readCounter } from "./load/counters.js";
+import { median } from "./load/quantile.js";
 
 const CLIENTS = 64;
 const NODES = 3;
@@ -36,11 +37,6 @@ async function load(
   const startedMs = performance.now();
   await Promise.all(Array.from({ length: CLIENTS }, (_, number) => lane(number)));
   return (count / (performance.now() - startedMs)) * 1_000;
-}
-
-function median(figures: readonly number[]): number {
-  const sorted = figures.toSorted((a, b) => a - b);
-  return (sorted[Math.floor((sorted.length - 1) / 2)]! + sorted[Math.ceil((sorted.length - 1) / 2)]!) / 2;
 }
 
 const hot = (): string => "hot";

@@ -15,11 +15,13 @@ const CPU_SECONDS = /^process_cpu_(?:user|system)_seconds_total ([\d.e+-]+)$/gm;
 
 export class BenchCluster {
   readonly #directory: string;
-  readonly #children: readonly Child[];
+  readonly #command: NodeCommand;
+  readonly #children: Child[];
 
-  private constructor(directory: string, children: readonly Child[]) {
+  private constructor(directory: string, command: NodeCommand, plans: readonly NodePlan[]) {
     this.#directory = directory;
-    this.#children = children;
+    this.#command = command;
+    this.#children = plans.map((plan) => new Child(command, plan, plans));
   }
 
   /**
@@ -38,10 +40,7 @@ export class BenchCluster {
     const { V8_FLAGS } = (await import(new URL("node/v8-flags.js", build).href)) as typeof v8Flags;
     const plans = await planNodes(directory, nodes);
     const command: NodeCommand = [process.execPath, ...V8_FLAGS, ...nodeFlags, program];
-    const cluster = new BenchCluster(
-      directory,
-      plans.map((plan) => new Child(command, plan, plans)),
-    );
+    const cluster = new BenchCluster(directory, command, plans);
     try {
       await cluster.#untilReady();
     } catch (error) {
@@ -69,6 +68,16 @@ export class BenchCluster {
   async cpuMicroseconds(): Promise<number> {
     const seconds = await Promise.all(this.#children.map(({ plan }) => cpuSecondsOf(plan)));
     return seconds.reduce((sum, of) => sum + of, 0) * 1e6;
+  }
+
+  /** Starts node `i` again, which was killed. Resolves when every node is ready; rejects when one is not in time. */
+  async restart(i: number): Promise<void> {
+    const killed = this.#children[i]!;
+    await killed.ended;
+    killed.log.close();
+    const plans = this.#children.map(({ plan }) => plan);
+    this.#children[i] = new Child(this.#command, killed.plan, plans);
+    await this.#untilReady();
   }
 
   /** Resolves when no process and no file is left. */

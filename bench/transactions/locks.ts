@@ -1,0 +1,94 @@
+/**
+ * How long locks outlive their coordinator (T8). One node coordinates transactions without a pause until it is killed or
+ * frozen. Then each of their items is written through the other nodes until that succeeds. So are items that were in no
+ * transaction: they show how much of the time goes into replacing the node as a proposer.
+ */
+import { setTimeout as delay } from "node:timers/promises";
+import type { BenchCluster } from "../cluster/bench-cluster.js";
+import { randomItems, Writer } from "./writer.js";
+import { ITEM_COUNT } from "../load/items.js";
+
+const ROUNDS = 4;
+const TRANSACTIONS = 4;
+const SIZE = 10;
+const HELD_ITEMS = TRANSACTIONS * SIZE;
+const LOAD_MS = 2_000;
+/** The signal comes at any point between two looks of the keepers. */
+const JITTER_MS = 1_000;
+const PROBE_MS = 50;
+const GIVE_UP_MS = 30_000;
+const PROMISED_MS = 3_000;
+
+type Fault = "SIGKILL" | "SIGSTOP";
+
+interface Probed {
+  /** From the signal to the first acknowledged write. */
+  readonly writtenMs: number;
+  readonly wasLocked: boolean;
+}
+
+/** Prints a table, and sets the exit code when an item was blocked for too long. Rejects when one is never free. */
+export async function measureLocks(cluster: BenchCluster): Promise<void> {
+  const rows = [];
+  for (let round = 0; round < 2 * ROUNDS; round++) {
+    const fault = round % 2 === 0 ? "SIGKILL" : "SIGSTOP";
+    const node = round % cluster.httpAddresses.length;
+    const probed = await strike(cluster, node, fault);
+    rows.push({
+      fault,
+      "found locked": probed.filter(({ wasLocked }) => wasLocked).length,
+      "all written, ms": slowestMs(probed.slice(0, HELD_ITEMS)),
+      "other items, ms": slowestMs(probed.slice(HELD_ITEMS)),
+    });
+    if (fault === "SIGKILL") await cluster.restart(node);
+  }
+  console.log(
+    `From a coordinator's fault until the ${HELD_ITEMS} items of its transactions are written again`,
+  );
+  console.table(rows);
+  if (rows.every((row) => row["found locked"] === 0)) throw new Error("no round has met a lock");
+  const worstMs = Math.max(...rows.map((row) => row["all written, ms"]));
+  console.log(`The longest took ${worstMs} ms; the limit is ${PROMISED_MS} ms.`);
+  if (worstMs > PROMISED_MS) process.exitCode = 1;
+}
+
+/** Resolves to the items of the transactions, followed by as many others. A frozen node runs again afterwards. */
+async function strike(cluster: BenchCluster, node: number, fault: Fault): Promise<Probed[]> {
+  const items = randomItems(2 * HELD_ITEMS, ITEM_COUNT);
+  const pid = cluster.processIds[node]!;
+  return await Writer.with(cluster.httpAddresses.toSpliced(node, 1), items.length, (probes) =>
+    Writer.with([cluster.httpAddresses[node]!], TRANSACTIONS, async (writers) => {
+      let isStruck = false;
+      const loads = writers.map(async (writer, i) => {
+        while (!isStruck) await writer.transact(items.slice(i * SIZE, (i + 1) * SIZE));
+      });
+      // A load that fails before the signal fails the run. Afterwards its connection is expected to end.
+      await Promise.race([...loads, delay(LOAD_MS + Math.random() * JITTER_MS)]);
+      isStruck = true;
+      process.kill(pid, fault);
+      const struckMs = performance.now();
+      try {
+        return await Promise.all(items.map((item, i) => probe(probes[i]!, item, struckMs)));
+      } finally {
+        if (fault === "SIGSTOP") process.kill(pid, "SIGCONT");
+        await Promise.allSettled(loads);
+      }
+    }),
+  );
+}
+
+async function probe(writer: Writer, item: number, struckMs: number): Promise<Probed> {
+  let wasLocked = false;
+  while (performance.now() - struckMs < GIVE_UP_MS) {
+    // Also before the first write, which must not overtake the coordinator's last prepares.
+    await delay(PROBE_MS);
+    const { outcome } = await writer.put(item);
+    if (outcome === "done") return { writtenMs: performance.now() - struckMs, wasLocked };
+    wasLocked ||= outcome === "conflict";
+  }
+  throw new Error(`item ${item} cannot be written after ${GIVE_UP_MS} ms`);
+}
+
+function slowestMs(probed: readonly Probed[]): number {
+  return Math.round(Math.max(...probed.map(({ writtenMs }) => writtenMs)));
+}
