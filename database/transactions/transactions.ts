@@ -3,9 +3,9 @@ import { createHash } from "node:crypto";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId, PartitionId } from "../../core/ids.js";
 import { partitionOfToken, tokenOf } from "../../core/token.js";
-import { CoveyError } from "../../core/errors.js";
+import { CoveyError, refusalOfRetry } from "../../core/errors.js";
 import type { LocalPartitions } from "../../replication/local-partitions.js";
-import type { Partitions } from "../../replication/partitions.js";
+import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import type { RequestContext } from "../database.js";
 import { HASH_BYTES } from "../records/transaction-record.js";
@@ -77,35 +77,51 @@ export class Transactions {
     // A client's token never begins like that of an operation: it has at most 36 characters.
     const token = clientToken ?? `operation without a token of its client: ${operationId}`;
     const hash = createHash("sha256").update(JSON.stringify(request)).digest().subarray(0, HASH_BYTES);
-    const isClaimed = clientToken === undefined || (await this.#isClaimed(clientToken, hash, context));
     const transaction = new WriteTransaction({ token, operationId, hash, actions }, context, {
       participants: this.#participants,
       newAttempt: () => ({ ...this.#options.coordinator, number: ++this.#attempts }),
       inBackground: (work) => this.#inBackground(work),
     });
-    if (isClaimed) return await transaction.run();
-    const [outcome] = await Promise.all([transaction.run(), this.#claim(clientToken, hash, context)]);
+    if (clientToken === undefined) return await transaction.run();
+    if (transaction.hasPhases) {
+      const claim = this.#claim(token, hash, context);
+      this.#inBackground(claim);
+      return await transaction.run(claim);
+    }
+    // One entry cannot be taken back, so the claim is read first; that is faster than waiting for its write.
+    if (await this.#isClaimed(token, hash, context)) return await transaction.run();
+    const claim = this.#claim(token, hash, context).catch((error: unknown) => {
+      // The entry is under way: its outcome is the answer, whatever becomes of the claim.
+      if (!(error instanceof CoveyError)) throw error;
+    });
+    const [outcome] = await Promise.all([transaction.run(), claim]);
     return outcome;
   }
 
   /** Whether the token is known to belong to this request. Throws when it belongs to another one (T13). */
-  async #isClaimed(token: string, hash: Uint8Array, { deadlineMs, trace }: RequestContext): Promise<boolean> {
+  async #isClaimed(
+    token: string,
+    hash: Uint8Array,
+    { deadlineMs, trace, retry }: RequestContext,
+  ): Promise<boolean> {
     const request = encodeReadRequest({ kind: "claim", token });
     const options = { consistency: "strong", deadlineMs, trace } as const;
-    const known = await this.#options.partitions.read(this.#partitionOf(token), request, options);
+    const known = await this.#options.partitions
+      .read(this.#partitionOf(token), request, options)
+      .catch((error: unknown) => {
+        throw retry === true && error instanceof CoveyError ? refusalOfRetry(error) : error;
+      });
     if (known.length === 0) return false;
     if (Buffer.compare(known, hash) !== 0) throw mismatch();
     return true;
   }
 
-  /** Notes whose the token is. Nothing depends on it but that a misuse is noticed, so it may fail. */
+  /** Gives the token to this request. Throws CoveyError when it belongs to another one (T13), or there is no reply. */
   async #claim(token: string, hash: Uint8Array, { deadlineMs, trace }: RequestContext): Promise<void> {
     const command = { kind: "transaction", step: "claim", token, hash } as const;
-    try {
-      await this.#participants.tell(this.#partitionOf(token), command, { deadlineMs, trace });
-    } catch (error) {
-      if (!(error instanceof CoveyError)) throw error;
-    }
+    const options = { ...REPEATABLE, deadlineMs, trace };
+    const { kind } = await this.#participants.tell(this.#partitionOf(token), command, options);
+    if (kind === "mismatch") throw mismatch();
   }
 
   #partitionOf(token: string): PartitionId {

@@ -78,11 +78,19 @@ export class WriteTransaction {
     this.#decider = request.actions[0]!.partition;
   }
 
-  /** Throws CoveyError when it did not happen for other reasons than its actions', or when nobody knows (R10). */
-  async run(): Promise<TransactionOutcome> {
+  /** Whether it is prepared before it is decided. Otherwise it is one entry (T1). */
+  get hasPhases(): boolean {
+    return this.#parts.length > 1;
+  }
+
+  /**
+   * Throws CoveyError when it did not happen for other reasons than its actions', or when nobody knows (R10). One that has
+   * phases goes beyond its prepares only when `claim` has resolved (T13).
+   */
+  async run(claim?: Promise<void>): Promise<TransactionOutcome> {
     if (this.#parts.length === 1) return await this.#together();
     for (let round = 0; round < ROUNDS_MAX; round++) {
-      const outcome = await this.#inPhases();
+      const outcome = await this.#inPhases(claim);
       if (outcome !== undefined) return outcome;
     }
     throw inProgress(this.#context.retry);
@@ -108,10 +116,13 @@ export class WriteTransaction {
   }
 
   /** `undefined`: to be tried again, as another attempt. */
-  async #inPhases(): Promise<TransactionOutcome | undefined> {
-    const { token } = this.#request;
+  async #inPhases(claim: Promise<void> | undefined): Promise<TransactionOutcome | undefined> {
     const attempt = this.#newAttempt();
     const answers = await Promise.all(this.#parts.map((part) => this.#prepare(part, attempt)));
+    await claim?.catch(async (error: unknown) => {
+      await this.#drop(attempt);
+      throw error instanceof CoveyError ? this.#notDone(error) : error;
+    });
     if (answers.every(isGranted)) {
       const places = answers.map(({ index }, i): Place => ({ partition: this.#parts[i]!.partition, index }));
       const decided = await this.#decide(attempt, places);
@@ -121,16 +132,22 @@ export class WriteTransaction {
       }
     }
     // This attempt will never be decided: whatever is prepared for it may go.
-    const dropped = Promise.allSettled(
-      this.#parts.map(({ partition }) =>
-        this.#participants.drop(partition, { token, attempt }, this.#options),
-      ),
-    );
+    const dropped = this.#drop(attempt);
     this.#inBackground(dropped);
     const outcome = await this.#afterRefusal(answers, attempt);
     // The next attempt would take this one for somebody else's.
     if (outcome === undefined) await dropped;
     return outcome;
+  }
+
+  /** What cannot be dropped now is left to the keepers (T8). */
+  #drop(attempt: Attempt): Promise<unknown> {
+    const { token } = this.#request;
+    return Promise.allSettled(
+      this.#parts.map(({ partition }) =>
+        this.#participants.drop(partition, { token, attempt }, this.#options),
+      ),
+    );
   }
 
   async #prepare({ partition, actions }: Part, attempt: Attempt): Promise<Answer> {

@@ -1,0 +1,109 @@
+/** T13, for requests that have no partition in common: only the claim of their token can tell them apart. */
+import { beforeEach, describe, expect, it } from "vitest";
+import { CoveyError, unknownOutcome } from "../../../../core/errors.js";
+import { partitionOfToken, tokenOf } from "../../../../core/token.js";
+import type { RequestContext } from "../../../../database/database.js";
+import { SingleNode } from "../../../support/single-node.js";
+import { createTable } from "../../../support/tables.js";
+
+const TableName = "Accounts";
+const TOKEN = "token";
+const PARTITIONS = 8;
+const CLAIM_PARTITION = partitionOfToken(tokenOf(Buffer.from(TOKEN)), PARTITIONS);
+const MISMATCH = { code: "IdempotentParameterMismatchException", outcome: "none" };
+
+describe("the claim of a token", () => {
+  let node: SingleNode;
+  /** Two ids each. Every id, and the claim, has a partition of its own. */
+  let first: string[];
+  let second: string[];
+
+  beforeEach(async () => {
+    node = new SingleNode({ partitionCount: PARTITIONS });
+    await createTable(node, TableName, "id:S");
+    const byPartition = new Map<number, string>();
+    for (let i = 0; byPartition.size < PARTITIONS; i++) {
+      node.partitions.intercept = (_, partition) => byPartition.set(partition, `${i}`);
+      await node.run("GetItem", { TableName, Key: { id: { S: `${i}` } } });
+    }
+    node.partitions.intercept = undefined;
+    byPartition.delete(CLAIM_PARTITION);
+    const ids = [...byPartition.values()].sort();
+    [first, second] = [ids.slice(0, 2), ids.slice(2, 4)];
+  });
+
+  function put(ids: readonly string[], context?: RequestContext, more: object = {}): Promise<unknown> {
+    const TransactItems = ids.map((id) => ({ Put: { TableName, Item: { id: { S: id } }, ...more } }));
+    return node.run("TransactWriteItems", { ClientRequestToken: TOKEN, TransactItems }, context);
+  }
+
+  const locks = () => node.partitions.localPartitions().flatMap((partition) => partition.locks());
+
+  async function stored(): Promise<string[]> {
+    const { Items } = await node.run("Scan", { TableName, ConsistentRead: true });
+    return (Items as { id: { S: string } }[]).map(({ id }) => id.S).sort();
+  }
+
+  function failClaims(): void {
+    node.partitions.intercept = (kind, partition) => {
+      if (partition !== CLAIM_PARTITION) return;
+      throw kind === "write"
+        ? unknownOutcome(partition, "no reply")
+        : new CoveyError("ServiceUnavailable", "no reply");
+    };
+  }
+
+  it("is made beside the prepares, and the decision waits for it", async () => {
+    const write = node.partitions.write.bind(node.partitions);
+    let release!: () => void;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    node.partitions.write = async (partition, ...rest) => {
+      if (partition === CLAIM_PARTITION) await released;
+      return await write(partition, ...rest);
+    };
+    const done = put(first);
+    await expect.poll(locks).toHaveLength(first.length);
+    expect(await stored()).toEqual([]);
+    release();
+    await done;
+    expect(await stored()).toEqual(first);
+  });
+
+  it("refuses the second of two requests that come at the same time", async () => {
+    await Promise.all([put(first), expect(put(second)).rejects.toMatchObject(MISMATCH)]);
+    expect(await stored()).toEqual(first);
+  });
+
+  describe.each([1, 2])("for a transaction over %i partitions", (count) => {
+    it("refuses another request, which leaves no item and no lock", async () => {
+      await put(first.slice(0, count));
+      await expect(put(second.slice(0, count))).rejects.toMatchObject(MISMATCH);
+      expect(locks()).toEqual([]);
+      await put(first.slice(0, count));
+      expect(await stored()).toEqual(first.slice(0, count));
+    });
+
+    it("takes precedence over a condition that fails", async () => {
+      await put(first);
+      const condition = { ConditionExpression: "attribute_exists(id)" };
+      await expect(put(second.slice(0, count), {}, condition)).rejects.toMatchObject(MISMATCH);
+    });
+
+    it("lets nothing happen while it cannot be checked", async () => {
+      failClaims();
+      await expect(put(first.slice(0, count))).rejects.toMatchObject({
+        code: "ServiceUnavailable",
+        outcome: "none",
+      });
+      node.partitions.intercept = undefined;
+      expect(locks()).toEqual([]);
+      expect(await stored()).toEqual([]);
+    });
+
+    it("does not tell a retry that nothing happened when it cannot be checked (R11)", async () => {
+      await put(first.slice(0, count));
+      failClaims();
+      await expect(put(first.slice(0, count), { retry: true })).rejects.toMatchObject({ outcome: "unknown" });
+    });
+  });
+});
