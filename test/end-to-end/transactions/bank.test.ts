@@ -1,0 +1,112 @@
+/**
+ * Goal: a bank in which no money is lost or moved twice while nodes are killed and come back (T1 to T15).
+ * Method: tellers transfer through the AWS SDK and through every node, so each kill hits a coordinator. A TransactGetItems
+ * reads 100 items at most, so accounts form branches that transfers stay within, and every audit of a branch must show
+ * the same sum. At the end each account must hold exactly what the acknowledged transfers left in it.
+ *
+ * `npm run test:transactions` runs it with 1,000 accounts and 64 tellers for two minutes.
+ */
+import { randomInt } from "node:crypto";
+import { setTimeout as delay } from "node:timers/promises";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { until } from "../patience.js";
+import { useNodes } from "../use-nodes.js";
+import { Bank } from "./bank.js";
+
+/** `transfers` and `audits` must succeed before each kill, and again while the node is down. */
+const SIZE =
+  process.env["TRANSACTIONS"] === "long"
+    ? { branches: 100, tellers: 64, auditors: 8, kills: 3, durationMs: 120_000, transfers: 500, audits: 50 }
+    : { branches: 8, tellers: 8, auditors: 2, kills: 1, durationMs: 0, transfers: 100, audits: 10 };
+const BRANCH_ACCOUNTS = 10;
+const BALANCE = 100;
+const AMOUNT_MAX = 30;
+
+describe("a bank", () => {
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "16" } });
+  const branches = Array.from({ length: SIZE.branches }, (_, branch) =>
+    Array.from({ length: BRANCH_ACCOUNTS }, (_, i) => `account-${branch}-${i}`),
+  );
+  const ledger = new Map(branches.flat().map((id) => [id, BALANCE]));
+  const counts = {
+    transfers: 0,
+    canceledTransfers: 0,
+    audits: 0,
+    canceledAudits: 0,
+    auditsWhileDown: 0,
+    kills: 0,
+  };
+  let isOpen = true;
+
+  async function teller(bank: Bank): Promise<void> {
+    while (isOpen) {
+      const branch = anyOf(branches);
+      const from = anyOf(branch);
+      const to = anyOf(branch.filter((id) => id !== from));
+      const amount = 1 + randomInt(AMOUNT_MAX);
+      if (await bank.transfer(from, to, amount)) {
+        ledger.set(from, ledger.get(from)! - amount).set(to, ledger.get(to)! + amount);
+        counts.transfers++;
+      } else counts.canceledTransfers++;
+      await delay(5);
+    }
+  }
+
+  async function auditor(bank: Bank): Promise<void> {
+    while (isOpen) {
+      const branch = anyOf(branches);
+      const balances = await bank.balances(branch);
+      if (balances === undefined) counts.canceledAudits++;
+      else {
+        const sum = balances.reduce((all, balance) => all + balance);
+        expect(sum, `the sum of ${branch.join()}`).toBe(BALANCE * BRANCH_ACCOUNTS);
+        expect(Math.min(...balances)).toBeGreaterThanOrEqual(0);
+        counts.audits++;
+      }
+    }
+  }
+
+  /** Resolves to the number of audits that succeeded meanwhile. */
+  async function business(): Promise<number> {
+    const { transfers, audits } = counts;
+    await until("transfers succeed", () => !isOpen || counts.transfers >= transfers + SIZE.transfers);
+    await until("audits succeed", () => !isOpen || counts.audits >= audits + SIZE.audits);
+    return counts.audits - audits;
+  }
+
+  async function killInTurn(): Promise<void> {
+    const endMs = performance.now() + SIZE.durationMs;
+    await business();
+    while (isOpen && (counts.kills < SIZE.kills || performance.now() < endMs)) {
+      const node = counts.kills++ % nodes().count;
+      await nodes().kill(node);
+      counts.auditsWhileDown += await business();
+      await nodes().restart(node);
+      await business();
+    }
+  }
+
+  it("has the same sum in every audit and exact balances at the end, while nodes are killed", async () => {
+    const bank = new Bank(nodes().http);
+    onTestFinished(() => bank.close());
+    await bank.open(branches, BALANCE);
+
+    const work = [
+      killInTurn(),
+      ...Array.from({ length: SIZE.tellers }, () => teller(bank)),
+      ...Array.from({ length: SIZE.auditors }, () => auditor(bank)),
+    ].map((task) => task.finally(() => (isOpen = false)));
+    // Also after a failure, no node may be started once the test has ended.
+    await Promise.allSettled(work);
+    await Promise.all(work);
+    console.log({ ...counts, interruptedTransfers: bank.interruptedTransfers });
+
+    // A lock that stayed would cancel these reads for ever.
+    for (const branch of branches)
+      await expect.poll(() => bank.balances(branch)).toEqual(branch.map((id) => ledger.get(id)));
+  });
+});
+
+function anyOf<T>(choices: readonly T[]): T {
+  return choices[randomInt(choices.length)]!;
+}
