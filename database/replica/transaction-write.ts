@@ -178,9 +178,9 @@ class TransactionWrite {
     const { hash, attempt, decider, isDecider, actions, operationId } = command;
     const record = this.#record;
     if (isDecider) {
+      if (record?.kind === "committed") return answered(committedAnswer(record, hash));
       const refusal = this.#draft.get(refusalKey(operationId));
       if (refusal !== undefined) return answered({ kind: "refused", reasons: decodeDated(refusal).content });
-      if (record?.kind === "committed") return answered(committedAnswer(record, hash));
       if (isFenced(attempt, this.#draft.get(fenceKey(attempt.nodeId)))) return answered({ kind: "fenced" });
     }
     // Attempts of one request agree on the decider, and only that has decisions: the token belongs to another request, too.
@@ -276,6 +276,7 @@ class TransactionWrite {
   /** What each action makes of its item, or why it may not. `undefined`: this node does not know enough yet. */
   #evaluate(actions: readonly TransactionAction[], isHeldByUs = false): readonly Uint8Array[] | undefined {
     const results: Uint8Array[] = [];
+    const oldBytes = this.#itemBytes(actions);
     for (const [number, { isCheck, write }] of actions.entries()) {
       if (!isHeldByUs && this.#context.lockOf(write.key) !== undefined) {
         results.push(CONFLICT);
@@ -286,10 +287,18 @@ class TransactionWrite {
       if (evaluation.kind === "write") this.#draft.add(evaluation.effects);
       results.push(evaluation.result);
     }
-    const bytes = this.#draft.effects.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
-    return bytes > ENTRY_BYTES_MAX
+    const bytes = this.#draft.effects.reduce(
+      (sum, { key, value }) => sum + key.length + (value?.length ?? 0),
+      0,
+    );
+    return bytes > ENTRY_BYTES_MAX || oldBytes + this.#itemBytes(actions) > IMAGE_BYTES_MAX
       ? results.map((result) => (isPositive(result) ? TOO_LARGE : result))
       : results;
+  }
+
+  #itemBytes(actions: readonly TransactionAction[]): number {
+    const written = actions.filter(({ isCheck }) => !isCheck);
+    return written.reduce((sum, { write }) => sum + (this.#draft.get(write.key)?.length ?? 0), 0);
   }
 
   /** Does what was prepared; it cannot fail. False: this node does not know enough yet. */
@@ -343,10 +352,13 @@ const CONFLICT = encodeWriteResult({
 });
 /** What the items, indexes and stream records of one entry may take. A larger one could not be sent to the other replicas. */
 const ENTRY_BYTES_MAX = 16 * 1024 * 1024;
+/** Old and new items. A stream that begins between prepare and finish adds them to an entry that cannot be refused. */
+const IMAGE_BYTES_MAX = 12 * 1024 * 1024;
 const TOO_LARGE = encodeWriteResult({
   kind: "refused",
   code: "ValidationException",
-  message: "The transaction writes more than 16 MB to one partition, with its indexes and stream records",
+  message:
+    "The transaction is too large for one partition: more than 12 MB of old and new items, or more than 16 MB with indexes and stream records",
 });
 const NO_TABLE = encodeWriteResult({
   kind: "refused",

@@ -77,10 +77,11 @@ export class Transactions {
     // A client's token never begins like that of an operation: it has at most 36 characters.
     const token = clientToken ?? `operation without a token of its client: ${operationId}`;
     const hash = createHash("sha256").update(JSON.stringify(request)).digest().subarray(0, HASH_BYTES);
-    const transaction = new WriteTransaction({ token, operationId, hash, actions }, context, {
+    // A refusal that is noted under it must not answer another request that reuses the id.
+    const refusalId = `${operationId}/${hash.toString("base64")}`;
+    const transaction = new WriteTransaction({ token, operationId: refusalId, hash, actions }, context, {
       participants: this.#participants,
       newAttempt: () => ({ ...this.#options.coordinator, number: ++this.#attempts }),
-      inBackground: (work) => this.#inBackground(work),
     });
     if (clientToken === undefined) return await transaction.run();
     if (transaction.hasPhases) {
@@ -89,7 +90,8 @@ export class Transactions {
       return await transaction.run(claim);
     }
     // One entry cannot be taken back, so the claim is read first; that is faster than waiting for its write.
-    if (await this.#isClaimed(token, hash, context)) return await transaction.run();
+    if (await this.#isClaimed({ token, hash, decider: actions[0]!.partition }, context))
+      return await transaction.run();
     const claim = this.#claim(token, hash, context).catch((error: unknown) => {
       // The entry is under way: its outcome is the answer, whatever becomes of the claim.
       if (!(error instanceof CoveyError)) throw error;
@@ -100,8 +102,11 @@ export class Transactions {
 
   /** Whether the token is known to belong to this request. Throws when it belongs to another one (T13). */
   async #isClaimed(
-    token: string,
-    hash: Uint8Array,
+    {
+      token,
+      hash,
+      decider,
+    }: { readonly token: string; readonly hash: Uint8Array; readonly decider: PartitionId },
     { deadlineMs, trace, retry }: RequestContext,
   ): Promise<boolean> {
     const request = encodeReadRequest({ kind: "claim", token });
@@ -112,8 +117,10 @@ export class Transactions {
         throw retry === true && error instanceof CoveyError ? refusalOfRetry(error) : error;
       });
     if (known.length === 0) return false;
-    if (Buffer.compare(known, hash) !== 0) throw mismatch();
-    return true;
+    if (Buffer.compare(known, hash) === 0) return true;
+    // This request may have been committed without its claim, and the decider's word counts (T11).
+    if ((await this.#participants.ask(decider, token, options))?.kind === "committed") return true;
+    throw mismatch();
   }
 
   /** Gives the token to this request. Throws CoveyError when it belongs to another one (T13), or there is no reply. */

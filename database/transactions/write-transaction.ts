@@ -53,7 +53,6 @@ export class WriteTransaction {
   readonly #context: RequestContext;
   readonly #options: CallOptions;
   readonly #newAttempt: () => Attempt;
-  readonly #inBackground: (work: Promise<unknown>) => void;
   readonly #parts: readonly Part[];
   readonly #decider: PartitionId;
 
@@ -63,13 +62,10 @@ export class WriteTransaction {
     coordinator: {
       readonly participants: Participants;
       readonly newAttempt: () => Attempt;
-      /** Runs what nobody waits for. */
-      readonly inBackground: (work: Promise<unknown>) => void;
     },
   ) {
     this.#participants = coordinator.participants;
     this.#newAttempt = coordinator.newAttempt;
-    this.#inBackground = coordinator.inBackground;
     this.#request = request;
     this.#context = context;
     const { deadlineMs, session, trace } = context;
@@ -93,7 +89,8 @@ export class WriteTransaction {
       const outcome = await this.#inPhases(claim);
       if (outcome !== undefined) return outcome;
     }
-    throw inProgress(this.#context.retry);
+    if (this.#context.retry !== true) throw inProgress();
+    throw unknownOutcome(this.#decider, "an earlier attempt of the transaction may still be under way");
   }
 
   /** T1. */
@@ -131,12 +128,8 @@ export class WriteTransaction {
         return { isCommitted: true, results: this.#inOrder(answers) };
       }
     }
-    // This attempt will never be decided: whatever is prepared for it may go.
-    const dropped = this.#drop(attempt);
-    this.#inBackground(dropped);
-    const outcome = await this.#afterRefusal(answers, attempt);
-    // The next attempt would take this one for somebody else's.
-    if (outcome === undefined) await dropped;
+    // This attempt will never be decided. Its locks go first, or the next attempt or request would meet them.
+    const [outcome] = await Promise.all([this.#afterRefusal(answers, attempt), this.#drop(attempt)]);
     return outcome;
   }
 
@@ -243,18 +236,15 @@ export class WriteTransaction {
     attempt,
     places,
   }: Pick<CommittedRecord, "hash" | "attempt" | "places">): Promise<TransactionOutcome> {
-    const { token } = this.#request;
     if (Buffer.compare(hash, this.#request.hash) !== 0) throw mismatch();
-    if (attempt !== undefined)
-      await this.#orUnknown(
-        this.#participants.finishAll(this.#decider, { token, attempt }, places, this.#options),
-      );
+    // Also if all have finished: their replies tell eventual reads how far to wait (R37).
+    if (attempt !== undefined) await this.#finish(attempt, places);
     return { isCommitted: true, results: undefined };
   }
 
   /** Another attempt with the same token. If this is a retry, its client has given that one up. */
   async #giveUp(attempt: Attempt): Promise<TransactionOutcome | undefined> {
-    if (this.#context.retry !== true) throw inProgress(false);
+    if (this.#context.retry !== true) throw inProgress();
     const other = { token: this.#request.token, attempt };
     const settled = await this.#orUnknown(this.#participants.settle(this.#decider, other, this.#options));
     if (settled.kind === "committed") return await this.#committedBefore({ ...settled, attempt });
@@ -319,12 +309,10 @@ function isGranted(answer: Answer): answer is Extract<TransactionResult, { kind:
   return answer.kind === "evaluated" && answer.isGranted;
 }
 
-/** An earlier attempt of a retry may still be under way. */
-function inProgress(isRetry = false): CoveyError {
+function inProgress(): CoveyError {
   return new CoveyError(
     "TransactionInProgressException",
     "The transaction with the given request token is already in progress.",
-    { outcome: isRetry ? "unknown" : "none" },
   );
 }
 

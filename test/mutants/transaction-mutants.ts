@@ -84,7 +84,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
       {
         file: WRITER,
         from: "await this.#finish(attempt, decided);",
-        to: "this.#inBackground(this.#finish(attempt, decided));",
+        to: "this.#finish(attempt, decided).catch(() => undefined);",
       },
     ],
   },
@@ -131,9 +131,10 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: REPLICA,
-        from: 'if (record?.kind === "committed") return answered(committedAnswer(record, hash));\n      if (isFenced',
-        to: "if (isFenced",
+        from: 'if (record?.kind === "committed") return answered(committedAnswer(record, hash));\n      const refusal',
+        to: "const refusal",
       },
+      { file: REPLICA, from: "if (isOther)", to: "if (false)" },
     ],
   },
   {
@@ -146,7 +147,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     name: "a token is taken for any request",
     rule: "T13",
     foundBy,
-    patches: [{ file: TOKENS, from: "Buffer.compare(known, hash) !== 0", to: "false" }],
+    patches: [{ file: TOKENS, from: "Buffer.compare(known, hash) === 0", to: "true" }],
   },
   {
     name: "strong reads ignore locks",

@@ -31,7 +31,11 @@ export function tablesOf(tables: TableCatalog, items: object): ReadonlyMap<strin
 
 /** Whether a part of a batch may be handed back as unprocessed: it certainly had no effect, and may be repeated. */
 export function isUnprocessed(error: unknown): error is CoveyError {
-  return error instanceof CoveyError && error.outcome === "none" && isPassing(error);
+  return (
+    error instanceof CoveyError &&
+    error.outcome === "none" &&
+    (isPassing(error) || error.code === "TransactionConflictException")
+  );
 }
 
 /** Each write has an id of its own, the same one whenever the batch is repeated, and none that is too long. */

@@ -33,7 +33,6 @@ describe("transactions and single-item operations", () => {
     if (ending.kind === "ok") return { end: "ok", body: ending.answer };
     if (ending.kind !== "failed") return { end: ending.kind === "refused" && !retry ? "failed" : "unknown" };
     const code = ending.why.split("#").at(-1);
-    if (code === "TransactionInProgressException") return { end: "unknown" };
     return { end: "failed", code, body: ending.answer };
   }
 

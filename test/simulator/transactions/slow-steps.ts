@@ -27,7 +27,7 @@ export class SlowSteps {
     const sometimes = (share: number): number => (nextInteger(this.#random, 3) === 0 ? share : 0);
     this.#shares = {
       lateRead: 0.1 + sometimes(0.3),
-      lateWrite: sometimes(0.3),
+      lateWrite: 0.05 + sometimes(0.25),
       stalled: sometimes(0.04),
       copied: sometimes(0.4),
     };

@@ -21,6 +21,8 @@ import { checkLocksOfDeadCoordinator, checkTokenMisuse, lockCount } from "./calm
 import { Coordinators } from "./coordinators.js";
 import { SlowSteps } from "./slow-steps.js";
 
+/** With slow steps only: many transactions meet, which few do while nodes fail. */
+const RACES_MS = 3_000;
 const CHAOS_MS = 10_000;
 const CALM_MS = 1_500;
 const CLIENTS = 6;
@@ -57,7 +59,7 @@ export async function runTransactionsChaos(options: AttachmentsOptions): Promise
   const forgetsEarly = random.next() < 0.5;
   const transactions = new TransactionClients({
     table: THINGS,
-    itemCount: 2 + nextInteger(random, 6),
+    itemCount: 2 + nextInteger(random, 3) ** 2,
     pauseMsMax: 100,
     send: (call, ofClient) => coordinators.send(call, ofClient),
     sleep: (ms) => world.sleep(ms),
@@ -79,11 +81,15 @@ export async function runTransactionsChaos(options: AttachmentsOptions): Promise
   await world.within(CREATED_MS, cluster.databaseOf(cluster.nodesUp[0]!).tables.create(newTable()));
   for (let i = 0; i < CLIENTS; i++)
     transactions.run(world.stream(`client ${i}`)).catch((error: unknown) => world.fail(error));
+  const runFor = async (durationMs: number): Promise<void> => {
+    for (let ms = 0; ms < durationMs; ms += FORGET_MS) {
+      await world.run(world.nowMs + FORGET_MS);
+      if (forgetsEarly) coordinators.forgetEarly();
+    }
+  };
+  await runFor(RACES_MS);
   nemesis.start(faultsOf(options), describeFault);
-  for (let ms = 0; ms < CHAOS_MS; ms += FORGET_MS) {
-    await world.run(world.nowMs + FORGET_MS);
-    if (forgetsEarly) coordinators.forgetEarly();
-  }
+  await runFor(CHAOS_MS);
   nemesis.heal();
   slowSteps.heal();
   log(`${world.nowMs.toFixed(0)} ms: healed`);

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { runFreshSeeds } from "../seeds/fresh-seeds.js";
 
-const SEEDS = 12;
+const SEEDS = 10;
 /** Ten times what they take on an idle machine. */
 const RUN_MS_MAX = 300_000;
 

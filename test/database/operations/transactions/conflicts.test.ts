@@ -67,6 +67,13 @@ describe("while a transaction is prepared", () => {
     );
   });
 
+  it("a batch hands back the writes of its items", async () => {
+    const [free, locked] = ["free", "a"].map((id) => ({ PutRequest: { Item: account(id, 1) } }));
+    expect(await sdk.run("BatchWriteItem", { RequestItems: { [TableName]: [free, locked] } })).toEqual({
+      UnprocessedItems: { [TableName]: [locked] },
+    });
+  });
+
   it("other reads show the old item", async () => {
     const Item = account("a", 10);
     expect(await sdk.run("GetItem", { ...keyOf("a"), ConsistentRead: true })).toEqual({ Item });

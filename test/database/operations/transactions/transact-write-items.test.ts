@@ -132,7 +132,24 @@ describe("the limits of TransactWriteItems", () => {
     await expect(write(numbered(45, (id) => add(id, 1)))).rejects.toMatchObject(
       canceledFor(...numbered(45, () => reason)),
     );
+    // A stream could begin before they are finished, and would carry the old items.
+    await expect(write(numbered(45, remove))).rejects.toMatchObject(
+      canceledFor(...numbered(45, () => reason)),
+    );
     await write(numbered(10, (id) => add(id, 1)));
+  });
+
+  it("counts the keys of index rows for the size of the entry", async () => {
+    const globalIndexes = numbered(20, (i) => `index${i} g:S h:S KEYS_ONLY`);
+    await createTable(sdk.node, "Indexed", "p:S s:S", { globalIndexes });
+    const long = (text: string, bytes: number) => ({ S: text.padEnd(bytes, "x") });
+    const puts = numbered(100, (i) => ({
+      Put: {
+        TableName: "Indexed",
+        Item: { p: long("", 2048), s: long(i, 1024), g: long(i, 2048), h: long(i, 1024) },
+      },
+    }));
+    await expect(write(puts)).rejects.toMatchObject({ name: "TransactionCanceledException" });
   });
 
   it("cancels actions that do not fit their table", async () => {

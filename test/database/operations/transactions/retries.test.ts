@@ -1,0 +1,67 @@
+/** What a transaction is told when it, or another one with its token or operation id, was sent before. */
+import { setImmediate } from "node:timers/promises";
+import { beforeEach, expect, it, vi } from "vitest";
+import { throttled } from "../../../../core/errors.js";
+import { decodeCommand } from "../../../../database/commands/write-command.js";
+import type { RequestContext } from "../../../../database/database.js";
+import type { SingleNode } from "../../../support/single-node.js";
+import { add, check, IDS, put, startAccounts } from "./accounts.js";
+
+const DEPOSITS = IDS.map((id) => add(id, 1));
+const REFUSED = [...DEPOSITS, check("late")];
+const RETRY = { operationId: "call", retry: true };
+const CANCELED = { code: "TransactionCanceledException" };
+
+let node: SingleNode;
+beforeEach(async () => {
+  ({ node } = await startAccounts());
+});
+
+function write(TransactItems: object[], context: RequestContext = {}, ClientRequestToken = "token") {
+  return node.run("TransactWriteItems", { TransactItems, ClientRequestToken }, context);
+}
+
+function beforeStep(step: string, action: () => unknown) {
+  const original = node.partitions.write.bind(node.partitions);
+  return vi.spyOn(node.partitions, "write").mockImplementation(async (partition, bytes, options) => {
+    const command = decodeCommand(bytes);
+    if (command.kind === "transaction" && command.step === step) await action();
+    return await original(partition, bytes, options);
+  });
+}
+
+it("a commit of the token counts for more than an earlier refusal", async () => {
+  await expect(write(REFUSED, RETRY)).rejects.toMatchObject(CANCELED);
+  await node.run("PutItem", put("late").Put);
+  await write(REFUSED);
+  await expect(write(REFUSED, RETRY)).resolves.toEqual({});
+});
+
+it("a refusal does not answer another request with the same operation id", async () => {
+  await expect(write(REFUSED, RETRY)).rejects.toMatchObject(CANCELED);
+  await expect(write(DEPOSITS, RETRY, "other")).resolves.toEqual({});
+});
+
+it("a commit of the token counts for more than another request's claim", async () => {
+  const lostClaims = beforeStep("claim", () => Promise.reject(throttled("claims")));
+  await write([add("a", 1)]);
+  lostClaims.mockRestore();
+  await expect(write([add("a", 2)])).rejects.toMatchObject({ code: "IdempotentParameterMismatchException" });
+  await expect(write([add("a", 1)])).resolves.toEqual({});
+});
+
+it("a repeated success writes to all partitions, so that eventual reads wait for them (R37)", async () => {
+  const finish = vi.fn();
+  beforeStep("finish", finish);
+  await write(DEPOSITS);
+  const others = finish.mock.calls.length;
+  await write(DEPOSITS);
+  // The second attempt also drops its own prepares, at the decider too.
+  expect(finish).toHaveBeenCalledTimes(others + others + (others + 1));
+});
+
+it("a canceled transaction has freed its items when its client hears of it", async () => {
+  beforeStep("finish", () => setImmediate());
+  await expect(write(REFUSED)).rejects.toMatchObject(CANCELED);
+  expect(node.partitions.localPartitions().flatMap((replica) => replica.locks())).toEqual([]);
+});
