@@ -10,11 +10,24 @@ const below = {
   storage: ["core"],
   replication: ["core", "ring", "storage"],
   cluster: ["core", "gossip", "ring", "storage", "replication"],
-  database: ["core", "replication"],
-  node: ["core", "proto", "gossip", "ring", "storage", "replication", "cluster", "database", "sinks", "cli"],
+  access: ["core", "replication"],
+  database: ["core", "replication", "access"],
+  node: [
+    "core",
+    "proto",
+    "gossip",
+    "ring",
+    "storage",
+    "replication",
+    "cluster",
+    "access",
+    "database",
+    "sinks",
+    "cli",
+  ],
   client: ["core", "proto"],
   sinks: ["core", "client"],
-  cli: ["core", "client"],
+  cli: ["core", "client", "access"],
 };
 
 /** Packages with one home. */

@@ -13,6 +13,7 @@ export type StartProblem =
   | "directory-unusable"
   | "directory-copied"
   | "cluster-foreign"
+  | "secret-foreign"
   | "store-fenced"
   | "removed"
   | "node-ended";

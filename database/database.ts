@@ -1,10 +1,14 @@
 /**
  * The database as the edges use it: the name of an operation and its parsed JSON in, the JSON of its answer out.
  */
+import type { Authorize } from "../access/need.js";
 import type { WriteOptions } from "../replication/partitions.js";
 
 /** What the edge knows of a client's operation besides its input: who repeats it, and until when it is wanted. */
-export type RequestContext = WriteOptions;
+export interface RequestContext extends WriteOptions {
+  /** Absent: no policies are enforced. */
+  readonly authorize?: Authorize | undefined;
+}
 
 export interface Database {
   /** The operations answered, by their DynamoDB names. */

@@ -7,7 +7,6 @@
  */
 import type { Clock } from "../core/clock.js";
 import type { NodeId } from "../core/ids.js";
-import { SystemClock, systemRandom } from "../core/system.js";
 import { OPERATIONS } from "../database/operations/index.js";
 import type { GossipDriver } from "../gossip/gossip-driver.js";
 import type { IdentityConflictEvent, MemberEvent, StoreFencedEvent } from "../gossip/swim/gossip-event.js";
@@ -25,7 +24,7 @@ import { Drain, DRAINING } from "./composition/drain.js";
 import { GatedDatabase } from "./composition/gated-database.js";
 import { Membership } from "./composition/membership.js";
 import { startGossip } from "./composition/node-gossip.js";
-import type { NodeContext } from "./composition/node-context.js";
+import { createContext, type NodeContext } from "./composition/node-context.js";
 import { NodeStore } from "./composition/node-store.js";
 import { NodeStatus } from "./composition/node-status.js";
 import { openDirectory } from "./composition/open-directory.js";
@@ -36,11 +35,9 @@ import { Endpoints, type Ports } from "./endpoints.js";
 import { FOUNDING_TOPIC } from "../cluster/founding/founding.js";
 import type { Logger } from "./logging.js";
 import { MemoryAccount } from "./memory/memory-account.js";
-import { RequestTracer } from "./tracing/request-tracer.js";
 import { createMetrics } from "./metrics/metrics.js";
 import { registerNodeMetrics, registerParticipantMetrics } from "./metrics/node-metrics.js";
 import type { RunningNode } from "./node-process.js";
-import { openFilesLimit, shareOpenFiles } from "./open-files.js";
 import { PeerTransport } from "./peer/peer-transport.js";
 import { createStoresService } from "./peer/store-questions.js";
 import { StartError, type StartProblem } from "../core/start-error.js";
@@ -146,6 +143,7 @@ class CoveyNode implements RunningNode {
     });
     registerNodeMetrics(this.#metrics.registry, {
       version: VERSION,
+      isInsecure: config.insecure,
       isReady: () => this.#waitingFor() === "",
       dataDirectory: directory.path,
       store: this.#nodeStore,
@@ -205,6 +203,8 @@ class CoveyNode implements RunningNode {
 
   async start(): Promise<void> {
     await this.#watchDisk();
+    this.#context.secretKeeper?.start();
+    this.#endings.push(async () => await this.#context.secretKeeper?.stop());
     this.#endings.push(() => this.#endpoints.stop());
     const ports = await this.#endpoints.start();
     // Before gossip: it may turn out that this start has to count as a later one.
@@ -475,14 +475,7 @@ class CoveyNode implements RunningNode {
 /** Closes the directory when the node cannot be made. */
 async function makeNode(config: NodeConfig, logger: Logger, directory: DataDirectory): Promise<CoveyNode> {
   try {
-    const limit = openFilesLimit();
-    const partitions = directory.cluster?.partitionCount ?? config.partitions;
-    const { storeFilesMax, ...connections } = shareOpenFiles(limit, { ...config, partitions });
-    logger.info({ limit, storeFilesMax, ...connections }, "open file limits set");
-    const clock = new SystemClock();
-    const random = systemRandom();
-    const tracer = RequestTracer.create(config.name, logger, clock);
-    const context = { config: { ...config, ...connections }, directory, clock, random, logger, tracer };
+    const { context, storeFilesMax } = await createContext(config, logger, directory);
     return new CoveyNode(context, storeFilesMax);
   } catch (error) {
     await directory.close();

@@ -52,7 +52,7 @@ interface Key {
 }
 
 export class Keyring {
-  readonly #keys: readonly Key[];
+  #keys: readonly Key[] = [];
   readonly #seals: boolean;
   readonly #acceptPlain: boolean;
   readonly #randomBytes: (length: number) => Uint8Array;
@@ -67,11 +67,19 @@ export class Keyring {
     randomBytes: (length: number) => Uint8Array,
     options: { keys: readonly Uint8Array[]; seal?: boolean; acceptPlain?: boolean },
   ) {
-    const { keys } = options;
+    this.setKeys(options.keys);
+    this.#seals = options.seal ?? true;
+    this.#acceptPlain = options.acceptPlain ?? false;
+    this.#randomBytes = randomBytes;
+    this.#noncePrefix = randomBytes(NONCE_PREFIX_BYTES);
+  }
+
+  /** As in the constructor. */
+  setKeys(keys: readonly Uint8Array[]): void {
     if (keys.length === 0 || keys.length > KEYS_MAX) {
       throw new RangeError(`keyring must hold 1 to ${KEYS_MAX} keys, not ${keys.length}`);
     }
-    this.#keys = keys.map((bytes) => {
+    const named = keys.map((bytes) => {
       if (bytes.length !== KEY_BYTES) {
         throw new RangeError(`gossip key must have ${KEY_BYTES} bytes, not ${bytes.length}`);
       }
@@ -80,13 +88,10 @@ export class Keyring {
         bytes: Uint8Array.from(bytes),
       };
     });
-    if (new Set(this.#keys.map((key) => key.id)).size !== keys.length) {
+    if (new Set(named.map((key) => key.id)).size !== keys.length) {
       throw new RangeError("keyring contains the same key twice");
     }
-    this.#seals = options.seal ?? true;
-    this.#acceptPlain = options.acceptPlain ?? false;
-    this.#randomBytes = randomBytes;
-    this.#noncePrefix = randomBytes(NONCE_PREFIX_BYTES);
+    this.#keys = named;
   }
 
   seal(packet: Uint8Array): Uint8Array {

@@ -1,10 +1,13 @@
 /** What all parts of a node are made with. */
 import type { Clock } from "../../core/clock.js";
 import type { Random } from "../../core/random.js";
+import { SystemClock, systemRandom } from "../../core/system.js";
 import type { DataDirectory } from "../../storage/directory/data-directory.js";
 import type { NodeConfig } from "../config/settings.js";
 import type { Logger } from "../logging.js";
-import type { RequestTracer } from "../tracing/request-tracer.js";
+import { openFilesLimit, shareOpenFiles } from "../open-files.js";
+import { SecretKeeper } from "../security/secret-keeper.js";
+import { RequestTracer } from "../tracing/request-tracer.js";
 
 export interface NodeContext {
   readonly config: NodeConfig;
@@ -14,4 +17,31 @@ export interface NodeContext {
   readonly logger: Logger;
   /** Absent: requests are not traced. */
   readonly tracer?: RequestTracer | undefined;
+  /** Absent: the node has no cluster secret. */
+  readonly secretKeeper?: SecretKeeper | undefined;
+}
+
+/** Also tells how many files the store may open. Rejects with StartError. */
+export async function createContext(
+  config: NodeConfig,
+  logger: Logger,
+  directory: DataDirectory,
+): Promise<{ readonly context: NodeContext; readonly storeFilesMax: number }> {
+  const limit = openFilesLimit();
+  const partitions = directory.cluster?.partitionCount ?? config.partitions;
+  const { storeFilesMax, ...connections } = shareOpenFiles(limit, { ...config, partitions });
+  logger.info({ limit, storeFilesMax, ...connections }, "open file limits set");
+  if (config.insecure)
+    logger.warn("insecure is set: anyone who reaches a port may be able to read and change everything");
+  const clock = new SystemClock();
+  const context = {
+    config: { ...config, ...connections },
+    directory,
+    clock,
+    random: systemRandom(),
+    logger,
+    tracer: RequestTracer.create(config.name, logger, clock),
+    secretKeeper: await SecretKeeper.open({ config, directory, clock, logger }),
+  };
+  return { context, storeFilesMax };
 }

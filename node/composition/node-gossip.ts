@@ -11,12 +11,16 @@ import type {
 } from "../../gossip/swim/gossip-event.js";
 import { Keyring } from "../../gossip/wire/keyring.js";
 import type { Address } from "../../gossip/wire/member.js";
-import { readGossipKeys } from "../config/gossip-keys.js";
-import type { NodeConfig } from "../config/settings.js";
 import type { Ports } from "../endpoints.js";
 import { listenProblem } from "../listener.js";
 import { registerGossipMetrics } from "../metrics/gossip-metrics.js";
 import type { NodeContext } from "./node-context.js";
+
+const SECRET_PROBLEMS: Readonly<Record<string, string>> = {
+  unknownKey: ": its sender has another cluster secret",
+  plain: ": its sender has no cluster secret",
+  sealed: ": its sender has a cluster secret, and this node has none",
+};
 
 export interface NodeGossipOptions extends NodeContext {
   readonly ports: Ports;
@@ -44,7 +48,7 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
     bind: { host: gossipHost, port: gossipPort },
     advertiseHost,
     seeds,
-    keyring: keyringOf(config),
+    keyring: keyringOf(options),
     key,
     self: {
       nodeId,
@@ -85,7 +89,10 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
         if (event.refusedSelf) return onFenced(event);
         return logger.error(placeOf(event), "node refused because it was removed from this cluster");
       case "packetRefused":
-        return logger.warn({ address: textOf(event.address), reason: event.reason }, "gossip packet refused");
+        return logger.warn(
+          { address: textOf(event.address), reason: event.reason },
+          `gossip packet refused${SECRET_PROBLEMS[event.reason] ?? ""}`,
+        );
       case "seedUnresolved":
         return logger.warn({ seed: textOf(event.seed), err: event.cause }, "seed host cannot be resolved");
       default:
@@ -118,12 +125,15 @@ function textOf({ host, port }: Address): string {
   return `${host}:${port}`;
 }
 
-function keyringOf({ gossipKeysFile, gossipSeal, gossipAcceptPlain }: NodeConfig): Keyring | undefined {
-  if (gossipKeysFile === undefined) return undefined;
-  const keys = readGossipKeys(gossipKeysFile);
-  return new Keyring((length) => randomBytes(length), {
-    keys,
-    seal: gossipSeal,
-    acceptPlain: gossipAcceptPlain,
+function keyringOf({ config, secretKeeper }: NodeContext): Keyring | undefined {
+  if (secretKeeper === undefined) return undefined;
+  const { secrets } = secretKeeper;
+  const keys = (): Uint8Array[] => secrets.all.map((secret) => secret.key("gossip"));
+  const keyring = new Keyring((length) => randomBytes(length), {
+    keys: keys(),
+    seal: config.gossipSeal,
+    acceptPlain: config.gossipAcceptPlain,
   });
+  secrets.onChange(() => keyring.setKeys(keys()));
+  return keyring;
 }

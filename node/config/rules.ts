@@ -1,4 +1,5 @@
 /** What must hold between settings that are each right by themselves. */
+import { exposedHost } from "../security/exposure.js";
 import type { NodeConfig } from "./settings.js";
 
 /** Hosts that listen everywhere and so name no place to be reached at. */
@@ -28,7 +29,30 @@ export function brokenRules(config: NodeConfig): string[] {
       `memoryBytesMax = ${config.memoryBytesMax} must be at least ${REQUESTS_HELD_MIN} times requestBytesMax = ${config.requestBytesMax}`,
     );
   }
-  return [...problems, ...sharedPorts(config)];
+  return [...problems, ...sharedPorts(config), ...securityProblems(config)];
+}
+
+/** D1. */
+function securityProblems(config: NodeConfig): string[] {
+  const sources = [config.clusterSecretFile, config.clusterSecretCommand].filter((one) => one !== undefined);
+  if (sources.length > 1) return ["set clusterSecretFile or clusterSecretCommand, not both"];
+  const exposed = exposedHost(config);
+  if (exposed === undefined || config.insecure) {
+    const needsSecret = config.tls || config.auth === "verify" || config.auth === "warn";
+    const setting = config.tls ? "tls = true" : `auth = "${config.auth}"`;
+    return needsSecret && sources.length === 0
+      ? [`${setting} needs a cluster secret: set clusterSecretFile`]
+      : [];
+  }
+  const where = `${exposed} = "${config[exposed]}" is beyond loopback`;
+  if (sources.length === 0)
+    return [
+      `${where}: set clusterSecretFile ("covey secret new" prints a secret), or set insecure = true to let anyone read and write`,
+    ];
+  const secure = { tls: true, auth: "verify", gossipSeal: true, gossipAcceptPlain: false } as const;
+  return (Object.keys(secure) as (keyof typeof secure)[])
+    .filter((name) => config[name] !== secure[name])
+    .map((name) => `${where}: ${name} = ${JSON.stringify(config[name])} needs insecure = true`);
 }
 
 function sharedPorts(config: NodeConfig): string[] {

@@ -86,6 +86,15 @@ export function optionalHost(words: Words) {
   return setting(z.string().regex(HOST).optional(), { ...HOST_WORDS, ...words });
 }
 
+export function optionalFile(words: Words) {
+  return setting(z.string().min(1).optional(), {
+    kind: "text",
+    expected: "the path of a file",
+    placeholder: "file",
+    ...words,
+  });
+}
+
 export function choice<const T extends readonly [string, ...string[]]>(
   values: T,
   standard: T[number],

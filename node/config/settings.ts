@@ -5,6 +5,8 @@
 import { z } from "zod";
 import { HOST_PATTERN } from "../known-hosts.js";
 import { isOrigin } from "../page-guard.js";
+import { exposedHost } from "../security/exposure.js";
+import { securitySettings } from "./security-settings.js";
 import {
   bytes,
   choice,
@@ -15,7 +17,6 @@ import {
   optionalHost,
   port,
   setting,
-  toggle,
 } from "./setting.js";
 
 const KIBIBYTE = 1024;
@@ -128,7 +129,7 @@ export const settings = z.strictObject({
   grpcPort: port(7000, { summary: "Port of gRPC" }),
   httpHost: host("127.0.0.1", {
     summary: "Host on which the DynamoDB endpoint listens",
-    cost: "Credentials are not verified: every client that reaches this address can read and write all data.",
+    cost: "If any port is beyond loopback, the node needs a cluster secret, uses TLS and verifies signatures.",
   }),
   httpPort: port(8000, { summary: "Port of the DynamoDB endpoint" }),
   adminHost: host("127.0.0.1", { summary: "Host on which the admin port listens" }),
@@ -148,7 +149,7 @@ export const settings = z.strictObject({
     expected: `at most ${ALLOWED_MAX} origins as browsers send them, such as https://app.example or http://localhost:3000, or "*" for all`,
     summary: "Origins whose web pages can use the DynamoDB endpoint (CORS)",
     defaultText: "none: web pages have no access",
-    cost: "Credentials are not verified: these pages can read and write all data, and with `*` every page that someone opens in a browser can. The admin port never accepts requests from web pages.",
+    cost: "Unless `auth` is `verify`, these pages can read and write all data, and with `*` every page that someone opens in a browser can. The admin port never accepts requests from web pages.",
   }),
 
   durability: choice(["fsync", "os"], "fsync", {
@@ -212,10 +213,6 @@ export const settings = z.strictObject({
     cost: "A higher value brings a node up to date sooner but slows down requests meanwhile.",
   }),
 
-  auth: choice(["any", "none"], "any", {
-    summary: "Whether the DynamoDB endpoint requires a signature",
-    cost: "`any`: requests need a signature, as SDKs send it, but it is not verified. `none`: requests need no signature, which helps with tools such as curl.",
-  }),
   requestTimeoutMs: milliseconds(10_000, {
     range: [100, 300_000],
     summary: "Time limit for a request",
@@ -272,22 +269,7 @@ export const settings = z.strictObject({
     cost: "A lower value saves network traffic but costs CPU, about 10 µs per kilobyte.",
   }),
 
-  gossipKeysFile: setting(z.string().min(1).optional(), {
-    kind: "text",
-    placeholder: "file",
-    expected: "the path of a file",
-    summary: "File with the keys that encrypt gossip: one per line, 32 bytes in base64, at most 8",
-    defaultText: "none: gossip is neither encrypted nor authenticated",
-    cost: "The first key encrypts, all keys decrypt. To rotate keys, add the new key at the end on every node, then move it to the front, then remove the old key.",
-  }),
-  gossipSeal: toggle(true, {
-    summary: "Whether to encrypt outgoing gossip, if there are keys",
-    cost: "Disable it only while you switch a running cluster to encryption.",
-  }),
-  gossipAcceptPlain: toggle(false, {
-    summary: "Whether to accept unencrypted gossip, if there are keys",
-    cost: "Enable it only while you switch a running cluster to encryption.",
-  }),
+  ...securitySettings,
 
   logLevel: choice(["trace", "debug", "info", "warn", "error", "fatal", "silent"], "info", {
     summary: "Lowest level of the lines logged; the log is written to standard output as JSON",
@@ -309,7 +291,7 @@ const PARTITIONS_ALONE = 8;
 type Given = z.output<typeof settings>;
 
 /** Settings whose default follows from others. */
-type Derived = "name" | "expect" | "partitions" | "replicationFactor" | "advertiseHost";
+type Derived = "name" | "expect" | "partitions" | "replicationFactor" | "advertiseHost" | "tls" | "auth";
 
 /** A complete and valid configuration. Hosts and ports are as asked for: port 0 is still 0 here. */
 export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: NonNullable<Given[K]> }>;
@@ -317,8 +299,11 @@ export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: Non
 /** Fills in what follows from other settings. */
 export function withDerivedSettings(given: Given, hostName: string): NodeConfig {
   const expect = given.expect ?? (given.seeds.length === 0 ? 1 : 0);
+  const isSecure = exposedHost(given) !== undefined && !given.insecure;
   return {
     ...given,
+    tls: given.tls ?? isSecure,
+    auth: given.auth ?? (isSecure ? "verify" : "any"),
     expect,
     partitions: given.partitions ?? (expect === 1 ? PARTITIONS_ALONE : PARTITIONS),
     name: given.name ?? (NAME.test(hostName) ? hostName : "covey"),

@@ -17,7 +17,7 @@ const QUERY_PARAMETERS = [
 ];
 
 /** `any`: a request must be signed by someone. `none`: it need not be, for use with bare HTTP tools. */
-export type Authentication = "any" | "none";
+export type Authentication = "verify" | "warn" | "any" | "none";
 
 /** Throws the service's error when the request is not signed. `url` is the request's path and query. */
 export function requireCredentials(headers: RequestHeaders, url: string): void {

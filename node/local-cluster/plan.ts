@@ -15,6 +15,10 @@ export interface NodePlan {
   readonly gossipPort: number;
   /** How many nodes found the cluster together; 0 for one that joins it later. */
   readonly expect: number;
+  /** Absent: the environment says whether there is a secret. */
+  readonly secretFile?: string | undefined;
+  /** With TLS and verified signatures, as beyond loopback (D2). */
+  readonly isSecure?: boolean | undefined;
 }
 
 /** What listens on a port, for people, and the flag that moves it. */
@@ -59,6 +63,8 @@ export function startArguments(plan: NodePlan, plans: readonly NodePlan[]): stri
     ...["--expect", String(plan.expect)],
     ...["--seeds", plans.map(({ gossipPort }) => `${LOCAL_HOST}:${gossipPort}`).join(",")],
     ...PORTS.flatMap(({ key, flag }) => [flag, String(plan[key])]),
+    ...(plan.secretFile === undefined ? [] : ["--cluster-secret-file", plan.secretFile]),
+    ...(plan.isSecure === true ? ["--tls", "true", "--auth", "verify"] : []),
   ];
 }
 

@@ -12,6 +12,7 @@ import { registerTopologyMetrics } from "./topology-metrics.js";
 
 export interface NodeMetricsParts extends StorageParts {
   readonly version: string;
+  readonly isInsecure: boolean;
   readonly isReady: () => boolean;
 }
 
@@ -22,6 +23,7 @@ export function registerNodeMetrics(registry: Registry, parts: NodeMetricsParts)
     { labels: { version }, value: 1 },
   ]);
   gauge("covey_ready", "1 while the node is ready (see /readyz), else 0.", () => (isReady() ? 1 : 0));
+  gauge("covey_insecure", "1 if the setting `insecure` is on, else 0.", () => (parts.isInsecure ? 1 : 0));
   registerStorageMetrics(registry, parts);
 }
 

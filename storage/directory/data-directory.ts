@@ -47,6 +47,8 @@ const identitySchema = z.object({
   bootCount: z.int().min(1),
   /** Absent until the node is in a cluster. */
   cluster: z.object({ clusterId: z.string().min(1), partitionCount: z.int().min(1) }).optional(),
+  /** Of the cluster secrets that the node last had (K3). */
+  secretFingerprints: z.array(z.string()).readonly().optional(),
   /** The edition of the store when it was last opened; 0 until it is. */
   storeEdition: z.int().min(0),
   /** Why the store may have forgotten something; absent when it has not. */
@@ -176,6 +178,11 @@ export class DataDirectory implements StoreKeeper {
     return this.#identity.distrusted;
   }
 
+  /** Of the cluster secrets that the node last had. */
+  get secretFingerprints(): readonly string[] {
+    return this.#identity.secretFingerprints ?? [];
+  }
+
   get storeEdition(): number {
     return this.#storeEdition;
   }
@@ -207,6 +214,11 @@ export class DataDirectory implements StoreKeeper {
   /** Records, durably, that the store may have forgotten something. The first reason stays. */
   async distrust(reason: string): Promise<void> {
     if (this.distrusted === undefined) await this.#change({ distrusted: reason });
+  }
+
+  /** Records, durably, which cluster secrets the node has. */
+  async recordSecrets(secretFingerprints: readonly string[]): Promise<void> {
+    await this.#change({ secretFingerprints });
   }
 
   /** Ends distrust, durably: every replica in the store was rebuilt. */

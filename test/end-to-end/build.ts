@@ -5,7 +5,9 @@ import { join } from "node:path";
 import { REPOSITORY } from "../support/local-nodes.js";
 
 const SOURCES =
-  "core proto gossip ring storage replication cluster database node client sinks cli test/support".split(" ");
+  "core proto gossip ring storage replication cluster access database node client sinks cli test/support".split(
+    " ",
+  );
 /** Written last by every build. */
 const BUILT = join(REPOSITORY, "dist", "proto", "generated", "covey.js");
 

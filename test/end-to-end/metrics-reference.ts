@@ -5,7 +5,7 @@ const END = "<!-- end of metrics -->";
 
 /** In order; a metric belongs to the first section whose pattern it matches. */
 const SECTIONS: readonly (readonly [string, RegExp])[] = [
-  ["Node", /^covey_(build|ready)/],
+  ["Node", /^covey_(build|ready|insecure)/],
   ["Requests", /^covey_(request|http|memory)/],
   ["Tables", /^covey_(table|consumed|items|stream)/],
   ["Global indexes", /^covey_(outbox|index)/],

@@ -17,6 +17,7 @@ const FOLDERS = [
   "storage",
   "replication",
   "cluster",
+  "access",
   "database",
   "test/checkers",
   "test/support",

@@ -11,6 +11,7 @@ import { Child, type NodeCommand } from "../../node/local-cluster/child.js";
 import { requireFreePorts } from "../../node/local-cluster/free-ports.js";
 import { LOCAL_HOST, planNodes, type NodePlan, type Placement } from "../../node/local-cluster/plan.js";
 import { StartError } from "../../core/start-error.js";
+import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
 import { adminPage } from "./admin-page.js";
 
 /** Below where the system takes ports of outgoing connections from, so that those of a killed node stay free for its return. */
@@ -35,6 +36,8 @@ export interface LocalNodesOptions {
   readonly count?: number;
   /** How many of them found the cluster and are started at once; the others join it when they are. Default: all. */
   readonly founders?: number;
+  /** `none`: no cluster secret. `full`: also TLS and verified signatures. Default: a secret only, like `npm start`. */
+  readonly security?: "none" | "full";
   /** `COVEY_*` settings of every node. */
   readonly environment?: Readonly<Record<string, string>>;
   /** A program, with its arguments, that is to run node `i` as its child or become it. */
@@ -77,7 +80,13 @@ export class LocalNodes {
     const directory = mkdtempSync(join(tmpdir(), "covey-nodes-"));
     try {
       const { count = 3, founders = count, disk } = options;
-      const plans = planNodes(await freePlacement(directory, count), count, founders);
+      const secretFile = options.security === "none" ? undefined : join(directory, SECRET_FILE_NAME);
+      if (secretFile !== undefined) await ensureSecretFile(secretFile);
+      const security = { secretFile, isSecure: options.security === "full" };
+      const plans = planNodes(await freePlacement(directory, count), count, founders).map((plan) => ({
+        ...plan,
+        ...security,
+      }));
       const placed = plans.map((plan, i) =>
         disk === undefined ? plan : { ...plan, dataDirectory: join(disk(i), basename(directory)) },
       );
@@ -112,6 +121,11 @@ export class LocalNodes {
 
   get admin(): readonly string[] {
     return this.#plans.map(({ adminPort }) => `http://${LOCAL_HOST}:${adminPort}`);
+  }
+
+  /** Shared by all nodes. */
+  get secretFile(): string {
+    return join(this.directory, SECRET_FILE_NAME);
   }
 
   dataDirectory(i: number): string {

@@ -75,6 +75,7 @@ export class Cluster {
         COVEY_PARTITIONS: String(partitions),
         COVEY_SEEDS: names.map((seed) => `${seed}:${PORTS.gossip}`).join(","),
         COVEY_ADVERTISE_HOST: name,
+        COVEY_INSECURE: "true",
         COVEY_GOSSIP_HOST: "0.0.0.0",
         COVEY_GRPC_HOST: "0.0.0.0",
         COVEY_HTTP_HOST: "0.0.0.0",

@@ -1,0 +1,22 @@
+/** What a request must be allowed to do. Operations declare it, and one gate decides (P2). */
+
+/** Undefined: the request has no such key. */
+export type ConditionValue = string | readonly string[] | undefined;
+
+export interface Need {
+  /** Such as `dynamodb:GetItem`. */
+  readonly action: string;
+  /** An ARN, or `*`. */
+  readonly resource: string;
+  /** By condition key in lower case, such as `dynamodb:leadingkeys`. Called only if a policy asks. */
+  readonly values?: Readonly<Record<string, () => ConditionValue>> | undefined;
+  /** As JSON. */
+  readonly resourcePolicy?: string | undefined;
+  /** Of a role, as JSON. Unlike a resource policy, it must allow the request. */
+  readonly trustPolicy?: string | undefined;
+  readonly resourceTags?: (() => ReadonlyMap<string, string>) | undefined;
+  readonly requestTags?: (() => ReadonlyMap<string, string>) | undefined;
+}
+
+/** Decides for one caller. Throws CoveyError AccessDeniedException. */
+export type Authorize = (need: Need) => void;

@@ -1,0 +1,38 @@
+/** Where nodes and commands get the cluster's secrets: from a file, or from a command that asks a vault (K1). */
+import { exec } from "node:child_process";
+import { readFile } from "node:fs/promises";
+import { StartError } from "../../core/start-error.js";
+import { parseSecrets, type ClusterSecret } from "./cluster-secret.js";
+
+const COMMAND_TIMEOUT_MS = 30_000;
+
+/** At most one is set. */
+export interface SecretSource {
+  readonly clusterSecretFile?: string | undefined;
+  readonly clusterSecretCommand?: string | undefined;
+}
+
+/** Undefined if the source names nothing. Rejects with StartError, which never quotes a secret. */
+export async function readSecrets(source: SecretSource): Promise<ClusterSecret[] | undefined> {
+  const { clusterSecretFile: file, clusterSecretCommand: command } = source;
+  try {
+    if (file !== undefined) return parseSecrets(await readFile(file, "utf8"));
+    return command === undefined ? undefined : parseSecrets(await outputOf(command));
+  } catch (cause) {
+    const setting = file === undefined ? "clusterSecretCommand" : `clusterSecretFile ${file}`;
+    throw new StartError("configuration", `${setting} cannot be used: ${(cause as Error).message}`, {
+      cause,
+    });
+  }
+}
+
+/** The error of `exec` quotes the command and its output, which may hold secrets. */
+function outputOf(command: string): Promise<string> {
+  return new Promise((resolve, reject) => {
+    exec(command, { timeout: COMMAND_TIMEOUT_MS, killSignal: "SIGKILL" }, (error, stdout) => {
+      if (error === null) resolve(stdout);
+      else if (error.killed === true) reject(new Error(`it did not end within ${COMMAND_TIMEOUT_MS} ms`));
+      else reject(new Error(`it ended with ${error.signal ?? `exit code ${error.code}`}`));
+    });
+  });
+}

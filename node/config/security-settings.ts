@@ -1,0 +1,51 @@
+/** The settings that SECURITY.md explains. */
+import { z } from "zod";
+import { optionalFile, setting, toggle } from "./setting.js";
+
+export const securitySettings = {
+  clusterSecretFile: optionalFile({
+    summary: "File with the cluster secret, the same on every node: 32 random bytes in base64",
+    defaultText: "none; a cluster of one node on loopback creates `cluster-secret` in its data directory",
+    cost: "If the secret is lost, the data is lost. During a rotation the file has up to 8 secrets, one per line: the first encrypts, all decrypt. The node reads it again every 2 seconds.",
+  }),
+  clusterSecretCommand: setting(z.string().min(1).optional(), {
+    kind: "text",
+    placeholder: "command",
+    expected: "a shell command",
+    summary: "Command that prints what `clusterSecretFile` would contain, for use with a vault or KMS",
+    defaultText: "none",
+    cost: "The node runs it at its start and then once a minute.",
+  }),
+  insecure: toggle(false, {
+    summary:
+      "Whether the node may listen beyond loopback without a cluster secret, TLS or verified signatures",
+    cost: "Anyone who reaches a port can then read and change all data, and the cluster.",
+  }),
+
+  tls: setting(z.boolean().optional(), {
+    kind: "switch",
+    placeholder: "true|false",
+    expected: '"true" or "false"',
+    summary: "Whether the DynamoDB endpoint, gRPC and the admin port use TLS",
+    defaultText: "true if a port is beyond loopback and `insecure` is not set",
+    cost: "All nodes of a cluster need the same value. They issue their own certificates; `covey ca` prints what clients must trust.",
+  }),
+
+  auth: setting(z.enum(["verify", "warn", "any", "none"]).optional(), {
+    kind: "text",
+    placeholder: "verify|warn|any|none",
+    expected: '"verify" or "warn" or "any" or "none"',
+    summary: "How requests are authenticated",
+    defaultText: "`verify` if a port is beyond loopback and `insecure` is not set, otherwise `any`",
+    cost: "`verify`: signatures are verified and policies enforced. `warn`: what `verify` would refuse is counted and logged, but served. `any`: requests to the DynamoDB endpoint need a signature, but it is not verified. `none`: they need none, which helps with tools such as curl.",
+  }),
+
+  gossipSeal: toggle(true, {
+    summary: "Whether to encrypt outgoing gossip, if there is a cluster secret",
+    cost: "Disable it only while you give a running cluster its first secret.",
+  }),
+  gossipAcceptPlain: toggle(false, {
+    summary: "Whether to accept unencrypted gossip, if there is a cluster secret",
+    cost: "Enable it only while you give a running cluster its first secret.",
+  }),
+};

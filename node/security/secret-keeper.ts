@@ -1,0 +1,144 @@
+/**
+ * A node's cluster secrets: checked against its data directory (K3), and read again while it runs, so that a rotation needs no
+ * restart (K2).
+ */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import type { ClusterSecret } from "../../access/secret/cluster-secret.js";
+import { ClusterSecrets, sealerOf, type WrappedKeys } from "../../access/secret/cluster-secrets.js";
+import { readSecrets, type SecretSource } from "../../access/secret/secret-source.js";
+import type { Clock } from "../../core/clock.js";
+import { StartError } from "../../core/start-error.js";
+import type { DataDirectory } from "../../storage/directory/data-directory.js";
+import type { NodeConfig } from "../config/settings.js";
+import type { Logger } from "../logging.js";
+import { ensureSecretFile, SECRET_FILE_NAME } from "./secret-file.js";
+
+const FILE_RELOAD_MS = 2_000;
+const COMMAND_RELOAD_MS = 60_000;
+
+export interface SecretKeeperOptions {
+  readonly config: SecretSource & Pick<NodeConfig, "expect" | "seeds" | "insecure">;
+  readonly directory: DataDirectory;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+export interface SecretReport {
+  /** Of the node's secrets. The first one seals. */
+  readonly fingerprints: readonly string[];
+  /** Of the secrets that stored keys are wrapped with. */
+  readonly inUse: readonly string[];
+}
+
+export class SecretKeeper {
+  readonly secrets: ClusterSecrets;
+  readonly #options: SecretKeeperOptions;
+  readonly #source: SecretSource;
+  readonly #holders: WrappedKeys[] = [];
+  #cancelTimer: (() => void) | undefined;
+  #reloading: Promise<void> | undefined;
+  /** Why the last reload was ignored: it is logged once. */
+  #problem = "";
+
+  private constructor(options: SecretKeeperOptions, source: SecretSource, secrets: readonly ClusterSecret[]) {
+    this.#options = options;
+    this.#source = source;
+    this.secrets = new ClusterSecrets(secrets);
+  }
+
+  /** Undefined if the node has no secret. Rejects with StartError. */
+  static async open(options: SecretKeeperOptions): Promise<SecretKeeper | undefined> {
+    const source = await sourceOf(options);
+    const secrets = await readSecrets(source);
+    await record(secrets ?? [], options.directory);
+    if (secrets !== undefined) return new SecretKeeper(options, source, secrets);
+    options.logger.warn("nothing is encrypted because there is no cluster secret: set clusterSecretFile");
+    return undefined;
+  }
+
+  start(): void {
+    const intervalMs = this.#source.clusterSecretFile === undefined ? COMMAND_RELOAD_MS : FILE_RELOAD_MS;
+    this.#cancelTimer = this.#options.clock.every(intervalMs, () => {
+      this.#reloading ??= this.reload().finally(() => (this.#reloading = undefined));
+    });
+  }
+
+  async stop(): Promise<void> {
+    this.#cancelTimer?.();
+    await this.#reloading;
+  }
+
+  /** From now on, a secret that these keys need is not dropped. */
+  protect(holder: WrappedKeys): void {
+    this.#holders.push(holder);
+  }
+
+  report(): SecretReport {
+    const inUse = this.#holders.flatMap((holder) => Array.from(holder.wrappedKeys(), sealerOf));
+    return { fingerprints: fingerprintsOf(this.secrets.all), inUse: [...new Set(inUse)] };
+  }
+
+  /** Wraps all stored keys with the first secret. Resolves to how many changed. Throws CoveyError. */
+  async rewrap(): Promise<number> {
+    let count = 0;
+    for (const holder of this.#holders) count += await holder.rewrap();
+    return count;
+  }
+
+  /** Secrets that cannot be used are logged and ignored. */
+  async reload(): Promise<void> {
+    try {
+      await this.#adopt((await readSecrets(this.#source))!);
+      this.#problem = "";
+    } catch (error) {
+      const { message: reason } = error as Error;
+      if (reason !== this.#problem) this.#options.logger.error({ reason }, "changed cluster secrets ignored");
+      this.#problem = reason;
+    }
+  }
+
+  async #adopt(secrets: readonly ClusterSecret[]): Promise<void> {
+    const fingerprints = fingerprintsOf(secrets);
+    const before = fingerprintsOf(this.secrets.all);
+    if (fingerprints.join() === before.join()) return;
+    const needed = this.report().inUse.find((one) => before.includes(one) && !fingerprints.includes(one));
+    if (needed !== undefined)
+      throw new Error(
+        `stored keys still need the secret ${needed}: put it back and run "covey secret rewrap"`,
+      );
+    await record(secrets, this.#options.directory);
+    this.secrets.replace(secrets);
+    this.#options.logger.info({ fingerprints }, "cluster secrets changed");
+  }
+}
+
+/** A node that founds a cluster alone, and was given no secret, keeps one in its data directory (K4). */
+async function sourceOf({ config, directory, logger }: SecretKeeperOptions): Promise<SecretSource> {
+  if (config.clusterSecretFile !== undefined || config.clusterSecretCommand !== undefined) return config;
+  const file = join(directory.path, SECRET_FILE_NAME);
+  const isNewAndAlone = directory.cluster === undefined && config.expect === 1 && config.seeds.length === 0;
+  if (isNewAndAlone && !config.insecure) await ensureSecretFile(file);
+  if (!existsSync(file)) return {};
+  logger.info(
+    { file },
+    "cluster secret is in the data directory: back it up, and give it to nodes that join",
+  );
+  return { clusterSecretFile: file };
+}
+
+/** Throws StartError if the directory holds data that belong to other secrets (K3). */
+async function record(secrets: readonly ClusterSecret[], directory: DataDirectory): Promise<void> {
+  const given = fingerprintsOf(secrets);
+  const known = directory.secretFingerprints;
+  if (directory.cluster !== undefined && known.length > 0 && !given.some((one) => known.includes(one)))
+    throw new StartError(
+      "secret-foreign",
+      `${directory.path} needs the cluster secret with the fingerprint ${known.join(" or ")}, but the node was given ${given.join(" and ") || "none"}: set clusterSecretFile to a file that contains it`,
+    );
+  if (given.join() !== known.join()) await directory.recordSecrets(given);
+}
+
+function fingerprintsOf(secrets: readonly ClusterSecret[]): string[] {
+  return secrets.map(({ fingerprint }) => fingerprint);
+}
