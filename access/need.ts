@@ -1,7 +1,7 @@
 /** What a request must be allowed to do. Operations declare it, and one gate decides (P2). */
 
-/** Undefined: the request has no such key. */
-export type ConditionValue = string | readonly string[] | undefined;
+/** Undefined: the request has no such key. Null: its value cannot be told, which satisfies every Deny and no Allow (P6). */
+export type ConditionValue = string | readonly string[] | null | undefined;
 
 export interface Need {
   /** Such as `dynamodb:GetItem`. */
@@ -16,6 +16,8 @@ export interface Need {
   readonly trustPolicy?: string | undefined;
   readonly resourceTags?: (() => ReadonlyMap<string, string>) | undefined;
   readonly requestTags?: (() => ReadonlyMap<string, string>) | undefined;
+  /** Replaces the usual message if this need is refused. */
+  readonly refusal?: string | undefined;
 }
 
 /** Decides for one caller. Throws CoveyError AccessDeniedException. */

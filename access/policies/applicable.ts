@@ -1,0 +1,97 @@
+/** The statements that can apply to a principal, action and resource. They are cached, so a request evaluates conditions only (P3). */
+import type { Principal } from "../principal.js";
+import { compilePolicy, type PolicyKind, type Statement } from "./policy.js";
+import type { PolicyRequest } from "./request-keys.js";
+
+export type Source = PolicyKind | "session";
+
+export interface Rule {
+  readonly statement: Statement;
+  readonly source: Source;
+  /** It names the principal, not only its account. */
+  readonly isDirect: boolean;
+}
+
+export interface Applicable {
+  /** Every Deny comes before every Allow. */
+  readonly rules: readonly Rule[];
+  /** Where a malformed policy is. */
+  readonly unreadable: Source | undefined;
+  readonly resourcePolicy: string | undefined;
+  readonly trustPolicy: string | undefined;
+}
+
+/** Callers choose resources and session policies, so each cache starts over when its keys reach this many characters. */
+const POLICY_CHARACTERS_MAX = 2_000_000;
+const RULE_CHARACTERS_MAX = 4_000_000;
+/** What a cached rule counts as. */
+const RULE_CHARACTERS = 32;
+
+const policies = new Map<string, ReturnType<typeof compilePolicy>>();
+let policyCharacters = 0;
+let byPrincipal = new WeakMap<Principal, Map<string, Map<string, Applicable>>>();
+let ruleCharacters = 0;
+
+export function applicableTo(request: PolicyRequest): Applicable {
+  const { principal } = request.caller;
+  const { action, resource, resourcePolicy, trustPolicy } = request.need;
+  const known = byPrincipal.get(principal)?.get(action)?.get(resource);
+  if (known !== undefined && known.resourcePolicy === resourcePolicy && known.trustPolicy === trustPolicy)
+    return known;
+
+  const found = find(request);
+  if (ruleCharacters > RULE_CHARACTERS_MAX) forgetRules();
+  ruleCharacters += action.length + resource.length + found.rules.length * RULE_CHARACTERS;
+  const byAction = byPrincipal.get(principal) ?? new Map<string, Map<string, Applicable>>();
+  const byResource = byAction.get(action) ?? new Map<string, Applicable>();
+  byPrincipal.set(principal, byAction.set(action, byResource.set(resource, found)));
+  return found;
+}
+
+function find(request: PolicyRequest): Applicable {
+  const { principal } = request.caller;
+  const { action, resourcePolicy, trustPolicy } = request.need;
+  const rules: Rule[] = [];
+  let unreadable: Source | undefined;
+  const add = (json: string, source: Source): void => {
+    const policy = compiled(json, source === "session" ? "identity" : source);
+    if (typeof policy === "string") {
+      unreadable = source;
+      return;
+    }
+    for (const statement of policy) {
+      const naming = statement.names(principal);
+      if (naming === "not" || !statement.coversAction(action)) continue;
+      if (statement.hasVariableResource || statement.coversResource(request)) {
+        rules.push({ statement, source, isDirect: naming === "itself" });
+      }
+    }
+  };
+  for (const json of principal.policies) add(json, "identity");
+  for (const json of principal.sessionPolicies ?? []) add(json, "session");
+  if (resourcePolicy !== undefined) add(resourcePolicy, "resource");
+  if (trustPolicy !== undefined) add(trustPolicy, "trust");
+  rules.sort((a, b) => Number(b.statement.isDeny) - Number(a.statement.isDeny));
+  return { rules, unreadable, resourcePolicy, trustPolicy };
+}
+
+function compiled(json: string, kind: PolicyKind): ReturnType<typeof compilePolicy> {
+  const key = `${kind} ${json}`;
+  let policy = policies.get(key);
+  if (policy !== undefined) return policy;
+  if (policyCharacters > POLICY_CHARACTERS_MAX) {
+    policies.clear();
+    policyCharacters = 0;
+    // Rules would keep the statements alive.
+    forgetRules();
+  }
+  policy = compilePolicy(json, kind);
+  policies.set(key, policy);
+  policyCharacters += key.length;
+  return policy;
+}
+
+function forgetRules(): void {
+  byPrincipal = new WeakMap();
+  ruleCharacters = 0;
+}

@@ -1,0 +1,50 @@
+/** Decides whether policies allow a request, as IAM does within one account (P1). */
+import type { Need } from "../need.js";
+import type { Caller } from "../principal.js";
+import { applicableTo, type Source } from "./applicable.js";
+import type { Statement } from "./policy.js";
+import type { PolicyRequest } from "./request-keys.js";
+
+const POLICY_NAMES: Readonly<Record<Source, string>> = {
+  identity: "an identity-based policy",
+  session: "a session policy",
+  resource: "a resource-based policy",
+  trust: "a role trust policy",
+};
+
+/** The message of the AccessDeniedException; undefined if the request is allowed. `nowMs` is since the epoch. */
+export function refusalOf(caller: Caller, need: Need, nowMs: number): string | undefined {
+  if (caller.principal.kind === "administrator") return undefined;
+  const reason = reasonToRefuse({ caller, need, nowMs });
+  if (reason === undefined) return undefined;
+  return (
+    need.refusal ??
+    `User: ${caller.principal.arn} is not authorized to perform: ${need.action} on resource: ${need.resource} ${reason}`
+  );
+}
+
+function reasonToRefuse(request: PolicyRequest): string | undefined {
+  const { caller, need } = request;
+  const { rules, unreadable } = applicableTo(request);
+  if (unreadable !== undefined) return `because ${POLICY_NAMES[unreadable]} cannot be read`;
+  let isGranted = false;
+  let isInSession = caller.principal.sessionPolicies === undefined;
+  let isTrusted = need.trustPolicy === undefined;
+  for (const { statement, source, isDirect } of rules) {
+    if (!holds(statement, request)) continue;
+    if (statement.isDeny) return `with an explicit deny in ${POLICY_NAMES[source]}`;
+    if (source === "session") isInSession = true;
+    else if (isDirect) isGranted = true;
+    if (source === "trust") isTrusted = true;
+    if (isGranted && isInSession && isTrusted) return undefined;
+  }
+  // In this order, a caller without permissions reads the same whether or not the resource exists.
+  const lacking = !isGranted ? "identity-based" : !isInSession ? "session" : "role trust";
+  return `because no ${lacking} policy allows the ${need.action} action`;
+}
+
+function holds(statement: Statement, request: PolicyRequest): boolean {
+  if (statement.hasVariableResource && !statement.coversResource(request)) return false;
+  for (const condition of statement.conditions) if (!condition.holds(request)) return false;
+  return true;
+}

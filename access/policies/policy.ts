@@ -1,0 +1,150 @@
+/** Reads a document in the IAM policy language. Anything unknown in it makes it malformed: nothing is skipped. */
+import { ACCOUNT_ID, type Principal } from "../principal.js";
+import { compileConditions, type Condition } from "./condition.js";
+import { listOf, MalformedPolicy, objectOf, stringsOf } from "./grammar.js";
+import type { PolicyRequest } from "./request-keys.js";
+import { compileTemplate, matchesAny } from "./variables.js";
+import { arnMatcher, wildcardMatcher } from "./wildcard.js";
+
+/** Session policies are written like identity policies. */
+export type PolicyKind = "identity" | "resource" | "trust";
+
+/** How a statement names a principal. An Allow for its account leaves the decision to its identity policies. */
+type Naming = "itself" | "account" | "not";
+
+export interface Statement {
+  readonly isDeny: boolean;
+  readonly names: (principal: Principal) => Naming;
+  readonly coversAction: (action: string) => boolean;
+  readonly coversResource: (request: PolicyRequest) => boolean;
+  /** `coversResource` depends on more than the resource. */
+  readonly hasVariableResource: boolean;
+  readonly conditions: readonly Condition[];
+}
+
+type Members = Readonly<Record<string, unknown>>;
+
+const COMMON = ["Sid", "Effect", "Action", "NotAction", "Condition"];
+const ELEMENTS: Readonly<Record<PolicyKind, readonly string[]>> = {
+  identity: [...COMMON, "Resource", "NotResource"],
+  resource: [...COMMON, "Resource", "NotResource", "Principal", "NotPrincipal"],
+  trust: [...COMMON, "Principal"],
+};
+/** IAM's bound on any document, white space included. */
+const LENGTH_MAX = 131_072;
+const ACTION = /^(\*|[\w*-]+:[\w*?-]+)$/;
+const RESOURCE = /^(\*$|arn:([^:]*:){4}.|arn:.*\*$)/;
+const PRINCIPAL = /^(\*|\d{12}|arn:aws[a-z-]*:(iam|sts)::\d{12}:(root|(user|role|assumed-role)\/[^*?]+))$/;
+
+/** What is wrong with the document, in a sentence; undefined if it is valid. */
+export function policyProblem(json: string, kind: PolicyKind): string | undefined {
+  const policy = compilePolicy(json, kind);
+  return typeof policy === "string" ? policy : undefined;
+}
+
+/** The statements in order, or what is wrong with the document. */
+export function compilePolicy(json: string, kind: PolicyKind): readonly Statement[] | string {
+  if (json.length > LENGTH_MAX) return `The policy is longer than ${LENGTH_MAX} characters.`;
+  try {
+    const document = objectOf(JSON.parse(json), "The policy", ["Version", "Id", "Statement"]);
+    const { Version: version = "2008-10-17", Id: id = "" } = document;
+    if (version !== "2012-10-17" && version !== "2008-10-17")
+      return "The policy must contain a valid version string.";
+    if (typeof id !== "string") return "Id must be a string.";
+    const statements = listOf(document["Statement"], "Statement").map((one) =>
+      compileStatement(objectOf(one, "A statement", ELEMENTS[kind]), kind, version === "2012-10-17"),
+    );
+    // JSON.parse keeps only the last of two members with one name, which would drop a restriction unnoticed.
+    if (memberCount(json) !== memberCount(JSON.stringify(document)))
+      return "An object in the policy has the same key twice.";
+    return statements;
+  } catch (error) {
+    if (error instanceof SyntaxError) return "Syntax errors in policy.";
+    if (error instanceof MalformedPolicy) return error.message;
+    throw error;
+  }
+}
+
+function memberCount(validJson: string): number {
+  return (
+    validJson
+      .replace(/\\./g, "")
+      .replace(/"[^"]*"/g, "")
+      .split(":").length - 1
+  );
+}
+
+function compileStatement(members: Members, kind: PolicyKind, hasVariables: boolean): Statement {
+  const { Effect: effect, Sid: sid = "" } = members;
+  if (effect !== "Allow" && effect !== "Deny") throw new MalformedPolicy("Effect must be Allow or Deny.");
+  if (typeof sid !== "string") throw new MalformedPolicy("Sid must be a string.");
+  const isDeny = effect === "Deny";
+  return {
+    isDeny,
+    names: kind === "identity" ? () => "itself" : compilePrincipal(members, isDeny),
+    coversAction: compileAction(members),
+    ...compileResource(kind === "trust" ? { Resource: "*" } : members, isDeny, hasVariables),
+    conditions: compileConditions(members["Condition"], { isDeny, hasVariables }),
+  };
+}
+
+/** The element `name` or its opposite: a statement has exactly one of them. */
+function either(members: Members, name: string): { readonly value: unknown; readonly isNot: boolean } {
+  const { [name]: plain, [`Not${name}`]: opposite } = members;
+  if ((plain === undefined) === (opposite === undefined)) {
+    throw new MalformedPolicy(`A statement must have either ${name} or Not${name}.`);
+  }
+  return { value: plain ?? opposite, isNot: plain === undefined };
+}
+
+function compileAction(members: Members): Statement["coversAction"] {
+  const { value, isNot } = either(members, "Action");
+  const matchers = stringsOf(value, "Action").map((text) => {
+    if (!ACTION.test(text))
+      throw new MalformedPolicy(`Actions must be prefaced by a vendor, as in dynamodb:GetItem: ${text}.`);
+    return wildcardMatcher([{ text: text.toLowerCase(), isLiteral: false }]);
+  });
+  return (action) => matchers.some((matches) => matches(action.toLowerCase())) !== isNot;
+}
+
+function compileResource(
+  members: Members,
+  isDeny: boolean,
+  hasVariables: boolean,
+): Pick<Statement, "coversResource" | "hasVariableResource"> {
+  const { value, isNot } = either(members, "Resource");
+  const texts = stringsOf(value, "Resource");
+  const templates = texts.map((text) => {
+    if (!RESOURCE.test(text)) throw new MalformedPolicy(`Resource ${text} must be in ARN format or "*".`);
+    return compileTemplate(text, hasVariables, arnMatcher);
+  });
+  return {
+    hasVariableResource: texts.some((text) => text.includes("${")),
+    coversResource(request) {
+      const isMatch = matchesAny(templates, request.need.resource, request);
+      return isMatch === null ? isDeny : isMatch !== isNot;
+    },
+  };
+}
+
+/** Services and federated users may be named, but never call Covey. */
+function compilePrincipal(members: Members, isDeny: boolean): Statement["names"] {
+  const { value, isNot } = either(members, "Principal");
+  if (isNot && !isDeny) throw new MalformedPolicy("NotPrincipal can only be used with Deny.");
+  const byType =
+    value === "*"
+      ? { AWS: "*" }
+      : objectOf(value, "Principal", ["AWS", "Service", "Federated", "CanonicalUser"]);
+  stringsOf(Object.values(byType).flat(), "Principal");
+  const named = new Set<string | undefined>();
+  for (const text of byType.AWS === undefined ? [] : stringsOf(byType.AWS, "Principal")) {
+    if (!PRINCIPAL.test(text)) throw new MalformedPolicy(`Invalid principal in policy: ${text}.`);
+    named.add(text);
+  }
+  const namesAccount = named.has(ACCOUNT_ID) || named.has(`arn:aws:iam::${ACCOUNT_ID}:root`);
+  return ({ arn, roleArn }) => {
+    const isNamed = named.has("*") || named.has(arn) || named.has(roleArn);
+    if (isNamed !== isNot) return "itself";
+    return namesAccount && !isNot ? "account" : "not";
+  };
+}

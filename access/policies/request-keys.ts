@@ -1,0 +1,71 @@
+/** The values that condition keys and policy variables have in one request. */
+import type { ConditionValue, Need } from "../need.js";
+import { ACCOUNT_ID, type Caller } from "../principal.js";
+
+export interface PolicyRequest {
+  readonly caller: Caller;
+  readonly need: Need;
+  readonly nowMs: number;
+}
+
+export type KeyReader = (request: PolicyRequest) => ConditionValue;
+type Tags = ReadonlyMap<string, string> | undefined;
+
+const PRINCIPAL_TYPES = { administrator: "Account", user: "User", session: "AssumedRole" };
+
+const GLOBAL_KEYS = new Map<string, KeyReader>([
+  ["aws:sourceip", ({ caller }) => caller.sourceIp.replace(/^::ffff:(?=\d+\.)|%.*$/i, "") || null],
+  ["aws:securetransport", ({ caller }) => String(caller.isSecureTransport)],
+  ["aws:currenttime", ({ nowMs }) => isoTime(nowMs)],
+  ["aws:epochtime", ({ nowMs }) => String(Math.floor(nowMs / 1000))],
+  ["aws:tokenissuetime", ({ caller }) => isoTime(caller.principal.issuedAtMs)],
+  ["aws:username", ({ caller }) => caller.principal.userName],
+  ["aws:userid", ({ caller }) => caller.principal.id],
+  ["aws:principalarn", ({ caller }) => caller.principal.roleArn ?? caller.principal.arn],
+  ["aws:principaltype", ({ caller }) => PRINCIPAL_TYPES[caller.principal.kind]],
+  ["aws:principalaccount", () => ACCOUNT_ID],
+  ["aws:resourceaccount", () => ACCOUNT_ID],
+  // Policies that deny by address often exempt AWS's services with these. Without them they would deny nothing.
+  ["aws:viaawsservice", () => "false"],
+  ["aws:principalisawsservice", () => "false"],
+  ["aws:tagkeys", ({ need }) => need.values?.["aws:tagkeys"]?.() ?? [...(need.requestTags?.().keys() ?? [])]],
+]);
+
+const TAG_KEYS = new Map<string, (request: PolicyRequest) => Tags>([
+  ["aws:principaltag/", ({ caller }) => caller.principal.tags],
+  ["aws:resourcetag/", ({ need }) => need.resourceTags?.()],
+  [
+    "iam:resourcetag/",
+    ({ need }) => (need.resource.startsWith("arn:aws:iam:") ? need.resourceTags?.() : undefined),
+  ],
+  ["aws:requesttag/", ({ need }) => need.requestTags?.()],
+]);
+
+/** `key` is in lower case. */
+export function keyReader(key: string): KeyReader {
+  return (
+    globalKeyReader(key) ??
+    (({ need: { values } }) =>
+      values !== undefined && Object.hasOwn(values, key) ? values[key]!() : undefined)
+  );
+}
+
+/** Undefined for keys that only an operation can give a value. */
+export function globalKeyReader(key: string): KeyReader | undefined {
+  const nameAt = key.indexOf("/") + 1;
+  const tagsOf = TAG_KEYS.get(key.slice(0, nameAt));
+  if (tagsOf === undefined) return GLOBAL_KEYS.get(key);
+  const name = key.slice(nameAt);
+  return (request) => tagValue(tagsOf(request), name);
+}
+
+/** Condition keys ignore case and a table's tags do not, so several tags may have the name. */
+function tagValue(tags: Tags, name: string): ConditionValue {
+  const values: string[] = [];
+  for (const [key, value] of tags ?? []) if (key.toLowerCase() === name) values.push(value);
+  return values.length > 1 ? values : values[0];
+}
+
+function isoTime(ms: number | undefined): string | undefined {
+  return ms === undefined ? undefined : new Date(ms).toISOString();
+}

@@ -1,0 +1,83 @@
+/** Patterns with `*` and `?`. Matching never backtracks: what lies between two stars is taken where it first fits. */
+
+export type Matcher = (text: string) => boolean;
+
+/** Part of a pattern. In a literal one, such as the value of a variable, `*` and `?` stand for themselves. */
+export interface Piece {
+  readonly text: string;
+  readonly isLiteral: boolean;
+}
+
+/** What lies between two stars: texts, with one arbitrary character between each and the next. */
+type Run = readonly string[];
+
+/** The last one is the resource, which may contain colons. */
+const ARN_FIELDS = 6;
+
+export function wildcardMatcher(pieces: readonly Piece[]): Matcher {
+  const [first = [], ...middle] = runsOf(pieces);
+  const last = middle.pop();
+  const firstLength = lengthOf(first);
+  if (last === undefined) return (text) => text.length === firstLength && fitsAt(first, text, 0);
+  const lastLength = lengthOf(last);
+  return (text) => {
+    const end = text.length - lastLength;
+    if (end < firstLength || !fitsAt(first, text, 0) || !fitsAt(last, text, end)) return false;
+    let at = firstLength;
+    for (const run of middle) {
+      const length = lengthOf(run);
+      while (at + length <= end && !fitsAt(run, text, at)) at++;
+      at += length;
+      if (at > end) return false;
+    }
+    return true;
+  };
+}
+
+/** Matches field by field, so a star for the region cannot reach into the resource. The pattern's last field takes the rest. */
+export function arnMatcher(pieces: readonly Piece[]): Matcher {
+  const fields: Piece[][] = [[]];
+  for (const { text, isLiteral } of pieces) {
+    for (const part of text.split(/(:)/)) {
+      if (part === ":" && fields.length < ARN_FIELDS) fields.push([]);
+      else fields.at(-1)!.push({ text: part, isLiteral });
+    }
+  }
+  const leading = fields.map(wildcardMatcher);
+  const matchesRest = leading.pop()!;
+  return (arn) => {
+    let at = 0;
+    for (const matches of leading) {
+      const end = arn.indexOf(":", at);
+      if (end < 0 || !matches(arn.slice(at, end))) return false;
+      at = end + 1;
+    }
+    return matchesRest(arn.slice(at));
+  };
+}
+
+function runsOf(pieces: readonly Piece[]): Run[] {
+  const runs = [[""]];
+  for (const { text, isLiteral } of pieces) {
+    for (const part of text.split(/([*?])/)) {
+      const run = runs.at(-1)!;
+      if (part === "*" && !isLiteral) runs.push([""]);
+      else if (part === "?" && !isLiteral) run.push("");
+      else run[run.length - 1] += part;
+    }
+  }
+  return runs;
+}
+
+function lengthOf(run: Run): number {
+  return run.reduce((sum, text) => sum + text.length, run.length - 1);
+}
+
+function fitsAt(run: Run, text: string, start: number): boolean {
+  let at = start;
+  for (const part of run) {
+    if (!text.startsWith(part, at)) return false;
+    at += part.length + 1;
+  }
+  return true;
+}
