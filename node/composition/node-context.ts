@@ -1,4 +1,5 @@
 /** What all parts of a node are made with. */
+import { Identities } from "../../access/identities/identities.js";
 import type { Clock } from "../../core/clock.js";
 import type { Random } from "../../core/random.js";
 import { SystemClock, systemRandom } from "../../core/system.js";
@@ -19,6 +20,8 @@ export interface NodeContext {
   readonly tracer?: RequestTracer | undefined;
   /** Absent: the node has no cluster secret. */
   readonly secretKeeper?: SecretKeeper | undefined;
+  /** Present if there is a cluster secret. */
+  readonly identities?: Identities | undefined;
 }
 
 /** Also tells how many files the store may open. Rejects with StartError. */
@@ -34,6 +37,7 @@ export async function createContext(
   if (config.insecure)
     logger.warn("insecure is set: anyone who reaches a port may be able to read and change everything");
   const clock = new SystemClock();
+  const secretKeeper = await SecretKeeper.open({ config, directory, clock, logger });
   const context = {
     config: { ...config, ...connections },
     directory,
@@ -41,7 +45,14 @@ export async function createContext(
     random: systemRandom(),
     logger,
     tracer: RequestTracer.create(config.name, logger, clock),
-    secretKeeper: await SecretKeeper.open({ config, directory, clock, logger }),
+    secretKeeper,
+    identities: secretKeeper && createIdentities(secretKeeper, config),
   };
   return { context, storeFilesMax };
+}
+
+function createIdentities(keeper: SecretKeeper, config: NodeConfig): Identities {
+  const identities = new Identities({ secrets: keeper.secrets, hasAdministrator: config.administrator });
+  keeper.protect(identities);
+  return identities;
 }

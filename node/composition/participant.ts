@@ -120,6 +120,7 @@ export class Participant {
   async start(): Promise<void> {
     await this.replication.start();
     await this.#systemGroup.start();
+    this.#options.identities?.attach(this.#systemGroup);
     await this.topology.start();
     this.#tables = new TableCatalog(this.#systemGroup, () => lastRecoveryOf(this.topology.topology));
   }

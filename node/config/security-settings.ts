@@ -22,6 +22,12 @@ export const securitySettings = {
     cost: "Anyone who reaches a port can then read and change all data, and the cluster.",
   }),
 
+  administrator: toggle(true, {
+    summary:
+      "Whether this node accepts the built-in administrator, whose access key is derived from the cluster secret",
+    cost: "Before you disable it on all nodes, create a user who may manage identities, and give commands, autoscaler and sinks their own access keys.",
+  }),
+
   tls: setting(z.boolean().optional(), {
     kind: "switch",
     placeholder: "true|false",

@@ -1,0 +1,68 @@
+/** All entities at one moment, with the indexes that requests need. Immutable. */
+import {
+  arnOf,
+  type Entity,
+  type EntityOf,
+  type Kind,
+  type ManagedPolicy,
+  type PolicyHolder,
+  type User,
+} from "./entity.js";
+
+export class Account {
+  readonly #byId = new Map<string, Entity>();
+  readonly #byName = new Map<string, Entity>();
+  readonly #byAccessKey = new Map<string, User>();
+  readonly #holders = new Map<string, PolicyHolder[]>();
+
+  constructor(entities: Iterable<Entity>) {
+    for (const entity of entities) {
+      this.#byId.set(entity.id, entity);
+      this.#byName.set(nameKey(entity.kind, entity.name), entity);
+      if (entity.kind === "Policy") continue;
+      if (entity.kind === "User") for (const { id } of entity.keys) this.#byAccessKey.set(id, entity);
+      for (const id of entity.policyIds) {
+        if (!this.#holders.has(id)) this.#holders.set(id, []);
+        this.#holders.get(id)!.push(entity);
+      }
+    }
+  }
+
+  all<K extends Kind>(kind: K): EntityOf<K>[] {
+    return [...this.#byId.values()].filter((entity) => isOfKind(kind, entity));
+  }
+
+  byId<K extends Kind>(kind: K, id: string): EntityOf<K> | undefined {
+    const entity = this.#byId.get(id);
+    return isOfKind(kind, entity) ? entity : undefined;
+  }
+
+  /** Ignores case. */
+  byName<K extends Kind>(kind: K, name: string): EntityOf<K> | undefined {
+    const entity = this.#byName.get(nameKey(kind, name));
+    return isOfKind(kind, entity) ? entity : undefined;
+  }
+
+  /** Only by the exact ARN: another spelling would get past a policy that names this one. */
+  byArn<K extends Kind>(kind: K, arn: string): EntityOf<K> | undefined {
+    const entity = this.byName(kind, arn.slice(arn.lastIndexOf("/") + 1));
+    return entity !== undefined && arnOf(entity) === arn ? entity : undefined;
+  }
+
+  ownerOf(accessKeyId: string): User | undefined {
+    return this.#byAccessKey.get(accessKeyId);
+  }
+
+  /** The users, groups and roles to which the policy is attached. */
+  holdersOf(policy: ManagedPolicy): readonly PolicyHolder[] {
+    return this.#holders.get(policy.id) ?? [];
+  }
+}
+
+function isOfKind<K extends Kind>(kind: K, entity: Entity | undefined): entity is EntityOf<K> {
+  return entity?.kind === kind;
+}
+
+function nameKey(kind: Kind, name: string): string {
+  return `${kind}/${name.toLowerCase()}`;
+}

@@ -1,0 +1,84 @@
+/** Users, groups, roles and managed policies, as they are stored. They refer to each other by id, which is never used again. */
+import { randomBytes } from "node:crypto";
+import { ACCOUNT_ID } from "../principal.js";
+
+export type Tag = readonly [key: string, value: string];
+
+export interface EntityBase {
+  readonly id: string;
+  /** Unique within its kind, whatever the case. */
+  readonly name: string;
+  /** Begins and ends with a slash. */
+  readonly path: string;
+  readonly createdAtMs: number;
+  readonly tags: readonly Tag[];
+}
+
+interface HolderBase extends EntityBase {
+  readonly inlinePolicies: readonly { readonly name: string; readonly document: string }[];
+  /** Of the attached managed policies. */
+  readonly policyIds: readonly string[];
+}
+
+export interface StoredKey {
+  readonly id: string;
+  /** The secret access key, sealed under `wrap` with `id` as its owner, in base64 (I1). */
+  readonly wrapped: string;
+  readonly isInactive: boolean;
+  readonly createdAtMs: number;
+}
+
+export interface User extends HolderBase {
+  readonly kind: "User";
+  readonly groupIds: readonly string[];
+  readonly keys: readonly StoredKey[];
+}
+
+export interface Group extends HolderBase {
+  readonly kind: "Group";
+}
+
+export interface Role extends HolderBase {
+  readonly kind: "Role";
+  readonly description?: string | undefined;
+  readonly trustPolicy: string;
+  readonly sessionSecondsMax: number;
+}
+
+export interface PolicyVersion {
+  /** `v1`, `v2`, … */
+  readonly id: string;
+  readonly document: string;
+  readonly createdAtMs: number;
+}
+
+export interface ManagedPolicy extends EntityBase {
+  readonly kind: "Policy";
+  readonly description?: string | undefined;
+  /** The newest first. */
+  readonly versions: readonly PolicyVersion[];
+  readonly defaultVersionId: string;
+  readonly versionsCreated: number;
+}
+
+export type PolicyHolder = User | Group | Role;
+export type Entity = PolicyHolder | ManagedPolicy;
+/** Spelled as in the names of IAM's actions and parameters. */
+export type Kind = Entity["kind"];
+export type EntityOf<K extends Kind> = Extract<Entity, { kind: K }>;
+
+export function arnOf({ kind, path, name }: Pick<Entity, "kind" | "path" | "name">): string {
+  return `arn:aws:iam::${ACCOUNT_ID}:${kind.toLowerCase()}${path}${name}`;
+}
+
+const BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+
+/** `length` includes the prefix. */
+export function newId(prefix: string, length: number): string {
+  return prefix + Array.from(randomBytes(length - prefix.length), (byte) => BASE32[byte % 32]).join("");
+}
+
+/** AKIA: of a user. ASIA: of a session. */
+export function newCredentials(prefix: "AKIA" | "ASIA"): { accessKeyId: string; secretAccessKey: string } {
+  return { accessKeyId: newId(prefix, 20), secretAccessKey: randomBytes(30).toString("base64") };
+}

@@ -1,0 +1,157 @@
+/** Tells whose an access key is: the administrator's (I2), a user's (I1, I3) or a session's (I4). */
+import { isDeepStrictEqual } from "node:util";
+import { CoveyError, validationError } from "../../core/errors.js";
+import type { SystemGroup } from "../../replication/system-group/system-group.js";
+import type { AccessKey, AccessKeys } from "../principal.js";
+import { administratorKey } from "../secret/administrator.js";
+import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../secret/cluster-secrets.js";
+import type { Account } from "./account.js";
+import type { StoredKey } from "./entity.js";
+import { IdentityCatalog } from "./identity-catalog.js";
+import { ADMINISTRATOR, sessionPrincipal, userPrincipal } from "./principals.js";
+import { openSession } from "./session-token.js";
+
+const CACHED_KEYS_MAX = 10_000;
+
+export interface IdentitiesOptions {
+  readonly secrets: ClusterSecrets;
+  readonly hasAdministrator: boolean;
+}
+
+interface CachedKey {
+  readonly key: AccessKey;
+  readonly sessionToken: string | undefined;
+  /** The key holds as long as this is the current generation. */
+  readonly generation: number;
+}
+
+export class Identities implements AccessKeys, WrappedKeys {
+  readonly secrets: ClusterSecrets;
+  readonly #hasAdministrator: boolean;
+  readonly #cache = new Map<string, CachedKey>();
+  #catalog: IdentityCatalog | undefined;
+  #account: Account | undefined;
+  /** Rises when the account or the secrets change. */
+  #generation = 0;
+
+  constructor({ secrets, hasAdministrator }: IdentitiesOptions) {
+    this.secrets = secrets;
+    this.#hasAdministrator = hasAdministrator;
+    secrets.onChange(() => this.#generation++);
+  }
+
+  /** Until this is called, only the administrator is known. */
+  attach(group: SystemGroup): void {
+    this.#catalog = new IdentityCatalog(group);
+  }
+
+  get isAttached(): boolean {
+    return this.#catalog !== undefined;
+  }
+
+  /** Throws CoveyError ServiceUnavailable before `attach`. */
+  get catalog(): IdentityCatalog {
+    if (this.#catalog !== undefined) return this.#catalog;
+    throw new CoveyError("ServiceUnavailable", "this node has not loaded the cluster's identities yet");
+  }
+
+  /** Waits until this node has everything that was committed before the call. Throws CoveyError. */
+  async refresh(): Promise<void> {
+    await this.catalog.read();
+  }
+
+  /** Finds an expired session, too: the caller checks `expiresAtMs`. */
+  find(accessKeyId: string, sessionToken: string | undefined): AccessKey | undefined {
+    const account = this.#catalog?.account;
+    if (account !== this.#account) {
+      this.#account = account;
+      this.#generation++;
+    }
+    const cached = this.#cache.get(accessKeyId);
+    if (cached?.generation === this.#generation && cached.sessionToken === sessionToken) return cached.key;
+
+    const found =
+      sessionToken === undefined
+        ? (this.#administratorKey(accessKeyId) ?? (account && this.#userKey(account, accessKeyId)))
+        : account && this.#sessionKey(account, accessKeyId, sessionToken);
+    if (found === undefined) return undefined;
+    const key = cached !== undefined && isDeepStrictEqual(cached.key, found) ? cached.key : found;
+    if (cached === undefined && this.#cache.size >= CACHED_KEYS_MAX)
+      this.#cache.delete(this.#cache.keys().next().value!);
+    this.#cache.set(accessKeyId, { key, sessionToken, generation: this.#generation });
+    return key;
+  }
+
+  wrappedKeys(): Uint8Array[] {
+    return this.#storedKeys().map(sealedBytes);
+  }
+
+  /** Throws CoveyError ValidationException, after it has rewrapped all others, if this node cannot open a key. */
+  async rewrap(): Promise<number> {
+    await this.refresh();
+    let count = 0;
+    for (const { id } of this.#outdatedKeys()) if (await this.#rewrapKey(id)) count++;
+    const [left] = this.#outdatedKeys();
+    if (left === undefined) return count;
+    throw validationError(
+      `the access key ${left.id} is still wrapped with the secret ${sealerOf(sealedBytes(left))}: give all nodes the same secrets and try again, or delete the key`,
+    );
+  }
+
+  async #rewrapKey(id: string): Promise<boolean> {
+    const { put } = await this.catalog.change((account) => {
+      const user = account.ownerOf(id);
+      const key = user?.keys.find((one) => one.id === id);
+      const plain = key && this.#unwrap(key);
+      if (user === undefined || plain === undefined) return {};
+      const wrapped = wrapKey(this.secrets, id, plain);
+      return { put: { ...user, keys: user.keys.map((one) => (one === key ? { ...one, wrapped } : one)) } };
+    });
+    return put !== undefined;
+  }
+
+  #storedKeys(): StoredKey[] {
+    return this.#catalog?.account.all("User").flatMap(({ keys }) => keys) ?? [];
+  }
+
+  #outdatedKeys(): StoredKey[] {
+    return this.#storedKeys().filter((key) => sealerOf(sealedBytes(key)) !== this.secrets.first.fingerprint);
+  }
+
+  #unwrap(key: StoredKey): string | undefined {
+    return this.secrets.open("wrap", sealedBytes(key), key.id)?.toString();
+  }
+
+  #administratorKey(accessKeyId: string): AccessKey | undefined {
+    if (!this.#hasAdministrator) return undefined;
+    const key = this.secrets.all.map(administratorKey).find((one) => one.accessKeyId === accessKeyId);
+    return key && { secretAccessKey: key.secretAccessKey, principal: ADMINISTRATOR };
+  }
+
+  #userKey(account: Account, accessKeyId: string): AccessKey | undefined {
+    const user = account.ownerOf(accessKeyId);
+    const key = user?.keys.find(({ id, isInactive }) => id === accessKeyId && !isInactive);
+    const secretAccessKey = key && this.#unwrap(key);
+    if (user === undefined || secretAccessKey === undefined) return undefined;
+    const principal = userPrincipal(account, user);
+    return principal && { secretAccessKey, principal };
+  }
+
+  #sessionKey(account: Account, accessKeyId: string, token: string): AccessKey | undefined {
+    const session = openSession(this.secrets, accessKeyId, token);
+    if (session === undefined) return undefined;
+    const principal = sessionPrincipal(account, session);
+    return (
+      principal && { secretAccessKey: session.secretAccessKey, principal, expiresAtMs: session.expiresAtMs }
+    );
+  }
+}
+
+/** Returns `wrapped` of a StoredKey. */
+export function wrapKey(secrets: ClusterSecrets, accessKeyId: string, secretAccessKey: string): string {
+  return secrets.seal("wrap", Buffer.from(secretAccessKey), accessKeyId).toString("base64");
+}
+
+function sealedBytes({ wrapped }: StoredKey): Buffer {
+  return Buffer.from(wrapped, "base64");
+}

@@ -1,0 +1,70 @@
+/** Gathers what policies need to know of a user or session. Without all of its policies there is no principal: a missing one may deny. */
+import { ACCOUNT_ID, type Principal } from "../principal.js";
+import type { Account } from "./account.js";
+import { arnOf, type PolicyHolder, type User } from "./entity.js";
+import type { Session } from "./session-token.js";
+
+export const ADMINISTRATOR: Principal = {
+  kind: "administrator",
+  arn: `arn:aws:iam::${ACCOUNT_ID}:root`,
+  id: ACCOUNT_ID,
+  tags: new Map(),
+  policies: [],
+};
+
+export function userPrincipal(account: Account, user: User): Principal | undefined {
+  const groups = user.groupIds.map((id) => account.byId("Group", id));
+  if (!isComplete(groups)) return undefined;
+  const policies = [user, ...groups].flatMap((holder) => documentsOf(account, holder));
+  if (!isComplete(policies)) return undefined;
+  return {
+    kind: "user",
+    arn: arnOf(user),
+    id: user.id,
+    userName: user.name,
+    tags: new Map(user.tags),
+    policies,
+  };
+}
+
+/** A session has the policies that its role has now, not those at its start. */
+export function sessionPrincipal(account: Account, session: Session): Principal | undefined {
+  const role = account.byId("Role", session.roleId);
+  if (role === undefined) return undefined;
+  const policies = documentsOf(account, role);
+  const sessionPolicies = session.policyIds.map((id) => defaultDocument(account, id));
+  if (session.policy !== undefined) sessionPolicies.push(session.policy);
+  if (!isComplete(policies) || !isComplete(sessionPolicies)) return undefined;
+  return {
+    kind: "session",
+    ...sessionNames(role, session.name),
+    roleArn: arnOf(role),
+    issuedAtMs: session.issuedAtMs,
+    tags: new Map(role.tags),
+    policies,
+    sessionPolicies: sessionPolicies.length === 0 ? undefined : sessionPolicies,
+  };
+}
+
+export function sessionNames(role: PolicyHolder, sessionName: string): Pick<Principal, "arn" | "id"> {
+  return {
+    arn: `arn:aws:sts::${ACCOUNT_ID}:assumed-role/${role.name}/${sessionName}`,
+    id: `${role.id}:${sessionName}`,
+  };
+}
+
+function documentsOf(account: Account, { inlinePolicies, policyIds }: PolicyHolder): (string | undefined)[] {
+  return [
+    ...inlinePolicies.map(({ document }) => document),
+    ...policyIds.map((id) => defaultDocument(account, id)),
+  ];
+}
+
+function defaultDocument(account: Account, policyId: string): string | undefined {
+  const policy = account.byId("Policy", policyId);
+  return policy?.versions.find(({ id }) => id === policy.defaultVersionId)?.document;
+}
+
+function isComplete<T>(values: readonly (T | undefined)[]): values is T[] {
+  return !values.includes(undefined);
+}
