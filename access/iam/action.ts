@@ -1,0 +1,64 @@
+/** What an action is, and how it finds the entity that it is about. It authorizes before it tells what exists. */
+import type { Account } from "../identities/account.js";
+import { arnOf, type Entity, type EntityOf, type Kind, type User } from "../identities/entity.js";
+import type { Change } from "../identities/identity-catalog.js";
+import type { Need } from "../need.js";
+import type { Principal } from "../principal.js";
+import type { ClusterSecrets } from "../secret/cluster-secrets.js";
+import { IamError } from "./iam-error.js";
+import type { Parameters } from "./parameters.js";
+import type { XmlMembers } from "./xml.js";
+
+export interface Call {
+  readonly parameters: Parameters;
+  readonly account: Account;
+  readonly principal: Principal;
+  readonly secrets: ClusterSecrets;
+  readonly nowMs: number;
+  /** Every action must call it. The need's `action` is the request's unless given. Throws CoveyError AccessDeniedException. */
+  readonly authorize: (resource: string, need?: Partial<Need>) => void;
+}
+
+export interface Outcome extends Change {
+  readonly result?: XmlMembers;
+  /** Of credentials that the action has issued, for the audit log. */
+  readonly issuedKeyId?: string;
+}
+
+/** Has no effects, so it can run again when its change loses to another. Throws IamError or CoveyError. */
+export type Action = (call: Call) => Outcome;
+/** By name. Those that begin with Get or List change nothing. */
+export type Actions = Readonly<Record<string, Action>>;
+
+/** Authorizes the call for the entity that it names, and returns the entity. */
+export function target<K extends Kind>(call: Call, kind: K, need: Partial<Need> = {}): EntityOf<K> {
+  const { parameters, account } = call;
+  const isPolicy = kind === "Policy";
+  const name = parameters.required(isPolicy ? "PolicyArn" : `${kind}Name`);
+  const entity = isPolicy ? account.byArn(kind, name) : account.byName(kind, name);
+  if (entity !== undefined) return authorized(call, entity, need);
+  call.authorize(isPolicy ? name : arnOf({ kind, path: "/", name }), need);
+  throw notFound(kind, name);
+}
+
+/** Like `target`, but a user who names nobody means itself. */
+export function targetOrSelf(call: Call): User {
+  if (call.parameters.optional("UserName") !== undefined) return target(call, "User");
+  const self = call.account.byId("User", call.principal.id);
+  if (self !== undefined) return authorized(call, self);
+  throw new IamError("ValidationError", "Must specify userName when calling with non-User credentials");
+}
+
+export function authorized<T extends Entity>(call: Call, entity: T, need: Partial<Need> = {}): T {
+  call.authorize(arnOf(entity), { ...need, resourceTags: () => new Map(entity.tags) });
+  return entity;
+}
+
+export function notFound(kind: Kind, name: string): IamError {
+  return new IamError(
+    "NoSuchEntity",
+    kind === "Policy"
+      ? `Policy ${name} does not exist or is not attachable.`
+      : `The ${kind.toLowerCase()} with name ${name} cannot be found.`,
+  );
+}

@@ -1,0 +1,30 @@
+/** What no user or role of Covey can have. Terraform asks for these before it deletes one, and fails on an unknown action. */
+import { target, targetOrSelf, type Action, type Actions, type Call } from "../action.js";
+import { IamError } from "../iam-error.js";
+import { entityPage } from "../paging.js";
+
+export const absentFeatureActions: Actions = {
+  ListInstanceProfilesForRole: emptyList("InstanceProfiles", (call) => target(call, "Role")),
+  ListMFADevices: emptyList("MFADevices", targetOrSelf),
+  ListServiceSpecificCredentials: emptyList("ServiceSpecificCredentials", targetOrSelf),
+  ListSigningCertificates: emptyList("Certificates", targetOrSelf),
+  ListSSHPublicKeys: emptyList("SSHPublicKeys", targetOrSelf),
+  ListVirtualMFADevices: emptyList("VirtualMFADevices", (call) => {
+    call.parameters.choice("AssignmentStatus", ["Assigned", "Unassigned", "Any"], "Any");
+    call.authorize("*");
+  }),
+  GetLoginProfile: noLoginProfile,
+  DeleteLoginProfile: noLoginProfile,
+};
+
+function emptyList(member: string, authorize: (call: Call) => unknown): Action {
+  return (call) => {
+    authorize(call);
+    const [, paging] = entityPage(call, []);
+    return { result: { [member]: [], ...paging } };
+  };
+}
+
+function noLoginProfile(call: Call): never {
+  throw new IamError("NoSuchEntity", `Login Profile for User ${targetOrSelf(call).name} cannot be found.`);
+}

@@ -1,0 +1,80 @@
+/** Issues temporary credentials (I4). */
+import { newCredentials, type Role } from "../../identities/entity.js";
+import { sessionNames } from "../../identities/principals.js";
+import { sealSession, type Session } from "../../identities/session-token.js";
+import type { Call, Outcome } from "../action.js";
+import { checkDocument } from "../documents.js";
+import { IamError } from "../iam-error.js";
+
+export const SESSION_SECONDS = { min: 900, default: 3_600, chainedMax: 3_600, max: 43_200 };
+const MANAGED_POLICIES_MAX = 10;
+/** Stands in for the trust policy of a role that does not exist, so that the refusal does not tell which roles do. */
+const TRUSTS_NOBODY = JSON.stringify({
+  Version: "2012-10-17",
+  Statement: { Effect: "Allow", Principal: { Service: "nobody.invalid" }, Action: "sts:AssumeRole" },
+});
+
+export function assumeRole(call: Call): Outcome {
+  const name = call.parameters.required("RoleSessionName");
+  const role = trustingRole(call, name);
+  const { accessKeyId, secretAccessKey } = newCredentials("ASIA");
+  const session: Session = {
+    secretAccessKey,
+    roleId: role.id,
+    name,
+    issuedAtMs: call.nowMs,
+    expiresAtMs: call.nowMs + durationSeconds(call, role) * 1_000,
+    ...sessionPolicies(call),
+  };
+  const { arn, id } = sessionNames(role, name);
+  const Credentials = {
+    AccessKeyId: accessKeyId,
+    SecretAccessKey: secretAccessKey,
+    SessionToken: sealSession(call.secrets, accessKeyId, session),
+    Expiration: new Date(session.expiresAtMs),
+  };
+  return {
+    result: { Credentials, AssumedRoleUser: { Arn: arn, AssumedRoleId: id } },
+    issuedKeyId: accessKeyId,
+  };
+}
+
+function trustingRole({ parameters, account, principal, authorize }: Call, sessionName: string): Role {
+  const arn = parameters.required("RoleArn");
+  const externalId = parameters.optional("ExternalId");
+  const role = account.byArn("Role", arn);
+  authorize(arn, {
+    trustPolicy: role?.trustPolicy ?? TRUSTS_NOBODY,
+    resourceTags: () => new Map(role?.tags),
+    values: { "sts:externalid": () => externalId, "sts:rolesessionname": () => sessionName },
+  });
+  if (role !== undefined) return role;
+  throw new IamError(
+    "AccessDenied",
+    `User: ${principal.arn} is not authorized to perform: sts:AssumeRole on resource: ${arn} because the role does not exist`,
+  );
+}
+
+function durationSeconds({ parameters, principal }: Call, role: Role): number {
+  const seconds =
+    parameters.integer("DurationSeconds", SESSION_SECONDS.min, SESSION_SECONDS.max) ??
+    SESSION_SECONDS.default;
+  const exceeds = (limit: string) =>
+    new IamError("ValidationError", `The requested DurationSeconds exceeds the ${limit}.`);
+  if (principal.kind === "session" && seconds > SESSION_SECONDS.chainedMax)
+    throw exceeds("1 hour session limit for roles assumed by role chaining");
+  if (seconds > role.sessionSecondsMax) throw exceeds("MaxSessionDuration set for this role");
+  return seconds;
+}
+
+function sessionPolicies({ parameters, account }: Call): Pick<Session, "policy" | "policyIds"> {
+  const policy = parameters.optional("Policy");
+  if (policy !== undefined) checkDocument(policy, "identity");
+  const policyIds = parameters.members("PolicyArns", ".arn", MANAGED_POLICIES_MAX).map((name) => {
+    const arn = parameters.required("PolicyArn", `${name}.arn`);
+    const managed = account.byArn("Policy", arn);
+    if (managed === undefined) throw new IamError("MalformedPolicyDocument", `Policy ${arn} does not exist.`);
+    return managed.id;
+  });
+  return { policy, policyIds };
+}

@@ -1,0 +1,92 @@
+/** What users, groups, roles and managed policies have in common: how they are created, renamed, listed and deleted. */
+import {
+  arnOf,
+  newId,
+  type Entity,
+  type EntityBase,
+  type EntityOf,
+  type Kind,
+  type PolicyHolder,
+} from "../../identities/entity.js";
+import { authorized, target, type Call, type Outcome } from "../action.js";
+import { checkQuota, IamError } from "../iam-error.js";
+import { entityPage } from "../paging.js";
+import type { XmlMembers } from "../xml.js";
+import { requestedTags, tagNeed } from "./tags.js";
+
+const KINDS = {
+  User: { idPrefix: "AIDA", plural: "Users", countMax: 5_000 },
+  Group: { idPrefix: "AGPA", plural: "Groups", countMax: 300 },
+  Role: { idPrefix: "AROA", plural: "Roles", countMax: 1_000 },
+  Policy: { idPrefix: "ANPA", plural: "Policies", countMax: 1_500 },
+};
+const ID_LENGTH = 21;
+
+export const NO_POLICIES = { inlinePolicies: [], policyIds: [] };
+
+/** Authorizes the call, and returns the members that every new entity has. */
+export function newEntity<K extends Kind>(call: Call, kind: K): EntityBase & { readonly kind: K } {
+  const { idPrefix, plural, countMax } = KINDS[kind];
+  const name = call.parameters.required(`${kind}Name`);
+  const path = call.parameters.optional("Path") ?? "/";
+  const tags = kind === "Group" ? [] : requestedTags(call, kind);
+  const entity = { kind, id: newId(idPrefix, ID_LENGTH), name, path, createdAtMs: call.nowMs, tags };
+  call.authorize(arnOf(entity), tagNeed(tags));
+  // Tags can grant access, so they need their own permission.
+  if (tags.length > 0) call.authorize(arnOf(entity), { ...tagNeed(tags), action: `iam:Tag${kind}` });
+  refuseTakenName(call, entity);
+  checkQuota(`${plural}PerAccount`, call.account.all(kind).length + 1, countMax);
+  return entity;
+}
+
+/** Needs permission for both the old and the new ARN. */
+export function rename(call: Call, kind: "User" | "Group"): Outcome {
+  const entity = target(call, kind);
+  const name = call.parameters.optional(`New${kind}Name`) ?? entity.name;
+  const path = call.parameters.optional("NewPath") ?? entity.path;
+  const put = authorized(call, { ...entity, name, path });
+  refuseTakenName(call, put);
+  return { put };
+}
+
+export function listEntities<K extends Kind>(
+  call: Call,
+  kind: K,
+  view: (entity: EntityOf<K>) => XmlMembers,
+  all: readonly EntityOf<K>[] = call.account.all(kind),
+): Outcome {
+  call.authorize(arnOf({ kind, path: call.parameters.optional("PathPrefix") ?? "/", name: "" }));
+  const [entities, paging] = entityPage(call, all);
+  return { result: { [KINDS[kind].plural]: entities.map(view), ...paging } };
+}
+
+export function deleteHolder(holder: PolicyHolder): Outcome {
+  refuseDeletion(holder.policyIds, "detach all policies");
+  refuseDeletion(holder.inlinePolicies, "delete policies");
+  return { remove: holder };
+}
+
+/** Throws DeleteConflict if there are dependents. */
+export function refuseDeletion(dependents: readonly unknown[], remedy: string): void {
+  if (dependents.length > 0)
+    throw new IamError("DeleteConflict", `Cannot delete entity, must ${remedy} first.`);
+}
+
+export function entityView(entity: Entity): XmlMembers {
+  return {
+    Path: entity.path,
+    ...nameView(entity),
+    Arn: arnOf(entity),
+    CreateDate: new Date(entity.createdAtMs),
+  };
+}
+
+export function nameView({ kind, name, id }: Entity): XmlMembers {
+  return { [`${kind}Name`]: name, [`${kind}Id`]: id };
+}
+
+function refuseTakenName({ account }: Call, { kind, name, id }: Pick<Entity, "kind" | "name" | "id">): void {
+  const other = account.byName(kind, name);
+  if (other !== undefined && other.id !== id)
+    throw new IamError("EntityAlreadyExists", `${kind} with name ${name} already exists.`);
+}

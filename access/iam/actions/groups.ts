@@ -1,0 +1,70 @@
+/** Groups. A membership is stored with the user. */
+import type { Group, User } from "../../identities/entity.js";
+import { notFound, target, type Actions, type Call } from "../action.js";
+import { checkQuota } from "../iam-error.js";
+import { entityPage } from "../paging.js";
+import {
+  deleteHolder,
+  entityView,
+  listEntities,
+  newEntity,
+  NO_POLICIES,
+  refuseDeletion,
+  rename,
+} from "./entities.js";
+
+const GROUPS_PER_USER_MAX = 10;
+
+export const groupActions: Actions = {
+  CreateGroup(call) {
+    const group = { ...newEntity(call, "Group"), ...NO_POLICIES };
+    return { put: group, result: { Group: entityView(group) } };
+  },
+
+  GetGroup(call) {
+    const group = target(call, "Group");
+    const [users, paging] = entityPage(call, membersOf(call, group));
+    return { result: { Group: entityView(group), Users: users.map(entityView), ...paging } };
+  },
+
+  ListGroups: (call) => listEntities(call, "Group", entityView),
+
+  UpdateGroup: (call) => rename(call, "Group"),
+
+  DeleteGroup(call) {
+    const group = target(call, "Group");
+    refuseDeletion(membersOf(call, group), "remove users from group");
+    return deleteHolder(group);
+  },
+
+  AddUserToGroup(call) {
+    const group = target(call, "Group");
+    const user = namedUser(call);
+    const groupIds = [...new Set([...user.groupIds, group.id])];
+    checkQuota("GroupsPerUser", groupIds.length, GROUPS_PER_USER_MAX);
+    return { put: { ...user, groupIds } };
+  },
+
+  RemoveUserFromGroup(call) {
+    const group = target(call, "Group");
+    const user = namedUser(call);
+    return { put: { ...user, groupIds: user.groupIds.filter((id) => id !== group.id) } };
+  },
+
+  ListGroupsForUser(call) {
+    const all = target(call, "User").groupIds.flatMap((id) => call.account.byId("Group", id) ?? []);
+    const [groups, paging] = entityPage(call, all);
+    return { result: { Groups: groups.map(entityView), ...paging } };
+  },
+};
+
+function membersOf({ account }: Call, group: Group): User[] {
+  return account.all("User").filter(({ groupIds }) => groupIds.includes(group.id));
+}
+
+function namedUser({ parameters, account }: Call): User {
+  const name = parameters.required("UserName");
+  const user = account.byName("User", name);
+  if (user === undefined) throw notFound("User", name);
+  return user;
+}

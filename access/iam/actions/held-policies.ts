@@ -1,0 +1,104 @@
+/** The policies of a user, group or role: inline ones, and attached managed ones. */
+import { arnOf, type ManagedPolicy, type PolicyHolder } from "../../identities/entity.js";
+import { notFound, target, type Actions, type Call } from "../action.js";
+import { checkDocument, documentSize } from "../documents.js";
+import { checkQuota, IamError } from "../iam-error.js";
+import { entityPage, page } from "../paging.js";
+
+type HolderKind = PolicyHolder["kind"];
+type InlinePolicy = PolicyHolder["inlinePolicies"][number];
+
+/** Of all inline policies together. */
+const INLINE_SIZE_MAX = { User: 2_048, Group: 5_120, Role: 10_240 };
+const ATTACHED_MAX = 10;
+
+export function inlinePolicyActions(kind: HolderKind): Actions {
+  return {
+    [`Put${kind}Policy`](call: Call) {
+      const holder = target(call, kind);
+      const name = call.parameters.required("PolicyName");
+      const document = call.parameters.required("PolicyDocument");
+      const inlinePolicies = [
+        ...holder.inlinePolicies.filter((one) => !isNamed(one, name)),
+        { name, document },
+      ];
+      if (inlinePolicies.reduce((sum, one) => sum + documentSize(one.document), 0) > INLINE_SIZE_MAX[kind])
+        throw new IamError(
+          "LimitExceeded",
+          `Maximum policy size of ${INLINE_SIZE_MAX[kind]} bytes exceeded for ${kind.toLowerCase()} ${holder.name}`,
+        );
+      checkDocument(document, "identity");
+      return { put: { ...holder, inlinePolicies } };
+    },
+
+    [`Get${kind}Policy`](call: Call) {
+      const holder = target(call, kind);
+      const { name, document } = namedPolicy(call, holder);
+      return {
+        result: {
+          [`${kind}Name`]: holder.name,
+          PolicyName: name,
+          PolicyDocument: encodeURIComponent(document),
+        },
+      };
+    },
+
+    [`List${kind}Policies`](call: Call) {
+      const [policies, paging] = page(call, target(call, kind).inlinePolicies, ({ name }) => name);
+      return { result: { PolicyNames: policies.map(({ name }) => name), ...paging } };
+    },
+
+    [`Delete${kind}Policy`](call: Call) {
+      const holder = target(call, kind);
+      const policy = namedPolicy(call, holder);
+      return { put: { ...holder, inlinePolicies: holder.inlinePolicies.filter((one) => one !== policy) } };
+    },
+  };
+}
+
+export function attachmentActions(kind: HolderKind): Actions {
+  return {
+    [`Attach${kind}Policy`](call: Call) {
+      const [holder, policy] = holderAndPolicy(call, kind);
+      const policyIds = [...new Set([...holder.policyIds, policy.id])];
+      checkQuota(`PoliciesPer${kind}`, policyIds.length, ATTACHED_MAX);
+      return { put: { ...holder, policyIds } };
+    },
+
+    [`Detach${kind}Policy`](call: Call) {
+      const [holder, policy] = holderAndPolicy(call, kind);
+      if (!holder.policyIds.includes(policy.id))
+        throw new IamError("NoSuchEntity", `Policy ${arnOf(policy)} was not found.`);
+      return { put: { ...holder, policyIds: holder.policyIds.filter((id) => id !== policy.id) } };
+    },
+
+    [`ListAttached${kind}Policies`](call: Call) {
+      const all = target(call, kind).policyIds.flatMap((id) => call.account.byId("Policy", id) ?? []);
+      const [policies, paging] = entityPage(call, all);
+      const AttachedPolicies = policies.map((one) => ({ PolicyName: one.name, PolicyArn: arnOf(one) }));
+      return { result: { AttachedPolicies, ...paging } };
+    },
+  };
+}
+
+function holderAndPolicy(call: Call, kind: HolderKind): [PolicyHolder, ManagedPolicy] {
+  const arn = call.parameters.required("PolicyArn");
+  const holder = target(call, kind, { values: { "iam:policyarn": () => arn } });
+  const policy = call.account.byArn("Policy", arn);
+  if (policy === undefined) throw notFound("Policy", arn);
+  return [holder, policy];
+}
+
+function namedPolicy({ parameters }: Call, holder: PolicyHolder): InlinePolicy {
+  const name = parameters.required("PolicyName");
+  const policy = holder.inlinePolicies.find((one) => isNamed(one, name));
+  if (policy !== undefined) return policy;
+  throw new IamError(
+    "NoSuchEntity",
+    `The ${holder.kind.toLowerCase()} policy with name ${name} cannot be found.`,
+  );
+}
+
+function isNamed(policy: InlinePolicy, name: string): boolean {
+  return policy.name.toLowerCase() === name.toLowerCase();
+}

@@ -1,0 +1,27 @@
+/** All actions that need a permission, by name. */
+import type { Action } from "../action.js";
+import { absentFeatureActions } from "./absent-features.js";
+import { assumeRole } from "./assume-role.js";
+import { groupActions } from "./groups.js";
+import { attachmentActions, inlinePolicyActions } from "./held-policies.js";
+import { managedPolicyActions } from "./managed-policies.js";
+import { roleActions } from "./roles.js";
+import { tagActions } from "./tags.js";
+import { userActions } from "./users.js";
+
+const HOLDERS = ["User", "Group", "Role"] as const;
+const TAGGED = ["User", "Role", "Policy"] as const;
+
+export const ACTIONS: ReadonlyMap<string, Action> = new Map(
+  [
+    userActions,
+    groupActions,
+    roleActions,
+    managedPolicyActions,
+    ...HOLDERS.map(inlinePolicyActions),
+    ...HOLDERS.map(attachmentActions),
+    ...TAGGED.map(tagActions),
+    absentFeatureActions,
+    { AssumeRole: assumeRole },
+  ].flatMap((actions) => Object.entries(actions)),
+);

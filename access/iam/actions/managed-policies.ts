@@ -1,0 +1,145 @@
+/** Managed policies and their versions. */
+import { arnOf, type Kind, type ManagedPolicy, type PolicyVersion } from "../../identities/entity.js";
+import { target, type Actions, type Call } from "../action.js";
+import { checkDocument, documentSize } from "../documents.js";
+import { checkQuota, IamError } from "../iam-error.js";
+import { entityPage, page } from "../paging.js";
+import type { XmlMembers } from "../xml.js";
+import { entityView, listEntities, nameView, newEntity, refuseDeletion } from "./entities.js";
+import { tagsView } from "./tags.js";
+
+const POLICY_SIZE_MAX = 6_144;
+const VERSIONS_MAX = 5;
+const ENTITY_FILTERS = ["User", "Role", "Group", "LocalManagedPolicy", "AWSManagedPolicy"];
+
+export const managedPolicyActions: Actions = {
+  CreatePolicy(call) {
+    const policy = {
+      ...newEntity(call, "Policy"),
+      description: call.parameters.optional("Description"),
+      versions: [newVersion(call, 1)],
+      defaultVersionId: "v1",
+      versionsCreated: 1,
+    };
+    return { put: policy, result: policyResult(call, policy) };
+  },
+
+  GetPolicy: (call) => ({ result: policyResult(call, target(call, "Policy")) }),
+
+  ListPolicies(call) {
+    const { parameters, account } = call;
+    const scope = parameters.choice("Scope", ["All", "AWS", "Local"], "All");
+    const onlyAttached = parameters.flag("OnlyAttached");
+    const all = asksForBoundaries(call) || scope === "AWS" ? [] : account.all("Policy");
+    const policies = all.filter((policy) => !onlyAttached || account.holdersOf(policy).length > 0);
+    return listEntities(call, "Policy", (policy) => policyView(call, policy), policies);
+  },
+
+  ListEntitiesForPolicy(call) {
+    const all = call.account.holdersOf(target(call, "Policy"));
+    const filter = call.parameters.choice("EntityFilter", ENTITY_FILTERS, "");
+    const matching = asksForBoundaries(call)
+      ? []
+      : all.filter(({ kind }) => filter === "" || kind === filter);
+    const [holders, paging] = entityPage(call, matching);
+    const those = (kind: Kind) => holders.filter((holder) => holder.kind === kind).map(nameView);
+    return {
+      result: {
+        PolicyUsers: those("User"),
+        PolicyGroups: those("Group"),
+        PolicyRoles: those("Role"),
+        ...paging,
+      },
+    };
+  },
+
+  DeletePolicy(call) {
+    const policy = target(call, "Policy");
+    refuseDeletion(call.account.holdersOf(policy), "detach it from all users, groups and roles");
+    refuseDeletion(policy.versions.slice(1), "delete all versions but the default");
+    return { remove: policy };
+  },
+
+  CreatePolicyVersion(call) {
+    const policy = target(call, "Policy");
+    checkQuota("VersionsPerPolicy", policy.versions.length + 1, VERSIONS_MAX);
+    const versionsCreated = policy.versionsCreated + 1;
+    const version = newVersion(call, versionsCreated);
+    const defaultVersionId = call.parameters.flag("SetAsDefault") ? version.id : policy.defaultVersionId;
+    const put = { ...policy, versions: [version, ...policy.versions], versionsCreated, defaultVersionId };
+    return { put, result: { PolicyVersion: versionView(put, version) } };
+  },
+
+  GetPolicyVersion(call) {
+    const policy = target(call, "Policy");
+    const version = namedVersion(call, policy);
+    return {
+      result: {
+        PolicyVersion: { ...versionView(policy, version), Document: encodeURIComponent(version.document) },
+      },
+    };
+  },
+
+  ListPolicyVersions(call) {
+    const policy = target(call, "Policy");
+    const newestFirst = ({ id }: PolicyVersion) => String(Number.MAX_SAFE_INTEGER - Number(id.slice(1)));
+    const [versions, paging] = page(call, policy.versions, newestFirst);
+    return { result: { Versions: versions.map((version) => versionView(policy, version)), ...paging } };
+  },
+
+  SetDefaultPolicyVersion(call) {
+    const policy = target(call, "Policy");
+    return { put: { ...policy, defaultVersionId: namedVersion(call, policy).id } };
+  },
+
+  DeletePolicyVersion(call) {
+    const policy = target(call, "Policy");
+    const version = namedVersion(call, policy);
+    if (version.id === policy.defaultVersionId)
+      throw new IamError("DeleteConflict", "Cannot delete the default version of a policy.");
+    return { put: { ...policy, versions: policy.versions.filter((one) => one !== version) } };
+  },
+};
+
+function newVersion({ parameters, nowMs }: Call, number: number): PolicyVersion {
+  const document = parameters.required("PolicyDocument");
+  checkQuota("PolicySize", documentSize(document), POLICY_SIZE_MAX);
+  checkDocument(document, "identity");
+  return { id: `v${number}`, document, createdAtMs: nowMs };
+}
+
+function namedVersion({ parameters }: Call, policy: ManagedPolicy): PolicyVersion {
+  const id = parameters.required("VersionId");
+  const version = policy.versions.find((one) => one.id === id);
+  if (version !== undefined) return version;
+  throw new IamError("NoSuchEntity", `Policy ${arnOf(policy)} version ${id} does not exist.`);
+}
+
+/** Covey has no permissions boundaries. */
+function asksForBoundaries({ parameters }: Call): boolean {
+  const usage = parameters.choice("PolicyUsageFilter", ["PermissionsPolicy", "PermissionsBoundary"], "");
+  return usage === "PermissionsBoundary";
+}
+
+function policyResult(call: Call, policy: ManagedPolicy): XmlMembers {
+  return { Policy: { ...policyView(call, policy), Description: policy.description, ...tagsView(policy) } };
+}
+
+function policyView({ account }: Call, policy: ManagedPolicy): XmlMembers {
+  return {
+    ...entityView(policy),
+    DefaultVersionId: policy.defaultVersionId,
+    AttachmentCount: account.holdersOf(policy).length,
+    PermissionsBoundaryUsageCount: 0,
+    IsAttachable: true,
+    UpdateDate: new Date(policy.versions[0]!.createdAtMs),
+  };
+}
+
+function versionView(policy: ManagedPolicy, { id, createdAtMs }: PolicyVersion): XmlMembers {
+  return {
+    VersionId: id,
+    IsDefaultVersion: id === policy.defaultVersionId,
+    CreateDate: new Date(createdAtMs),
+  };
+}

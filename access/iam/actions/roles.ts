@@ -1,0 +1,70 @@
+/** Roles and their trust policies. */
+import type { Role } from "../../identities/entity.js";
+import { target, type Actions, type Call } from "../action.js";
+import { checkDocument, documentSize } from "../documents.js";
+import { checkQuota } from "../iam-error.js";
+import type { XmlMembers } from "../xml.js";
+import { SESSION_SECONDS } from "./assume-role.js";
+import { deleteHolder, entityView, listEntities, newEntity, NO_POLICIES } from "./entities.js";
+import { tagsView } from "./tags.js";
+
+const TRUST_POLICY_SIZE_MAX = 2_048;
+
+export const roleActions: Actions = {
+  CreateRole(call) {
+    const role = {
+      ...newEntity(call, "Role"),
+      ...NO_POLICIES,
+      description: call.parameters.optional("Description"),
+      trustPolicy: checkedTrustPolicy(call.parameters.required("AssumeRolePolicyDocument")),
+      sessionSecondsMax: requestedSecondsMax(call) ?? SESSION_SECONDS.default,
+    };
+    return { put: role, result: roleResult(role) };
+  },
+
+  GetRole: (call) => ({ result: roleResult(target(call, "Role")) }),
+
+  ListRoles: (call) => listEntities(call, "Role", roleView),
+
+  UpdateRole(call) {
+    const role = target(call, "Role");
+    const description = call.parameters.optional("Description") ?? role.description;
+    const sessionSecondsMax = requestedSecondsMax(call) ?? role.sessionSecondsMax;
+    return { put: { ...role, description, sessionSecondsMax }, result: {} };
+  },
+
+  UpdateRoleDescription(call) {
+    const role = { ...target(call, "Role"), description: call.parameters.required("Description") };
+    return { put: role, result: roleResult(role) };
+  },
+
+  UpdateAssumeRolePolicy(call) {
+    const role = target(call, "Role");
+    return { put: { ...role, trustPolicy: checkedTrustPolicy(call.parameters.required("PolicyDocument")) } };
+  },
+
+  DeleteRole: (call) => deleteHolder(target(call, "Role")),
+};
+
+function checkedTrustPolicy(document: string): string {
+  checkQuota("ACLSizePerRole", documentSize(document), TRUST_POLICY_SIZE_MAX);
+  checkDocument(document, "trust");
+  return document;
+}
+
+function requestedSecondsMax({ parameters }: Call): number | undefined {
+  return parameters.integer("MaxSessionDuration", SESSION_SECONDS.default, SESSION_SECONDS.max);
+}
+
+function roleResult(role: Role): XmlMembers {
+  return { Role: { ...roleView(role), ...tagsView(role) } };
+}
+
+function roleView(role: Role): XmlMembers {
+  return {
+    ...entityView(role),
+    AssumeRolePolicyDocument: encodeURIComponent(role.trustPolicy),
+    Description: role.description,
+    MaxSessionDuration: role.sessionSecondsMax,
+  };
+}

@@ -1,0 +1,74 @@
+/** Tags of users, roles and managed policies. */
+import type { Entity, Kind, Tag } from "../../identities/entity.js";
+import type { Need } from "../../need.js";
+import { target, type Actions, type Call } from "../action.js";
+import { checkQuota, IamError } from "../iam-error.js";
+import { page } from "../paging.js";
+import type { XmlMembers } from "../xml.js";
+
+const TAGS_MAX = 50;
+
+export function tagActions(kind: "User" | "Role" | "Policy"): Actions {
+  const without = (tags: readonly Tag[], keys: readonly string[]): Tag[] =>
+    tags.filter(([key]) => !keys.some((other) => comparable(kind, other) === comparable(kind, key)));
+  return {
+    [`Tag${kind}`](call: Call) {
+      const added = requestedTags(call, kind);
+      const entity = target(call, kind, tagNeed(added));
+      const tags = [...without(entity.tags, keysOf(added)), ...added];
+      checkQuota(`TagsPer${kind}`, tags.length, TAGS_MAX);
+      return { put: { ...entity, tags } };
+    },
+
+    [`Untag${kind}`](call: Call) {
+      const { parameters } = call;
+      const keys = parameters
+        .members("TagKeys", "", TAGS_MAX)
+        .map((name) => parameters.required("Key", name));
+      const entity = target(call, kind, { values: { "aws:tagkeys": () => keys } });
+      return { put: { ...entity, tags: without(entity.tags, keys) } };
+    },
+
+    [`List${kind}Tags`](call: Call) {
+      const [tags, paging] = page(call, target(call, kind).tags, ([key]) => key);
+      return { result: { Tags: tags.map(tagView), ...paging } };
+    },
+  };
+}
+
+export function requestedTags({ parameters }: Call, kind: Kind): Tag[] {
+  const tags = parameters
+    .members("Tags", ".Key", TAGS_MAX)
+    .map((name): Tag => [
+      parameters.required("Key", `${name}.Key`),
+      parameters.required("Value", `${name}.Value`),
+    ]);
+  if (new Set(tags.map(([key]) => comparable(kind, key))).size < tags.length)
+    throw new IamError("InvalidInput", "Duplicate tag keys found.");
+  if (tags.some(([key]) => /^aws:/i.test(key)))
+    throw new IamError("InvalidInput", "Tag keys beginning with aws: are reserved for system use.");
+  return tags;
+}
+
+export function tagNeed(tags: readonly Tag[]): Partial<Need> {
+  return tags.length === 0
+    ? {}
+    : { requestTags: () => new Map(tags), values: { "aws:tagkeys": () => keysOf(tags) } };
+}
+
+export function tagsView({ tags }: Entity): XmlMembers {
+  return tags.length === 0 ? {} : { Tags: tags.map(tagView) };
+}
+
+function tagView([Key, Value]: Tag): XmlMembers {
+  return { Key, Value };
+}
+
+function keysOf(tags: readonly Tag[]): string[] {
+  return tags.map(([key]) => key);
+}
+
+/** The tag keys of users and roles ignore case. */
+function comparable(kind: Kind, key: string): string {
+  return kind === "Policy" ? key : key.toLowerCase();
+}

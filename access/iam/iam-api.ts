@@ -1,0 +1,134 @@
+/** The query API of IAM and STS: a form with `Action=` in, XML out (I5). */
+import type { Clock } from "../../core/clock.js";
+import { CoveyError, quoted } from "../../core/errors.js";
+import type { Account } from "../identities/account.js";
+import type { Identities } from "../identities/identities.js";
+import { ADMINISTRATOR } from "../identities/principals.js";
+import type { Authorize } from "../need.js";
+import { ACCOUNT_ID, type Caller } from "../principal.js";
+import type { Outcome } from "./action.js";
+import { ACTIONS } from "./actions/index.js";
+import { IamError } from "./iam-error.js";
+import { Parameters } from "./parameters.js";
+import { xmlDocument, type Service } from "./xml.js";
+
+const STS_ACTIONS = new Set(["AssumeRole", "GetCallerIdentity"]);
+const READS = /^(?:Get|List)/;
+
+export interface IamRequest {
+  readonly form: URLSearchParams;
+  readonly requestId: string;
+  /** Absent: signatures are not verified, and the request counts as the administrator's. */
+  readonly caller?: Caller | undefined;
+  /** Absent: everything is allowed. */
+  readonly authorize?: Authorize | undefined;
+}
+
+interface XmlResponse {
+  readonly status: number;
+  readonly xml: string;
+}
+
+export interface IamResponse extends XmlResponse {
+  readonly service: Service;
+  /** `Unknown` for one that Covey does not have. */
+  readonly action: string;
+  /** If it succeeds, the action changes identities or issues credentials. */
+  readonly isChange: boolean;
+  readonly errorCode?: string | undefined;
+  /** Without secrets. `accessKeyId` also names the credentials that were issued. */
+  readonly auditParameters: Readonly<Record<string, string>>;
+}
+
+export class IamApi {
+  readonly #identities: Identities;
+  readonly #clock: Clock;
+
+  constructor(options: { readonly identities: Identities; readonly clock: Clock }) {
+    this.#identities = options.identities;
+    this.#clock = options.clock;
+  }
+
+  /** Errors become responses: it rejects only because of a bug. */
+  async handle(request: IamRequest): Promise<IamResponse> {
+    const { form, requestId } = request;
+    const name = form.get("Action") ?? "";
+    const service = serviceOf(name);
+    const isKnown = ACTIONS.has(name) || STS_ACTIONS.has(name);
+    const about = { service, action: isKnown ? name : "Unknown", isChange: isKnown && !READS.test(name) };
+    let parameters: Parameters | undefined;
+    try {
+      parameters = new Parameters(form);
+      const { result, issuedKeyId } = await this.#run(name, parameters, request);
+      const members = { [`${name}Result`]: result, ResponseMetadata: { RequestId: requestId } };
+      const auditParameters = { ...parameters.forAudit(), ...(issuedKeyId && { accessKeyId: issuedKeyId }) };
+      return {
+        ...about,
+        status: 200,
+        xml: xmlDocument(service, `${name}Response`, members),
+        auditParameters,
+      };
+    } catch (cause) {
+      const error = cause instanceof CoveyError ? IamError.from(cause) : cause;
+      if (!(error instanceof IamError)) throw error;
+      const auditParameters = parameters?.forAudit() ?? {};
+      return {
+        ...about,
+        ...errorResponse(service, error, requestId),
+        errorCode: error.code,
+        auditParameters,
+      };
+    }
+  }
+
+  async #run(name: string, parameters: Parameters, { caller, authorize }: IamRequest): Promise<Outcome> {
+    const principal = caller?.principal ?? ADMINISTRATOR;
+    // As at AWS, no policy can deny it: the refusal would tell the same.
+    if (name === "GetCallerIdentity")
+      return { result: { Arn: principal.arn, UserId: principal.id, Account: ACCOUNT_ID } };
+    const action = ACTIONS.get(name);
+    if (action === undefined)
+      throw new IamError("InvalidAction", `Covey does not support the action ${quoted(name)}.`);
+
+    const { catalog, secrets } = this.#identities;
+    const decide = (account: Account): Outcome => {
+      let isAuthorized = false;
+      const outcome = action({
+        parameters,
+        account,
+        principal,
+        secrets,
+        nowMs: this.#clock.wallMs(),
+        authorize: (resource, need) => {
+          authorize?.({ action: `${serviceOf(name)}:${name}`, resource, ...need });
+          isAuthorized = true;
+        },
+      });
+      if (!isAuthorized) throw new Error(`${name} did not declare what it needs`);
+      parameters.refuseUnread();
+      return outcome;
+    };
+    // AssumeRole stores nothing, so it need not queue behind changes.
+    return READS.test(name) || STS_ACTIONS.has(name)
+      ? decide(await catalog.read())
+      : await catalog.change(decide);
+  }
+}
+
+/** The response to a request that was refused before it reached the API. */
+export function iamErrorXml(error: CoveyError, requestId: string): XmlResponse {
+  return errorResponse("iam", IamError.from(error), requestId);
+}
+
+function errorResponse(
+  service: Service,
+  { status, code, message }: IamError,
+  requestId: string,
+): XmlResponse {
+  const error = { Type: status < 500 ? "Sender" : "Receiver", Code: code, Message: message };
+  return { status, xml: xmlDocument(service, "ErrorResponse", { Error: error, RequestId: requestId }) };
+}
+
+function serviceOf(action: string): Service {
+  return STS_ACTIONS.has(action) ? "sts" : "iam";
+}

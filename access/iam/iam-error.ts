@@ -1,0 +1,59 @@
+/** The errors of IAM and STS, whose codes and statuses differ from DynamoDB's. */
+import type { CoveyError } from "../../core/errors.js";
+
+const STATUSES = {
+  IncompleteSignature: 400,
+  InvalidAction: 400,
+  InvalidInput: 400,
+  MalformedPolicyDocument: 400,
+  Throttling: 400,
+  ValidationError: 400,
+  AccessDenied: 403,
+  ExpiredToken: 403,
+  InvalidClientTokenId: 403,
+  MissingAuthenticationToken: 403,
+  SignatureDoesNotMatch: 403,
+  NoSuchEntity: 404,
+  DeleteConflict: 409,
+  EntityAlreadyExists: 409,
+  LimitExceeded: 409,
+  ServiceFailure: 500,
+  ServiceUnavailable: 503,
+};
+type IamErrorCode = keyof typeof STATUSES;
+
+/** By the code of a CoveyError. All others are a ValidationError. */
+const TRANSLATIONS: Readonly<Record<string, IamErrorCode>> = {
+  AccessDeniedException: "AccessDenied",
+  ExpiredTokenException: "ExpiredToken",
+  IncompleteSignatureException: "IncompleteSignature",
+  InternalServerError: "ServiceFailure",
+  InvalidSignatureException: "SignatureDoesNotMatch",
+  LimitExceededException: "LimitExceeded",
+  MissingAuthenticationTokenException: "MissingAuthenticationToken",
+  ServiceUnavailable: "ServiceUnavailable",
+  ThrottlingException: "Throttling",
+  UnknownOperationException: "InvalidAction",
+  UnrecognizedClientException: "InvalidClientTokenId",
+};
+
+export class IamError extends Error {
+  readonly code: IamErrorCode;
+  readonly status: number;
+
+  constructor(code: IamErrorCode, message: string) {
+    super(message);
+    this.name = "IamError";
+    this.code = code;
+    this.status = STATUSES[code];
+  }
+
+  static from({ code, message }: CoveyError): IamError {
+    return new IamError(TRANSLATIONS[code] ?? "ValidationError", message);
+  }
+}
+
+/** Throws LimitExceeded. `quota` is its name at AWS. */
+export function checkQuota(quota: string, count: number, countMax: number): void {
+  if (count > countMax) throw new IamError("LimitExceeded", `Cannot exceed quota for ${quota}: ${countMax}`);
+}

@@ -1,0 +1,36 @@
+/** Lists in pages. A marker holds the sort key of a page's last entry, so it works on any node and after any change. */
+import type { Entity } from "../identities/entity.js";
+import type { Call } from "./action.js";
+import type { XmlMembers } from "./xml.js";
+
+const ITEMS_DEFAULT = 100;
+const ITEMS_MAX = 1_000;
+
+/** The entries that `Marker` and `MaxItems` ask for, and the result's members that tell how to go on. Keys must be unique. */
+export function page<T>(
+  { parameters }: Call,
+  all: readonly T[],
+  keyOf: (entry: T) => string,
+): [entries: T[], paging: XmlMembers] {
+  const after = Buffer.from(parameters.optional("Marker") ?? "", "base64url").toString();
+  const count = parameters.integer("MaxItems", 1, ITEMS_MAX) ?? ITEMS_DEFAULT;
+  const rest = all
+    .map((entry) => ({ entry, key: keyOf(entry) }))
+    .filter(({ key }) => key > after)
+    .sort((a, b) => (a.key < b.key ? -1 : 1));
+  const marker = rest.length > count ? Buffer.from(rest[count - 1]!.key).toString("base64url") : undefined;
+  return [
+    rest.slice(0, count).map(({ entry }) => entry),
+    { IsTruncated: marker !== undefined, Marker: marker },
+  ];
+}
+
+/** A page of the entities under `PathPrefix`, by name. */
+export function entityPage<T extends Entity>(
+  call: Call,
+  all: readonly T[],
+): [entries: T[], paging: XmlMembers] {
+  const prefix = call.parameters.optional("PathPrefix") ?? "/";
+  const matching = all.filter(({ path }) => path.startsWith(prefix));
+  return page(call, matching, ({ kind, name }) => `${kind}/${name.toLowerCase()}`);
+}

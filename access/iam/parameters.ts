@@ -1,0 +1,135 @@
+/** The parameters of a request, checked as they are read. Those that an action does not read are refused (I7). */
+import { quoted } from "../../core/errors.js";
+import { IamError } from "./iam-error.js";
+
+const NAME = /^[\w+=,.@-]+$/;
+const PRINTABLE = /^[!-~]+$/;
+const LATIN1 = /^[\t\n\r -\u00ff]*$/;
+const PATH = /^\/(?:[!-~]+\/)?$/;
+const TAG = /^[\p{L}\p{Z}\p{N}_.:/=+\-@]*$/u;
+
+type Format = readonly [lengthMin: number, lengthMax: number, pattern: RegExp];
+
+/** From the API references of IAM and STS. */
+const FORMATS = {
+  AccessKeyId: [16, 128, /^\w+$/],
+  AssumeRolePolicyDocument: [1, 131_072, LATIN1],
+  Description: [0, 1_000, /^[\t\n\r\P{C}]*$/u],
+  ExternalId: [2, 1_224, /^[\w+=,.@:/-]+$/],
+  GroupName: [1, 128, NAME],
+  Key: [1, 128, TAG],
+  Marker: [1, 1_024, /^[\w-]+$/],
+  NewGroupName: [1, 128, NAME],
+  NewPath: [1, 512, PATH],
+  NewUserName: [1, 64, NAME],
+  Path: [1, 512, PATH],
+  PathPrefix: [1, 512, /^\/[!-~]*$/],
+  Policy: [1, 2_048, LATIN1],
+  PolicyArn: [20, 2_048, PRINTABLE],
+  PolicyDocument: [1, 131_072, LATIN1],
+  PolicyName: [1, 128, NAME],
+  RoleArn: [20, 2_048, PRINTABLE],
+  RoleName: [1, 64, NAME],
+  RoleSessionName: [2, 64, NAME],
+  UserName: [1, 64, NAME],
+  Value: [0, 256, TAG],
+  VersionId: [2, 32, /^v[1-9]\d*$/],
+} as const satisfies Record<string, Format>;
+export type TextName = keyof typeof FORMATS;
+
+/** What the protocol itself puts in a form. */
+const ENVELOPE = /^(?:Action$|Version$|X-Amz-)/;
+/** That of the longest valid value. */
+const AUDITED_LENGTH_MAX = 131_072;
+
+/** All methods, and the constructor, throw IamError ValidationError. */
+export class Parameters {
+  readonly #values = new Map<string, string>();
+  readonly #read = new Set<string>();
+
+  constructor(form: URLSearchParams) {
+    for (const [name, value] of form) {
+      if (this.#values.has(name))
+        throw new IamError("ValidationError", `The parameter ${quoted(name)} is given twice.`);
+      this.#values.set(name, value);
+    }
+  }
+
+  /** `name` differs from `format` for the members of a list. */
+  optional(format: TextName, name: string = format): string | undefined {
+    const value = this.#take(name);
+    if (value === undefined) return undefined;
+    const [lengthMin, lengthMax, pattern] = FORMATS[format];
+    if (value.length < lengthMin) throw invalid(name, `have length greater than or equal to ${lengthMin}`);
+    if (value.length > lengthMax) throw invalid(name, `have length less than or equal to ${lengthMax}`);
+    if (!pattern.test(value)) throw invalid(name, `satisfy regular expression pattern: ${pattern.source}`);
+    return value;
+  }
+
+  required(format: TextName, name: string = format): string {
+    const value = this.optional(format, name);
+    if (value === undefined) throw invalid(name, "not be null");
+    return value;
+  }
+
+  integer(name: string, min: number, max: number): number | undefined {
+    const text = this.#take(name);
+    if (text === undefined) return undefined;
+    if (!/^-?\d+$/.test(text)) throw invalid(name, "be an integer");
+    if (Number(text) < min) throw invalid(name, `have value greater than or equal to ${min}`);
+    if (Number(text) > max) throw invalid(name, `have value less than or equal to ${max}`);
+    return Number(text);
+  }
+
+  /** Required unless there is a `fallback`. */
+  choice(name: string, choices: readonly string[], fallback?: string): string {
+    const value = this.#take(name);
+    if (value === undefined && fallback !== undefined) return fallback;
+    if (value !== undefined && choices.includes(value)) return value;
+    throw invalid(name, `satisfy enum value set: [${choices.join(", ")}]`);
+  }
+
+  flag(name: string): boolean {
+    return this.choice(name, ["true", "false"], "false") === "true";
+  }
+
+  /** The names of a list's members, such as `Tags.member.1`. `field`, such as `.Key`, is one that every member has. */
+  members(list: string, field: string, lengthMax: number): string[] {
+    // This is how SDKs send an empty list.
+    if (this.#values.get(list) === "") this.#take(list);
+    const names: string[] = [];
+    for (let i = 1; this.#values.has(`${list}.member.${i}${field}`); i++) names.push(`${list}.member.${i}`);
+    if (names.length > lengthMax) throw invalid(list, `have length less than or equal to ${lengthMax}`);
+    return names;
+  }
+
+  refuseUnread(): void {
+    for (const name of this.#values.keys())
+      if (!this.#read.has(name) && !ENVELOPE.test(name))
+        throw new IamError("ValidationError", `Covey does not support the parameter ${quoted(name)}.`);
+  }
+
+  /** The parameters that were read, without the one secret among them, named as in CloudTrail (W4). */
+  forAudit(): Record<string, string> {
+    const known = [...this.#values].filter(([name]) => this.#read.has(name) && name !== "ExternalId");
+    return Object.fromEntries(
+      known.map(([name, value]) => [lowerFirst(name), value.slice(0, AUDITED_LENGTH_MAX)]),
+    );
+  }
+
+  #take(name: string): string | undefined {
+    this.#read.add(name);
+    return this.#values.get(name);
+  }
+}
+
+function invalid(name: string, constraint: string): IamError {
+  return new IamError(
+    "ValidationError",
+    `1 validation error detected: Value at '${lowerFirst(name)}' failed to satisfy constraint: Member must ${constraint}`,
+  );
+}
+
+function lowerFirst(name: string): string {
+  return name.charAt(0).toLowerCase() + name.slice(1);
+}
