@@ -2,6 +2,8 @@
 import type { Command } from "commander";
 import { AdminError } from "./admin/admin-client.js";
 import { addAutoscaleCommand } from "./autoscale/command.js";
+import { printAuthorities } from "./ca.js";
+import { withConnectionOptions, type ConnectionOptions } from "./connection.js";
 import { drain, undrain, type DrainOptions } from "./drain.js";
 import { parseDuration } from "./duration.js";
 import { changeMembers, type ChangeOptions } from "./member-change.js";
@@ -12,10 +14,15 @@ const DAY_MS = 24 * 3_600_000;
 
 export function addClusterCommands(program: Command, surroundings: Surroundings): void {
   const add = (usage: string, description: string): Command =>
-    program
-      .command(usage)
+    withConnectionOptions(program.command(usage))
       .description(description)
       .option("--admin <host:port>", "admin port of the node", surroundings.adminAddress);
+
+  program
+    .command("ca")
+    .description("print the certificates that clients must trust, as PEM")
+    .option("--cluster-secret-file <file>", "file with the cluster secret (COVEY_CLUSTER_SECRET_FILE)")
+    .action((options: ConnectionOptions) => report(printAuthorities(options, surroundings)));
 
   add("drain", "prepare a node for its stop: other nodes take over as proposers, and it is not ready")
     .option("--timeout <duration>", "how long to wait for that", parseDuration, 60_000)

@@ -1,9 +1,10 @@
 /** `covey drain` and `covey undrain`: prepare a node for its stop, and take that back. */
 import { AdminClient } from "./admin/admin-client.js";
+import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
 import { CommandError, EXIT_TIMEOUT, type Surroundings } from "./surroundings.js";
 
-export interface DrainOptions {
+export interface DrainOptions extends ConnectionOptions {
   readonly admin: string;
   readonly timeout: number;
   /** How long the node goes on serving at least, so that load balancers notice that it is not ready. */
@@ -11,11 +12,11 @@ export interface DrainOptions {
 }
 
 export async function drain(
-  { admin, timeout, linger }: DrainOptions,
+  { admin, timeout, linger, ...options }: DrainOptions,
   { clock, print }: Surroundings,
 ): Promise<void> {
   const untilMs = clock.monotonicMs() + linger;
-  const { handedOver, leading } = await new AdminClient(admin).drain(timeout);
+  const { handedOver, leading } = await new AdminClient(admin, Connection.of(options)).drain(timeout);
   const lingerMs = untilMs - clock.monotonicMs();
   if (lingerMs > 0) await new Promise<void>((resolve) => clock.after(lingerMs, resolve));
   if (!handedOver)
@@ -27,7 +28,10 @@ export async function drain(
   print(`drained: other nodes are the proposers of its partitions${rest}\n`);
 }
 
-export async function undrain({ admin }: { readonly admin: string }, { print }: Surroundings): Promise<void> {
-  await new AdminClient(admin).undrain();
+export async function undrain(
+  { admin, ...options }: ConnectionOptions & { readonly admin: string },
+  { print }: Surroundings,
+): Promise<void> {
+  await new AdminClient(admin, Connection.of(options)).undrain();
   print("the node takes part again\n");
 }

@@ -2,12 +2,13 @@
 import { AdminError, type MemberChange } from "./admin/admin-client.js";
 import { AnyNode } from "./admin/any-node.js";
 import type { Plan, TopologyView } from "./admin/admin-views.js";
+import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
 import { counted, formatBytes } from "./figures.js";
 import { describeMoves } from "./status.js";
 import { CommandError, EXIT_TIMEOUT, type Surroundings } from "./surroundings.js";
 
-export interface ChangeOptions {
+export interface ChangeOptions extends ConnectionOptions {
   readonly admin: string;
   readonly yes?: true;
   /** How long to wait for the moves. */
@@ -23,7 +24,7 @@ export async function changeMembers(
   options: ChangeOptions,
   surroundings: Surroundings,
 ): Promise<void> {
-  const cluster = new AnyNode([options.admin]);
+  const cluster = new AnyNode([options.admin], Connection.of(options));
   // The node that was named may be the one that leaves.
   await cluster.meetOthers();
   const { members, epoch } = await cluster.ask((node) => node.topology());

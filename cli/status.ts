@@ -1,6 +1,7 @@
 /** `covey status`: members, partitions and moves, as one node knows them. */
 import { AnyNode } from "./admin/any-node.js";
 import type { NodeStatus, TopologyView } from "./admin/admin-views.js";
+import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
 import { counted, formatBytes, table } from "./figures.js";
 import type { Surroundings } from "./surroundings.js";
@@ -9,10 +10,10 @@ import type { Surroundings } from "./surroundings.js";
 const NAMED_MAX = 10;
 
 export async function showStatus(
-  { admin, json }: { readonly admin: string; readonly json?: true },
+  { admin, json, ...options }: ConnectionOptions & { readonly admin: string; readonly json?: true },
   { print }: Surroundings,
 ): Promise<void> {
-  const node = new AnyNode([admin]);
+  const node = new AnyNode([admin], Connection.of(options));
   const [status, topology] = await Promise.all([
     node.ask((client) => client.status()),
     node.ask((client) => client.topology()),

@@ -13,5 +13,6 @@ export type * from "./requests.js";
 export { DEFAULT_RETRY_POLICY, type RetryPolicy } from "./retry-policy.js";
 export { StreamConsumer, type ConsumerOptions, type ConsumerFigures } from "./streams/consumer.js";
 export type * from "./streams/stream-requests.js";
+export type { TlsOptions } from "./tls.js";
 export type * from "./transactions/actions.js";
 export type { SqlTransaction, Transaction } from "./transactions/transaction.js";

@@ -127,6 +127,7 @@ class CoveyNode implements RunningNode {
       clock,
       random,
       key: directory.key,
+      certificates: context.tls?.certificates,
       logger,
       listener: {
         onMessage: (from, message) => this.#onMessage(from, message),
@@ -169,7 +170,11 @@ class CoveyNode implements RunningNode {
       database: this.#database,
       status: this.#status,
       transport: this.#transport,
-      stores: createStoresService(directory.nodeId, (asker) => this.#nodeStore.memory?.report(asker)),
+      stores: createStoresService(
+        directory.nodeId,
+        (asker) => this.#nodeStore.memory?.report(asker),
+        context.tls?.certificates,
+      ),
       illness: () => (this.#disk?.hung === true ? this.#disk.complaint : ""),
       topology: () => this.#topologyAdmin,
     });

@@ -1,5 +1,4 @@
 /** The doors of a node: gRPC (which carries the peers' streams too), the DynamoDB endpoint and the operator's port. */
-import { hostname } from "node:os";
 import type { Database } from "../database/database.js";
 import { createAdminServer } from "./admin/admin-server.js";
 import type { Drain } from "./composition/drain.js";
@@ -7,7 +6,6 @@ import type { NodeContext } from "./composition/node-context.js";
 import { NodeLoad } from "./composition/node-load.js";
 import type { NodeStatus } from "./composition/node-status.js";
 import type { Participant } from "./composition/participant.js";
-import type { NodeConfig } from "./config/settings.js";
 import { createClusterService } from "./grpc/cluster-service.js";
 import { createDatabaseService } from "./grpc/database-service.js";
 import { GrpcIntake } from "./grpc/grpc-intake.js";
@@ -16,6 +14,7 @@ import { OperationRunner } from "./grpc/operation-runner.js";
 import { PipelineHandler } from "./grpc/pipeline-service.js";
 import { createDynamoDbServer } from "./http/dynamodb-server.js";
 import { Arrivals } from "../replication/requests/arrivals.js";
+import { hostsOf } from "./known-hosts.js";
 import { BoundedReads } from "./memory/bounded-reads.js";
 import type { MemoryAccount } from "./memory/memory-account.js";
 import type { Metrics } from "./metrics/metrics.js";
@@ -71,6 +70,8 @@ export class Endpoints {
 
   /** Resolves to the ports that were bound. Rejects with StartError; `stop` ends what was started by then. */
   async start(): Promise<Ports> {
+    const stopWatching = this.#options.tls?.operator?.watch(this.#options.clock);
+    this.#endings.push(async () => stopWatching?.());
     const grpcPort = await this.#startGrpc();
     const httpPort = await this.#startHttp();
     const adminPort = await this.#startAdmin();
@@ -121,6 +122,7 @@ export class Endpoints {
     const server = createGrpcServer({
       host: grpcHost,
       port: grpcPort,
+      tls: this.#options.tls,
       services: [
         createDatabaseService({ runner, pipeline, clock, answers: memory.answers }),
         createClusterService(status, topology),
@@ -158,6 +160,7 @@ export class Endpoints {
   async #startHttp(): Promise<number> {
     const { config, clock, logger, tracer, metrics, memory, status } = this.#options;
     const server = createDynamoDbServer({
+      tls: this.#options.tls,
       database: this.#database,
       clock,
       arrivedMs: () => this.#arrivals.earliestMs(),
@@ -182,6 +185,7 @@ export class Endpoints {
     const { config, clock, logger, metrics, illness, drain, status, topology, participant } = this.#options;
     const load = new NodeLoad(config.dataDirectory, () => metrics.requests.totals(), participant);
     const server = createAdminServer({
+      tls: this.#options.tls,
       clock,
       logger,
       metrics,
@@ -201,10 +205,4 @@ export class Endpoints {
     this.#endings.push(() => server.stop());
     return port;
   }
-}
-
-/** The names under which clients may ask for this node. */
-function hostsOf(config: NodeConfig): string[] {
-  const { name, advertiseHost, httpHost, adminHost, allowedHosts } = config;
-  return [name, hostname(), advertiseHost, httpHost, adminHost, ...allowedHosts];
 }

@@ -7,12 +7,21 @@
  * Docker Compose or Kubernetes service: it has no place in the public DNS, where pages get their names.
  */
 import { isIP } from "node:net";
+import { hostname } from "node:os";
 
 /** What an entry of the setting looks like. */
 export const HOST_PATTERN = /^(?:\*|(?:\*\.)?[a-z0-9_](?:[a-z0-9._-]{0,251}[a-z0-9_])?)$/i;
 
 /** A name or an address, and perhaps a port. */
 const HOST_HEADER = /^(?:\[([0-9a-f:.]+)\]|([^:[\]]+))(?::\d*)?$/i;
+
+type HostSettings = Readonly<Record<"name" | "advertiseHost" | "httpHost" | "adminHost", string>>;
+
+/** The names under which clients may ask for a node with these settings. */
+export function hostsOf(config: HostSettings & { readonly allowedHosts: readonly string[] }): string[] {
+  const { name, advertiseHost, httpHost, adminHost, allowedHosts } = config;
+  return [name, hostname(), advertiseHost, httpHost, adminHost, ...allowedHosts];
+}
 
 export class KnownHosts {
   readonly #names = new Set<string>();

@@ -1,5 +1,6 @@
 /** The admin port of a node, as the commands see it: what it replies is checked, and what it refuses is thrown. */
 import { z } from "zod";
+import type { Connection, HttpReply } from "../connection.js";
 import {
   acceptedSchema,
   drainSchema,
@@ -14,6 +15,7 @@ import {
   type Plan,
   type TopologyView,
 } from "./admin-views.js";
+import { CommandError } from "../surroundings.js";
 
 /** A change of the members; `node` is an id or a name. */
 export type MemberChange =
@@ -40,9 +42,11 @@ export class AdminError extends Error {
 /** Every method throws AdminError. */
 export class AdminClient {
   readonly address: string;
+  readonly #connection: Connection;
 
   /** `address` is "host:port". */
-  constructor(address: string) {
+  constructor(address: string, connection: Connection) {
+    this.#connection = connection;
     this.address = address;
   }
 
@@ -88,20 +92,22 @@ export class AdminClient {
     path: string,
     { body, timeoutMs = TIMEOUT_MS }: { readonly body?: object; readonly timeoutMs?: number } = {},
   ): Promise<T> {
-    let response: Response;
+    let response: HttpReply;
     let answer: unknown;
     try {
-      response = await fetch(`http://${this.address}${path}`, {
-        // The node may close an idle connection just as the next request is sent on it.
-        headers: { connection: "close", ...(body && { "content-type": "application/json" }) },
-        ...(body && { method: "POST", body: JSON.stringify(body) }),
-        signal: AbortSignal.timeout(timeoutMs),
+      response = await this.#connection.send({
+        address: this.address,
+        path,
+        service: "covey",
+        timeoutMs,
+        ...(body && { headers: { "content-type": "application/json" }, body: JSON.stringify(body) }),
       });
-      answer = await response.json();
+      answer = JSON.parse(response.text);
     } catch (cause) {
+      if (cause instanceof CommandError) throw new AdminError(cause.message, { cause });
       throw new AdminError(`no reply from the admin port ${this.address}: ${reasonOf(cause)}`, { cause });
     }
-    if (response.ok) {
+    if (response.status < 300) {
       const reply = schema.safeParse(answer);
       if (reply.success) return reply.data;
       const what = `${this.address}${path} replied something unexpected`;
@@ -114,8 +120,8 @@ export class AdminClient {
   }
 }
 
-/** `fetch` says only that it failed; the reason is in the cause. */
+/** An aborted request says only that; the reason is in the cause. */
 function reasonOf(error: unknown): string {
-  const { message, cause } = error as Error;
-  return cause instanceof Error && cause.message !== "" ? cause.message : message;
+  const { name, message, code, cause } = error as NodeJS.ErrnoException;
+  return name === "AbortError" && cause instanceof Error ? cause.message : message || (code ?? name);
 }

@@ -1,12 +1,20 @@
 /** The admin ports of a cluster: questions that any node can answer go to the first that replies. */
 import { AdminClient, AdminError } from "./admin-client.js";
+import type { Connection } from "../connection.js";
 
 export class AnyNode {
+  readonly #connection: Connection;
   #clients: readonly AdminClient[];
 
   /** `addresses` are "host:port" of one node or more. */
-  constructor(addresses: readonly string[]) {
-    this.#clients = addresses.map((address) => new AdminClient(address));
+  constructor(addresses: readonly string[], connection: Connection) {
+    this.#connection = connection;
+    this.#clients = addresses.map((address) => this.at(address));
+  }
+
+  /** One particular node, reached in the same way. */
+  at(address: string): AdminClient {
+    return new AdminClient(address, this.#connection);
   }
 
   /** Also asks the other members from now on, if those that were named do not reply. */
@@ -14,7 +22,7 @@ export class AnyNode {
     const { members } = await this.ask((node) => node.status());
     const known = new Set(this.#clients.map(({ address }) => address));
     const others = members.filter(({ state, adminAddress }) => state === "alive" && !known.has(adminAddress));
-    this.#clients = [...this.#clients, ...others.map(({ adminAddress }) => new AdminClient(adminAddress))];
+    this.#clients = [...this.#clients, ...others.map(({ adminAddress }) => this.at(adminAddress))];
   }
 
   /** Resolves to the first reply. Throws AdminError: a refusal, or that no node replies. */

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { type Command, InvalidArgumentError } from "commander";
 import { AnyNode } from "../admin/any-node.js";
+import { Connection, withConnectionOptions, type ConnectionOptions } from "../connection.js";
 import { parseDuration } from "../duration.js";
 import { CommandError, type Surroundings } from "../surroundings.js";
 import { Autoscaler } from "./autoscaler.js";
@@ -19,7 +20,7 @@ const LOOKS_PER_LEASE = 4;
 const LEASE_MS_MIN = 15_000;
 const INTERVAL_MS_MIN = 1_000;
 
-interface AutoscaleOptions {
+interface AutoscaleOptions extends ConnectionOptions {
   readonly admin: string;
   readonly statefulset: string;
   readonly namespace?: string;
@@ -40,8 +41,7 @@ export function addAutoscaleCommand(
   surroundings: Surroundings,
   run: (running: Promise<void>) => Promise<void>,
 ): void {
-  program
-    .command("autoscale")
+  withConnectionOptions(program.command("autoscale"))
     .description("add and remove nodes of a Kubernetes StatefulSet by their load, until stopped")
     .requiredOption("--admin <host:port,…>", "admin port of some nodes, or of their service (required)")
     .requiredOption("--max <nodes>", "highest number of nodes (required)", wholeNumber)
@@ -64,6 +64,9 @@ async function autoscale(options: AutoscaleOptions, { clock, createLog }: Surrou
   if (interval < INTERVAL_MS_MIN) throw new CommandError("--interval must be at least 1s");
   if (upAfter < interval || downAfter < upAfter)
     throw new CommandError("--interval, --up-after and --down-after must not get shorter in this order");
+  const connection = Connection.of(options);
+  // A wrong file ends the command now; later it fails one look at a time.
+  await connection.settings();
   const api = new ApiClient(apiServer(options.apiServer, process.env));
   const namespace = options.namespace ?? ownNamespace();
   const identity = `${hostname()}_${randomUUID()}`;
@@ -74,7 +77,7 @@ async function autoscale(options: AutoscaleOptions, { clock, createLog }: Surrou
       : new Lease({ api, clock, namespace, name: `${statefulset}-autoscaler`, identity, durationMs });
   const autoscaler = new Autoscaler({
     clock,
-    observer: new Observer(new AnyNode(options.admin.split(",")), statefulset),
+    observer: new Observer(new AnyNode(options.admin.split(","), connection), statefulset),
     statefulSet: new StatefulSet(api, namespace, statefulset),
     lease,
     limits: { min, max, cpu: options.targetCpu / 100, disk: options.targetDisk / 100 },

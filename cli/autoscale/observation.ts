@@ -1,5 +1,5 @@
 /** One look at the cluster: its members, how busy they are, and what is wrong with them. */
-import { AdminClient, AdminError } from "../admin/admin-client.js";
+import { AdminError, type AdminClient } from "../admin/admin-client.js";
 import type { AnyNode } from "../admin/any-node.js";
 import type { NodeLoad, NodeStatus, TopologyView } from "../admin/admin-views.js";
 import { isAtRest } from "../member-change.js";
@@ -41,7 +41,7 @@ export class Observer {
   /** Throws AdminError when no node replies. */
   async look(): Promise<Observation | Founders> {
     const { members: known } = await this.#nodes.ask((node) => node.status());
-    const readings = await readingsOf(known);
+    const readings = await readingsOf(known, this.#nodes);
     const node = newestOf(readings.values());
     if (node === undefined) return { expect: Math.max(...known.map(({ expect }) => expect)) };
     const [status, topology] = await Promise.all([node.status(), node.topology()]);
@@ -76,12 +76,15 @@ export function ordinalOf(name: string, statefulSet: string): number | undefined
 }
 
 /** By node id, of the nodes that reply. */
-async function readingsOf(members: NodeStatus["members"]): Promise<ReadonlyMap<string, Reading>> {
+async function readingsOf(
+  members: NodeStatus["members"],
+  nodes: AnyNode,
+): Promise<ReadonlyMap<string, Reading>> {
   const readings = new Map<string, Reading>();
   await Promise.all(
     members.map(async ({ nodeId, state, adminAddress }) => {
       if (state === "dead" || state === "left" || adminAddress === "") return;
-      const node = new AdminClient(adminAddress);
+      const node = nodes.at(adminAddress);
       try {
         readings.set(nodeId, { node, load: await node.load() });
       } catch (error) {

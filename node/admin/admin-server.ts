@@ -23,6 +23,8 @@ import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import type { Drain } from "../composition/drain.js";
 import { answerDrain } from "./drain-pages.js";
 import { answerTopology } from "./topology-pages.js";
+import type { NodeTls } from "../tls/node-tls.js";
+import { TlsAcceptor } from "../tls/tls-acceptor.js";
 
 export interface Readiness {
   readonly ready: boolean;
@@ -34,6 +36,8 @@ export interface AdminServerOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** Absent: plaintext. */
+  readonly tls?: NodeTls | undefined;
   readonly pageGuard: PageGuard;
   /** Why the process should be started anew, in one line; empty while it should not. Must not wait. */
   readonly illness: () => string;
@@ -128,13 +132,17 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     { requestTimeout: REQUEST_TIMEOUT_MS, headersTimeout: REQUEST_TIMEOUT_MS },
     (request, response) => void answer(request, response),
   );
+  const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1");
   server.maxConnections = CONNECTIONS_MAX;
 
   return {
     start: async (host, port) => ({
       port: await listen(server, { host, port, purpose: "the admin port", flag: "--admin-port" }),
     }),
-    stop: () => closeServer(server, clock, STOP_GRACE_MS),
+    stop: () => {
+      acceptor?.close();
+      return closeServer(server, clock, STOP_GRACE_MS);
+    },
   };
 }
 

@@ -9,6 +9,7 @@ import type { Logger } from "../logging.js";
 import { openFilesLimit, shareOpenFiles } from "../open-files.js";
 import { SecretKeeper } from "../security/secret-keeper.js";
 import { RequestTracer } from "../tracing/request-tracer.js";
+import { openTls, type NodeTls } from "../tls/node-tls.js";
 
 export interface NodeContext {
   readonly config: NodeConfig;
@@ -16,6 +17,8 @@ export interface NodeContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  /** Absent: plaintext. */
+  readonly tls?: NodeTls | undefined;
   /** Absent: requests are not traced. */
   readonly tracer?: RequestTracer | undefined;
   /** Absent: the node has no cluster secret. */
@@ -48,7 +51,8 @@ export async function createContext(
     secretKeeper,
     identities: secretKeeper && createIdentities(secretKeeper, config),
   };
-  return { context, storeFilesMax };
+  const tls = await openTls(context, context.secretKeeper?.secrets);
+  return { context: { ...context, tls }, storeFilesMax };
 }
 
 function createIdentities(keeper: SecretKeeper, config: NodeConfig): Identities {

@@ -48,7 +48,7 @@ export class NodeStore {
 
   constructor(options: NodeStoreOptions) {
     this.#options = options;
-    this.#questions = new StoreQuestions(options.directory.storeId, options.clock);
+    this.#questions = new StoreQuestions(options.directory.storeId, options.clock, options.tls?.certificates);
   }
 
   /** What this node remembers of its peers' stores; undefined until its own is open. */

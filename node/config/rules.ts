@@ -29,6 +29,9 @@ export function brokenRules(config: NodeConfig): string[] {
       `memoryBytesMax = ${config.memoryBytesMax} must be at least ${REQUESTS_HELD_MIN} times requestBytesMax = ${config.requestBytesMax}`,
     );
   }
+  if ((config.tlsCertFile === undefined) !== (config.tlsKeyFile === undefined))
+    problems.push("set both tlsCertFile and tlsKeyFile, or neither");
+  if (config.tlsCertFile !== undefined && !config.tls) problems.push("tlsCertFile needs tls = true");
   return [...problems, ...sharedPorts(config), ...securityProblems(config)];
 }
 

@@ -36,6 +36,16 @@ export const securitySettings = {
     defaultText: "true if a port is beyond loopback and `insecure` is not set",
     cost: "All nodes of a cluster need the same value. They issue their own certificates; `covey ca` prints what clients must trust.",
   }),
+  tlsCertFile: optionalFile({
+    summary: "PEM file with your own certificate for clients, followed by its chain",
+    defaultText: "none: clients get the certificate that the node issues itself",
+    cost: "The node reads it again every 2 seconds. Between nodes, their own certificates are used in any case.",
+  }),
+  tlsKeyFile: optionalFile({
+    summary: "PEM file with the private key of `tlsCertFile`, without a passphrase",
+    defaultText: "none",
+    cost: "A changed certificate and key are ignored until they match.",
+  }),
 
   auth: setting(z.enum(["verify", "warn", "any", "none"]).optional(), {
     kind: "text",

@@ -223,7 +223,7 @@ function refuse(stream: ServerHttp2Stream, attempt: Attempt, what: string): void
 }
 
 /** The library keeps them to itself, and offers no other way to see a message before it is complete. */
-function http2ServersOf(server: Server): Http2Server[] {
+export function http2ServersOf(server: Server): Http2Server[] {
   const { http2Servers } = server as unknown as { http2Servers?: ReadonlyMap<Http2Server, unknown> };
   const servers = [...(http2Servers?.keys() ?? [])];
   if (servers.length === 0) throw new Error("grpc-js no longer exposes its HTTP/2 servers");

@@ -14,7 +14,9 @@ import {
 import type { Clock } from "../../core/clock.js";
 import { MESSAGE_BYTES_MAX } from "../../proto/services.js";
 import { listenProblem } from "../listener.js";
-import type { GrpcIntake } from "./grpc-intake.js";
+import { http2ServersOf, type GrpcIntake } from "./grpc-intake.js";
+import type { NodeTls } from "../tls/node-tls.js";
+import { TlsAcceptor } from "../tls/tls-acceptor.js";
 
 export interface GrpcService {
   readonly definition: ServiceDefinition;
@@ -33,6 +35,8 @@ export interface GrpcServerOptions {
   /** What watches over messages and answers; absent: they are bounded in length only. */
   readonly intake?: GrpcIntake | undefined;
   readonly clock: Clock;
+  /** Absent: plaintext. */
+  readonly tls?: NodeTls | undefined;
   /** How long calls may take to finish once `stop` was called, in milliseconds. Then they are cut. */
   readonly shutdownGraceMs: number;
 }
@@ -64,9 +68,19 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     server.addService(definition, implementation);
   }
   let ended: Promise<void> | undefined;
-  const drain = (): Promise<void> => (ended ??= shutDown(server, options));
+  let acceptors: TlsAcceptor[] = [];
+  const drain = (): Promise<void> => {
+    for (const acceptor of acceptors) acceptor.close();
+    return (ended ??= shutDown(server, options));
+  };
   return {
-    start: () => bind(server, options),
+    start: async () => {
+      const bound = await bind(server, options);
+      // Still in the turn of the event loop in which the port was bound, so no connection has been accepted.
+      const { tls } = options;
+      if (tls !== undefined) acceptors = http2ServersOf(server).map((one) => new TlsAcceptor(one, tls, "h2"));
+      return bound;
+    },
     // Whoever stops the server hears of a failure; a drain alone has nobody to tell.
     drain: () => void drain().catch(() => undefined),
     stop: drain,

@@ -9,9 +9,13 @@ import type { Metrics } from "../metrics/metrics.js";
 import { DynamoDbHandler, type HandlerOptions } from "./dynamodb-handler.js";
 import { FastPath } from "./fast-path/fast-path.js";
 import { answerUnreadableRequests } from "./unreadable-request.js";
+import type { NodeTls } from "../tls/node-tls.js";
+import { TlsAcceptor } from "../tls/tls-acceptor.js";
 
 export interface DynamoDbServerOptions extends Omit<HandlerOptions, "metrics"> {
   readonly metrics: Metrics;
+  /** Absent: plaintext. */
+  readonly tls?: NodeTls | undefined;
 }
 
 export interface DynamoDbServer {
@@ -40,6 +44,7 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
   answerUnreadableRequests(server);
   let handedOver = 0;
   const fastPath = FastPath.before(server, { handler, clock, limits }, () => handedOver++);
+  const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1");
   server.maxConnections = limits.httpConnectionsMax;
   registerFigures(metrics, server, handler, () => handedOver);
 
@@ -51,6 +56,7 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
     stop: () => {
       handler.drain();
       fastPath.drain();
+      acceptor?.close();
       return closeServer(server, clock, limits.shutdownGraceMs, () => fastPath.close());
     },
   };

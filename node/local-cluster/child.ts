@@ -6,10 +6,10 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { setTimeout as delay } from "node:timers/promises";
 import { MALLOC_ENVIRONMENT } from "../malloc-environment.js";
 import { LogFile } from "./log-file.js";
-import { LOCAL_HOST, startArguments, type NodePlan } from "./plan.js";
+import { startArguments, type NodePlan } from "./plan.js";
+import { adminPageReader } from "./admin-page.js";
 
 const POLL_MS = 100;
-const PROBE_TIMEOUT_MS = 2_000;
 
 /** The program that runs a node and the arguments before the node's own. */
 export type NodeCommand = readonly [program: string, ...args: string[]];
@@ -20,11 +20,13 @@ export class Child {
   /** How the process ended, such as "exit code 1" or "signal SIGKILL". */
   readonly ended: Promise<string>;
   readonly #process: ChildProcess;
+  readonly #readiness: ReturnType<typeof adminPageReader>;
   #running = true;
 
   /** Starts the process. Throws StartError when its log cannot be written. */
   constructor(command: NodeCommand, plan: NodePlan, plans: readonly NodePlan[]) {
     this.plan = plan;
+    this.#readiness = adminPageReader(plan, "/readyz");
     this.log = new LogFile(plan.logFile);
     const [program, ...args] = command;
     this.#process = spawn(program, [...args, ...startArguments(plan, plans), "--stop-with-parent"], {
@@ -72,11 +74,8 @@ export class Child {
   /** "ready", or what the node is waiting for, or `undefined` when it does not answer. */
   async #probe(): Promise<string | undefined> {
     try {
-      const answer = await fetch(`http://${LOCAL_HOST}:${this.plan.adminPort}/readyz`, {
-        signal: AbortSignal.timeout(PROBE_TIMEOUT_MS),
-      });
-      const { reasons } = (await answer.json()) as { reasons: string[] };
-      return answer.ok ? "ready" : reasons.join(", ");
+      const { ok, page } = await this.#readiness();
+      return ok ? "ready" : (page as { reasons: string[] }).reasons.join(", ");
     } catch {
       return undefined; // Not listening yet.
     }

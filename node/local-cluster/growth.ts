@@ -1,9 +1,9 @@
 /** A local cluster that was started with more nodes than its data have: whether the new ones have got their share. */
 import { setTimeout as delay } from "node:timers/promises";
-import { LOCAL_HOST, type NodePlan } from "./plan.js";
+import type { NodePlan } from "./plan.js";
+import { adminPageReader } from "./admin-page.js";
 
 const POLL_MS = 500;
-const TIMEOUT_MS = 2_000;
 
 /** What is read of `GET /topology`; absent on the page of a node that has none. */
 interface TopologyPage {
@@ -20,9 +20,9 @@ interface TopologyPage {
  * to move; or to "" when `abort` is given up first.
  */
 export async function untilGrown(plans: readonly NodePlan[], abort: AbortSignal): Promise<string> {
-  const page = `http://${LOCAL_HOST}:${plans[0]!.adminPort}/topology`;
+  const read = adminPageReader(plans[0]!, "/topology");
   while (!abort.aborted) {
-    const topology = await fetchPage(page);
+    const topology = await fetchPage(read);
     const members = plans.map(({ name }) => topology?.members?.find((member) => member.name === name));
     if (topology?.progress?.partitionsLeft === 0 && members.every((member) => member?.state === "active")) {
       const shares = members.map((member) => `${member!.name} ${member!.partitions}`).join(", ");
@@ -34,10 +34,10 @@ export async function untilGrown(plans: readonly NodePlan[], abort: AbortSignal)
 }
 
 /** Undefined when the node does not answer; it will be asked again. */
-async function fetchPage(url: string): Promise<TopologyPage | undefined> {
+async function fetchPage(read: ReturnType<typeof adminPageReader>): Promise<TopologyPage | undefined> {
   try {
-    const answer = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) });
-    return answer.ok ? ((await answer.json()) as TopologyPage) : undefined;
+    const { ok, page } = await read();
+    return ok ? (page as TopologyPage) : undefined;
   } catch {
     return undefined;
   }

@@ -21,6 +21,8 @@ export interface Hello extends StoreStart {
   readonly capabilities: string[];
   /** Shows that the sender is the node that it names (core/node-key.ts); empty for a node without a key. */
   readonly proof: Uint8Array;
+  /** The sender's newest TLS certificate, as DER (C5); empty without TLS. */
+  readonly certificate: Uint8Array;
 }
 
 /** Why a stream was closed; the names are those of peer.proto, the metrics and the log. */
@@ -39,6 +41,7 @@ export const GOODBYE_REASONS = [
   "silent",
   "released",
   "outdatedStore",
+  "certificate",
 ] as const;
 
 export type GoodbyeReason = (typeof GOODBYE_REASONS)[number];

@@ -8,6 +8,7 @@
  * made in one direction and not in the other; nodes of a cluster must reach each other anyhow, and a cut that swallows
  * packets one way stops a connection whoever made it.
  */
+import type { IssuedCertificate } from "../../access/tls/node-certificates.js";
 import type { NodeId } from "../../core/ids.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import { backoffMs } from "./backoff.js";
@@ -51,6 +52,8 @@ export class Lane implements StreamOwner {
   #failures = 0;
   #cancelRetry: (() => void) | undefined;
   #released = false;
+  /** The certificate in our last hello. */
+  #announced: IssuedCertificate | undefined;
 
   constructor(kind: StreamKind, context: PeerContext, owner: LaneOwner) {
     this.kind = kind;
@@ -85,7 +88,7 @@ export class Lane implements StreamOwner {
     if (!this.opens || this.#released || this.#stream !== undefined || this.#cancelRetry !== undefined)
       return;
     this.#attempts++;
-    this.#stream = openStream(this.kind, this.#owner.peer.address, this.#context, this);
+    this.#stream = openStream(this.kind, this.#owner.peer, this.#context, this);
     this.#stream.adopt(this, this.counters);
     this.#stream.sendHello(this.#hello(this.#attempts));
   }
@@ -142,12 +145,13 @@ export class Lane implements StreamOwner {
     this.#stream?.wantBulk();
   }
 
-  /** Tells the peer our cluster id, which it did not know from the first hello. */
+  /** Tells the peer our cluster id or certificate, which it did not know from the first hello. */
   greetAgain(): void {
     if (this.isOpen) this.#stream!.sendHello(this.#hello(this.#attempts));
   }
 
   heartbeat(): void {
+    if (this.#announced !== this.#context.certificates?.current) this.greetAgain();
     this.#stream?.heartbeat();
   }
 
@@ -210,6 +214,7 @@ export class Lane implements StreamOwner {
 
   #hello(attempt: number): Hello {
     const { nodeId, storeId, clusterId } = this.#context.identity();
+    this.#announced = this.#context.certificates?.current;
     const hello = {
       protocolVersion: PROTOCOL_VERSION,
       clusterId,
@@ -220,6 +225,7 @@ export class Lane implements StreamOwner {
       targetNodeId: this.#owner.peer.nodeId,
       targetStoreId: this.#owner.peer.storeId ?? "",
       capabilities: [],
+      certificate: this.#announced?.certificate.raw ?? new Uint8Array(0),
       startId: this.#context.self.startId,
       startEdition: this.#context.self.startEdition,
     };

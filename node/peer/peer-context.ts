@@ -1,5 +1,6 @@
 /** What all links of one transport share. */
 import type { Logger } from "pino";
+import type { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import type { NodeKey } from "../../core/node-key.js";
@@ -36,6 +37,8 @@ export interface PeerContext {
   readonly queueMemory: MemoryShare;
   /** The one that this node's id is made of, if it is made of one. */
   readonly key: NodeKey | undefined;
+  /** Absent: plaintext. */
+  readonly certificates: NodeCertificates | undefined;
   /** The cluster id is empty until the node belongs to a cluster. */
   identity(): { readonly nodeId: NodeId; readonly storeId: StoreId; readonly clusterId: ClusterId };
   isFenced(storeId: StoreId): boolean;

@@ -10,9 +10,11 @@
  * heartbeat, then reads what had waited, and does not blame its peers for its own sleep.
  */
 import type { ClientDuplexStream, ServerDuplexStream } from "@grpc/grpc-js";
+import type { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import type { MemoryShare } from "../memory/memory-share.js";
+import { PeerIdentity } from "../tls/peer-tls.js";
 import { readFrame, type Frame } from "./frame-reader.js";
 import { FrameWriter } from "./frame-writer.js";
 import type { Goodbye, GoodbyeReason, Hello } from "./hello.js";
@@ -31,7 +33,7 @@ export type FrameCall = ClientDuplexStream<Buffer, Buffer> | ServerDuplexStream<
 
 /** Whoever answers for a stream. Called synchronously; may close the stream within any call. */
 export interface StreamOwner {
-  /** The first hello of the peer, or one that tells its cluster id. The owner closes the stream or opens it. */
+  /** The first hello of the peer, or one that tells its cluster id or certificate. The owner closes the stream or opens it. */
   onHello(stream: PeerStream, hello: Hello): void;
   onMessage(stream: PeerStream, message: PeerMessage): void;
   /** The first message of a kind that this version does not know; `kind` is its number in Record. Later ones are counted. */
@@ -65,6 +67,13 @@ export function newCounters(): StreamCounters {
   };
 }
 
+interface StreamContext {
+  readonly clock: Clock;
+  readonly queueMemory: MemoryShare;
+  /** Absent: plaintext. */
+  readonly certificates?: NodeCertificates | undefined;
+}
+
 export class PeerStream {
   /** Resolves when gRPC has let go of the call. */
   readonly finished: Promise<void>;
@@ -74,6 +83,7 @@ export class PeerStream {
   readonly #limits: PeerLimits;
   readonly #strings = new RememberedStrings();
   readonly #outbox: Outbox;
+  readonly #identity: PeerIdentity | undefined;
   #owner: StreamOwner;
   #counters = newCounters();
 
@@ -92,12 +102,12 @@ export class PeerStream {
 
   constructor(
     call: FrameCall,
-    clock: Clock,
     limits: PeerLimits,
     owner: StreamOwner,
-    queueMemory: MemoryShare,
+    { clock, queueMemory, certificates }: StreamContext,
   ) {
     this.#call = call;
+    this.#identity = certificates && new PeerIdentity(call, certificates);
     this.#clock = clock;
     this.#limits = limits;
     this.#owner = owner;
@@ -181,8 +191,15 @@ export class PeerStream {
     this.#scheduleFlush();
   }
 
+  /** Closes the stream unless the other end has a certificate that is trusted now and fits its hello, if any (C2, C5). */
+  checkCertificate(): void {
+    const problem = this.#identity?.problem(this.#peer ?? {});
+    if (problem !== undefined) this.close("certificate", problem);
+  }
+
   /** To be called every `heartbeatMs`. */
   heartbeat(): void {
+    if (this.isOpen) this.checkCertificate();
     if (this.#state === "closed") return;
     this.#silentHeartbeats++;
     if (this.#silentHeartbeats > this.#limits.silentHeartbeatsMax) {
@@ -248,10 +265,7 @@ export class PeerStream {
   }
 
   #handle(frame: Frame): void {
-    if (frame.hello !== undefined) {
-      this.#peer = frame.hello;
-      this.#owner.onHello(this, frame.hello);
-    }
+    if (frame.hello !== undefined) this.#greeted(frame.hello);
     if (frame.messages.length + frame.unknown.length > 0 && this.#state === "greeting") {
       this.close("protocolError", "messages before the hello");
     }
@@ -277,6 +291,14 @@ export class PeerStream {
       this.#call.end();
       this.#ended(frame.goodbye, "peer");
     }
+  }
+
+  #greeted(hello: Hello): void {
+    this.#peer = hello;
+    if (hello.certificate.length > 0 && this.#identity?.offer(hello.certificate) === false)
+      this.close("certificate", "the certificate in the hello is not for the key of the connection");
+    this.checkCertificate();
+    if (!this.#isOver()) this.#owner.onHello(this, hello);
   }
 
   #isOver(): boolean {

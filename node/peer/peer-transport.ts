@@ -7,6 +7,7 @@
  */
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 import type { Logger } from "pino";
+import type { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import type { NodeKey } from "../../core/node-key.js";
@@ -36,6 +37,8 @@ export interface PeerTransportOptions {
   readonly queueMemory?: MemoryShare | undefined;
   /** The one that this node's id is made of, if it is made of one. */
   readonly key?: NodeKey | undefined;
+  /** For mutual TLS (C2). Absent: plaintext. */
+  readonly certificates?: NodeCertificates | undefined;
 }
 
 /** Streams that were accepted and have not said hello. More than a cluster could have at once come from elsewhere. */
@@ -78,6 +81,7 @@ export class PeerTransport implements Transport {
       streamLimits: { exchange: limits, bulk: bulkLimits(limits) },
       queueMemory,
       key: options.key,
+      certificates: options.certificates,
       identity: () => ({ nodeId: self.nodeId, storeId: self.storeId, clusterId: this.#clusterId }),
       isFenced: (storeId) => this.#fenced.has(storeId),
       isOutdated,
@@ -194,7 +198,6 @@ export class PeerTransport implements Transport {
 
   /** A stream that somebody opened: its first frame must say who. */
   #meet(kind: StreamKind, call: ServerDuplexStream<Buffer, Buffer>): void {
-    const { clock, streamLimits, queueMemory } = this.#context;
     const door: StreamOwner = {
       onHello: (stream, hello) => this.#admit(kind, stream, hello),
       onMessage: () => undefined,
@@ -205,7 +208,7 @@ export class PeerTransport implements Transport {
         this.#reportRefusal(kind, stream.peer?.nodeId, goodbye, by);
       },
     };
-    const stream = new PeerStream(call, clock, streamLimits[kind], door, queueMemory);
+    const stream = new PeerStream(call, this.#context.streamLimits[kind], door, this.#context);
     this.#track(stream);
     const remote = call.getPeer();
     this.#accepted.set(remote, stream);
@@ -216,6 +219,7 @@ export class PeerTransport implements Transport {
     if (this.#stopped) stream.close("stopping", "the node is stopping");
     else if (this.#strangers.size > STRANGERS_MAX)
       stream.close("overflow", "too many streams without a hello");
+    else stream.checkCertificate();
   }
 
   #admit(kind: StreamKind, stream: PeerStream, hello: Hello): void {

@@ -3,13 +3,15 @@
  * their own, opened by the asker to an address that it knows: an answer on a stream that the other end opened could be
  * anybody's.
  */
-import { Client, credentials, status, type handleUnaryCall, type ServiceError } from "@grpc/grpc-js";
+import { status, type Client, type handleUnaryCall, type ServiceError } from "@grpc/grpc-js";
+import type { IssuedCertificate, NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId, StoreId } from "../../core/ids.js";
 import { covey } from "../../proto/generated/covey.js";
 import { storesService } from "../../proto/services.js";
 import type { AskStore, StorePeer, StoreReport } from "../../cluster/store-memory.js";
 import type { GrpcService } from "../grpc/grpc-server.js";
+import { dialPeer, PeerIdentity } from "../tls/peer-tls.js";
 
 const ANSWER_MS = 1_000;
 
@@ -26,13 +28,22 @@ const CHANNEL_OPTIONS = {
   "grpc.max_reconnect_backoff_ms": 1_000,
 };
 
+interface Channel {
+  readonly address: string;
+  /** What it was opened with. */
+  readonly issued: IssuedCertificate | undefined;
+  readonly client: Client;
+}
+
 export class StoreQuestions {
   readonly #self: StoreId;
   readonly #clock: Clock;
-  readonly #clients = new Map<NodeId, { readonly address: string; readonly client: Client }>();
+  readonly #clients = new Map<NodeId, Channel>();
+  readonly #certificates: NodeCertificates | undefined;
 
-  /** `self` is the asker's store. */
-  constructor(self: StoreId, clock: Clock) {
+  /** `self` is the asker's store. Without `certificates`: plaintext. */
+  constructor(self: StoreId, clock: Clock, certificates?: NodeCertificates) {
+    this.#certificates = certificates;
     this.#self = self;
     this.#clock = clock;
   }
@@ -64,25 +75,35 @@ export class StoreQuestions {
     this.#clients.clear();
   }
 
-  #clientOf({ nodeId, address }: StorePeer): Client {
+  #clientOf(peer: StorePeer): Client {
+    const { nodeId, address } = peer;
+    const issued = this.#certificates?.current;
     const known = this.#clients.get(nodeId);
-    if (known?.address === address) return known.client;
+    if (known?.address === address && known.issued === issued) return known.client;
     known?.client.close();
-    const client = new Client(address, credentials.createInsecure(), CHANNEL_OPTIONS);
-    this.#clients.set(nodeId, { address, client });
+    const client = dialPeer(peer, this.#certificates, CHANNEL_OPTIONS);
+    this.#clients.set(nodeId, { address, issued, client });
     return client;
   }
 }
 
-/** `report` is undefined until the node has opened its store. */
+/** `report` is undefined until the node has opened its store. With `certificates`, a node can ask only for its own store (C2). */
 export function createStoresService(
   self: NodeId,
   report: (asker: StoreId) => StoreReport | undefined,
+  certificates?: NodeCertificates,
 ): GrpcService {
   const compare: handleUnaryCall<
     covey.peer.v1.CompareStoresRequest.$Properties,
     covey.peer.v1.CompareStoresResponse.$Properties
-  > = ({ request }, callback) => {
+  > = (call, callback) => {
+    const { request } = call;
+    const problem =
+      certificates && new PeerIdentity(call, certificates).problem({ storeId: request.storeId ?? "" });
+    if (problem !== undefined) {
+      callback({ code: status.UNAUTHENTICATED, details: problem });
+      return;
+    }
     if (request.targetNodeId !== self) {
       callback({ code: status.NOT_FOUND, details: `this node is ${self}` });
       return;

@@ -414,6 +414,12 @@ export namespace covey {
                 startEdition: number;
 
                 /**
+                 * With TLS: the sender's newest certificate (DER), for the key that it used in the handshake. A node repeats its hello
+                 * when it has a new certificate, so that the stream outlives the old one.
+                 */
+                certificate: Uint8Array;
+
+                /**
                  * Creates a new Hello instance using the specified properties.
                  * @param [properties] Properties to set
                  * @returns Hello instance
@@ -487,6 +493,12 @@ export namespace covey {
 
                     /** Hello startEdition */
                     startEdition?: (number|null);
+
+                    /**
+                     * With TLS: the sender's newest certificate (DER), for the key that it used in the handshake. A node repeats its hello
+                     * when it has a new certificate, so that the stream outlives the old one.
+                     */
+                    certificate?: (Uint8Array|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -609,7 +621,10 @@ export namespace covey {
                     RELEASED = 12,
 
                     /** The sender remembers a later edition of the receiver's store. */
-                    OUTDATED_STORE = 13
+                    OUTDATED_STORE = 13,
+
+                    /** The receiver's TLS certificate is missing, not trusted, or not for the node and store of its hello. */
+                    CERTIFICATE = 14
                 }
             }
 

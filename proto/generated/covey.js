@@ -554,6 +554,7 @@ export const covey = $root.covey = (() => {
                 Hello.prototype.capabilities = $util.emptyArray;
                 Hello.prototype.startId = "";
                 Hello.prototype.startEdition = 0;
+                Hello.prototype.certificate = $util.newBuffer([]);
 
                 Hello.create = function(properties) {
                     return new Hello(properties);
@@ -591,6 +592,8 @@ export const covey = $root.covey = (() => {
                         writer.uint32(88).uint64(message.startEdition);
                     if (message.proof != null && $Object.hasOwnProperty.call(message, "proof") && message.proof.length)
                         writer.uint32(98).bytes(message.proof);
+                    if (message.certificate != null && $Object.hasOwnProperty.call(message, "certificate") && message.certificate.length)
+                        writer.uint32(106).bytes(message.certificate);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -731,6 +734,15 @@ export const covey = $root.covey = (() => {
                                     delete message.startEdition;
                                 continue;
                             }
+                        case 13: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.bytes()).length)
+                                    message.certificate = value;
+                                else
+                                    delete message.certificate;
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -862,6 +874,7 @@ export const covey = $root.covey = (() => {
                     values[valuesById[11] = "SILENT"] = 11;
                     values[valuesById[12] = "RELEASED"] = 12;
                     values[valuesById[13] = "OUTDATED_STORE"] = 13;
+                    values[valuesById[14] = "CERTIFICATE"] = 14;
                     return values;
                 })();
 

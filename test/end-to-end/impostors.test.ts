@@ -1,7 +1,7 @@
 /**
  * Goal: nobody can end a node by speaking in another one's name, and a process on a copy of a node's data directory, which
  * has that name by right, ends before it serves. Method: real processes, and packets as an outsider can make them: it asks
- * the cluster for all that gossip tells, and has no key.
+ * the cluster for all that gossip tells, and has no key. The cluster has no secret, which would keep the outsider out.
  */
 import { Client, credentials } from "@grpc/grpc-js";
 import { cpSync } from "node:fs";
@@ -30,7 +30,7 @@ const FRAME = new protobuf.Root()
   .loadSync("proto/covey/peer/v1/peer.proto")
   .lookupType("covey.peer.v1.Frame");
 
-const nodes = useNodes({ count: 4, founders: 3, environment: { COVEY_PARTITIONS: "8" } });
+const nodes = useNodes({ count: 4, founders: 3, security: "none", environment: { COVEY_PARTITIONS: "8" } });
 
 /** Says one thing over TCP; gives the answer, if there is one. */
 async function say(

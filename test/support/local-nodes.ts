@@ -4,15 +4,22 @@
  * process, however it ends: nodes stop when their standard input closes, and directories go at the process's exit.
  */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { Agent } from "node:https";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { DynamoDBClient, type DynamoDBClientConfig } from "@aws-sdk/client-dynamodb";
+import { administratorKey } from "../../access/secret/administrator.js";
+import { parseSecrets, type ClusterSecret } from "../../access/secret/cluster-secret.js";
+import { authorityCertificates } from "../../access/tls/authority.js";
+import { Connection, type HttpRequest } from "../../cli/connection.js";
+import type { CoveyClientOptions } from "../../client/index.js";
+import type { Credentials } from "../../core/signature.js";
 import { Child, type NodeCommand } from "../../node/local-cluster/child.js";
 import { requireFreePorts } from "../../node/local-cluster/free-ports.js";
 import { LOCAL_HOST, planNodes, type NodePlan, type Placement } from "../../node/local-cluster/plan.js";
 import { StartError } from "../../core/start-error.js";
 import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
-import { adminPage } from "./admin-page.js";
 
 /** Below where the system takes ports of outgoing connections from, so that those of a killed node stay free for its return. */
 const PORT_MIN = 10_000;
@@ -111,7 +118,7 @@ export class LocalNodes {
 
   /** Endpoint URLs for an AWS SDK. */
   get http(): readonly string[] {
-    return this.#plans.map(({ httpPort }) => `http://${LOCAL_HOST}:${httpPort}`);
+    return this.#plans.map(({ httpPort }) => this.#url(httpPort));
   }
 
   /** Addresses for a CoveyClient. */
@@ -120,12 +127,59 @@ export class LocalNodes {
   }
 
   get admin(): readonly string[] {
-    return this.#plans.map(({ adminPort }) => `http://${LOCAL_HOST}:${adminPort}`);
+    return this.#plans.map(({ adminPort }) => this.#url(adminPort));
   }
 
   /** Shared by all nodes. */
   get secretFile(): string {
     return join(this.directory, SECRET_FILE_NAME);
+  }
+
+  /** What clients must trust, as PEM, by what the secret file holds now. */
+  get ca(): string {
+    return authorityCertificates(this.#secrets());
+  }
+
+  /** The administrator's, by what the secret file holds now. */
+  get credentials(): Credentials {
+    return administratorKey(this.#secrets()[0]!);
+  }
+
+  /** For any client of the AWS SDK that is to speak to node `i` as administrator. */
+  sdkConfig(i: number) {
+    return {
+      endpoint: this.http[i]!,
+      region: "local",
+      credentials: administratorKey(this.#secrets()[0]!),
+      requestHandler: { httpsAgent: new Agent({ ca: this.ca, keepAlive: true }) },
+    };
+  }
+
+  /** The caller destroys it. */
+  sdk(i: number, config: DynamoDBClientConfig = {}): DynamoDBClient {
+    return new DynamoDBClient({ ...this.sdkConfig(i), ...config });
+  }
+
+  /** For a CoveyClient that speaks as administrator, and follows the secret file. */
+  clientOptions(): CoveyClientOptions {
+    if (this.#options.security !== "full") return { endpoints: this.grpc };
+    return { endpoints: this.grpc, tls: { ca: () => this.ca }, credentials: () => this.credentials };
+  }
+
+  /** Status and body of a page of node `i`, asked for as administrator. */
+  async adminPage(
+    i: number,
+    path: string,
+    init: Pick<HttpRequest, "method" | "headers" | "body"> = {},
+  ): Promise<Response> {
+    const connection = Connection.of({ clusterSecretFile: this.#plans[i]!.secretFile }, {});
+    const { status, text } = await connection.send({
+      ...init,
+      address: this.admin[i]!,
+      path,
+      service: "covey",
+    });
+    return new Response(text, { status });
   }
 
   dataDirectory(i: number): string {
@@ -222,7 +276,7 @@ export class LocalNodes {
 
   /** What `admin` serves of node `i`, as JSON. */
   async status(i: number): Promise<unknown> {
-    return (await adminPage(`${this.admin[i]!}/status`)).json();
+    return (await this.adminPage(i, "/status")).json();
   }
 
   /** All that node `i` has said. */
@@ -233,6 +287,14 @@ export class LocalNodes {
   /** The last lines of every node's log. */
   logTails(): string {
     return this.#plans.map(({ name, logFile }) => `--- ${name}\n${tail(logFile)}`).join("\n");
+  }
+
+  #url(port: number): string {
+    return `${this.#options.security === "full" ? "https" : "http"}://${LOCAL_HOST}:${port}`;
+  }
+
+  #secrets(): ClusterSecret[] {
+    return parseSecrets(readFileSync(this.secretFile, "utf8"));
   }
 
   #command(i: number): NodeCommand {

@@ -9,6 +9,7 @@ import { Observer } from "../../../cli/autoscale/observation.js";
 import { SystemClock } from "../../../core/system.js";
 import { KubernetesApi } from "../../support/kubernetes-api.js";
 import { AdminStandIn, type StandInTopology } from "../admin-stand-in.js";
+import { Connection } from "../../../cli/connection.js";
 
 const NAMESPACE = "shop";
 const SET = "covey";
@@ -35,7 +36,7 @@ function autoscaler(first = "covey-0", identity = "a"): Autoscaler {
   const name = `${SET}-autoscaler`;
   return new Autoscaler({
     clock,
-    observer: new Observer(new AnyNode([nodes.address(first)]), SET),
+    observer: new Observer(new AnyNode([nodes.address(first)], Connection.of({}, {})), SET),
     statefulSet: new StatefulSet(client, NAMESPACE, SET),
     lease: new Lease({ api: client, clock, namespace: NAMESPACE, name, identity, durationMs: DURATION_MS }),
     limits: { min: 3, max: 9, cpu: 0.6, disk: 0.7 },

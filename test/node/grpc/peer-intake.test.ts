@@ -73,6 +73,7 @@ function greet(node: PeerNode, nodeId: string): ClientHttp2Stream {
     targetNodeId: node.nodeId,
     targetStoreId: "",
     capabilities: [],
+    certificate: new Uint8Array(0),
     startId: "s",
     startEdition: 1,
   };

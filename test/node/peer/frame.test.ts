@@ -33,6 +33,7 @@ const HELLO: Hello = {
   targetNodeId: "n",
   targetStoreId: "",
   proof: Buffer.of(1, 2, 3),
+  certificate: Buffer.of(4, 5),
   capabilities: ["first", "second"],
   startId: "s",
   startEdition: 7,

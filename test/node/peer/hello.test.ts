@@ -19,6 +19,7 @@ const HELLO: Hello = {
   targetStoreId: "store-b",
   proof: new Uint8Array(0),
   capabilities: [],
+  certificate: new Uint8Array(0),
   startId: "s",
   startEdition: 5,
 };

@@ -167,6 +167,7 @@ describe("a stranger", () => {
       targetStoreId: "",
       proof: new Uint8Array(0),
       capabilities: [],
+      certificate: new Uint8Array(0),
       startId: "s",
       startEdition: 1,
     });

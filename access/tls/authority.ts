@@ -1,0 +1,55 @@
+/**
+ * The certificate authority that a cluster secret stands for. Whoever has the secret derives the same name and key, so nodes
+ * trust each other's certificates without exchanging anything.
+ */
+import { createECDH, createPrivateKey, X509Certificate, type KeyObject } from "node:crypto";
+import type { ClusterSecret } from "../secret/cluster-secret.js";
+import { rootCertificate, type Party } from "./certificate.js";
+
+/**
+ * Every node's certificate has this name. Asking for it (SNI) selects that certificate rather than the operator's, and
+ * verifies "a node of this cluster" at any address. No public authority issues names under `.invalid`.
+ */
+export const ANY_NODE_NAME = "node.covey.invalid";
+/** To be offered alone with that name: a node would otherwise be free to answer with the operator's RSA certificate. */
+export const NODE_SIGNATURE_ALGORITHM = "ecdsa_secp256r1_sha256";
+
+const NAME_PREFIX = "Covey authority ";
+const P256_ORDER = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n;
+/** An authority ends when its secret is dropped, not at a date (RFC 5280, 4.1.2.5). */
+const ALWAYS = { fromMs: Date.UTC(2020, 0), untilMs: Date.UTC(9999, 11, 31, 23, 59, 59) };
+const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+
+export interface Authority extends Party {
+  readonly certificate: X509Certificate;
+}
+
+export function authorityOf(secret: ClusterSecret): Authority {
+  const party = { name: NAME_PREFIX + secret.fingerprint, privateKey: privateKeyOf(secret.key("authority")) };
+  return { ...party, certificate: rootCertificate(party, ALWAYS) };
+}
+
+/** What clients must trust, as PEM (C4). The bytes differ from call to call; any result is as good as another. */
+export function authorityCertificates(secrets: readonly ClusterSecret[]): string {
+  return secrets.map((secret) => authorityOf(secret).certificate.toString()).join("");
+}
+
+/** Whether `pem` holds what `authorityCertificates` returns, and nothing else. Throws if a certificate is malformed. */
+export function isClusterBundle(pem: string): boolean {
+  const isOurs = (one: string): boolean => new X509Certificate(one).subject.startsWith(`CN=${NAME_PREFIX}`);
+  return pem.match(PEM_CERTIFICATE)?.every(isOurs) ?? false;
+}
+
+function privateKeyOf(seed: Buffer): KeyObject {
+  const scalar = (BigInt(`0x${seed.toString("hex")}`) % (P256_ORDER - 1n)) + 1n;
+  const d = Buffer.from(scalar.toString(16).padStart(64, "0"), "hex");
+  const curve = createECDH("prime256v1");
+  curve.setPrivateKey(d);
+  // One byte for the format, then both coordinates.
+  const point = curve.getPublicKey();
+  const [x, y] = [point.toString("base64url", 1, 33), point.toString("base64url", 33)];
+  return createPrivateKey({
+    format: "jwk",
+    key: { kty: "EC", crv: "P-256", d: d.toString("base64url"), x, y },
+  });
+}

@@ -1,0 +1,209 @@
+/**
+ * How commands reach a cluster: whether with TLS, whom they trust, and as whom they sign (docs/security/tls.md). Secrets and
+ * authorities are read again from time to time, so that a command that keeps running follows a rotation.
+ */
+import { readFile } from "node:fs/promises";
+import { request as httpRequest, type IncomingMessage } from "node:http";
+import { request as httpsRequest } from "node:https";
+import { text } from "node:stream/consumers";
+import type { Command } from "commander";
+import { administratorKey } from "../access/secret/administrator.js";
+import { readSecrets, type SecretSource } from "../access/secret/secret-source.js";
+import {
+  ANY_NODE_NAME,
+  authorityCertificates,
+  isClusterBundle,
+  NODE_SIGNATURE_ALGORITHM,
+} from "../access/tls/authority.js";
+import type { Clock } from "../core/clock.js";
+import { signRequest, type Credentials } from "../core/signature.js";
+import { SystemClock } from "../core/system.js";
+import { CommandError } from "./surroundings.js";
+
+const TIMEOUT_MS = 60_000;
+/** As often as nodes read theirs. */
+export const FILE_RELOAD_MS = 2_000;
+const COMMAND_RELOAD_MS = 60_000;
+const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\]):\d+$/;
+
+/** The flags of `withConnectionOptions`. */
+export interface ConnectionOptions {
+  readonly clusterSecretFile?: string | undefined;
+  readonly caFile?: string | undefined;
+}
+
+export interface HttpRequest {
+  /** "host:port", or a URL, whose scheme then decides about TLS. */
+  readonly address: string;
+  /** With the query. */
+  readonly path: string;
+  /** To sign for: "covey" is the admin port. */
+  readonly service: "dynamodb" | "iam" | "sts" | "covey";
+  /** Default: POST with a body, GET without. */
+  readonly method?: string | undefined;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  readonly body?: string | undefined;
+  /** Default 60,000. */
+  readonly timeoutMs?: number | undefined;
+}
+
+export interface HttpReply {
+  readonly status: number;
+  readonly text: string;
+}
+
+export interface ConnectionSettings {
+  readonly usesTls: boolean;
+  /** PEM. Absent: the authorities that Node.js trusts. */
+  readonly ca: string | undefined;
+  /** Absent: certificates must name the host of the address. */
+  readonly serverName: string | undefined;
+  /** Absent: requests are not signed. */
+  readonly credentials: Credentials | undefined;
+}
+
+export function withConnectionOptions(command: Command): Command {
+  return command
+    .option(
+      "--cluster-secret-file <file>",
+      "act as administrator (COVEY_CLUSTER_SECRET_FILE); default: sign with AWS_ACCESS_KEY_ID",
+    )
+    .option("--ca-file <file>", 'use TLS and trust these authorities, as from "covey ca" (COVEY_CA_FILE)');
+}
+
+/** The flag, or else the variables that a node would read. */
+export function secretSourceOf(options: ConnectionOptions, environment: NodeJS.ProcessEnv): SecretSource {
+  const clusterSecretFile = options.clusterSecretFile ?? environment["COVEY_CLUSTER_SECRET_FILE"];
+  if (clusterSecretFile) return { clusterSecretFile };
+  return { clusterSecretCommand: environment["COVEY_CLUSTER_SECRET_COMMAND"] || undefined };
+}
+
+export class Connection {
+  readonly #options: ConnectionOptions;
+  readonly #environment: NodeJS.ProcessEnv;
+  readonly #clock: Clock;
+  #cached: { readonly settings: Promise<ConnectionSettings>; readonly untilMs: number } | undefined;
+
+  private constructor(options: ConnectionOptions, environment: NodeJS.ProcessEnv, clock: Clock) {
+    this.#options = options;
+    this.#environment = environment;
+    this.#clock = clock;
+  }
+
+  /** Reads nothing until it is used. */
+  static of(
+    options: ConnectionOptions,
+    environment = process.env,
+    clock: Clock = new SystemClock(),
+  ): Connection {
+    return new Connection(options, environment, clock);
+  }
+
+  /** Rejects with CommandError if a file or the secret's command cannot be used. */
+  settings(): Promise<ConnectionSettings> {
+    const nowMs = this.#clock.monotonicMs();
+    if (this.#cached === undefined || nowMs >= this.#cached.untilMs) {
+      const isCommand = secretSourceOf(this.#options, this.#environment).clusterSecretCommand !== undefined;
+      const settings = readSettings(this.#options, this.#environment).catch((error: Error) => {
+        throw new CommandError(error.message);
+      });
+      this.#cached = { settings, untilMs: nowMs + (isCommand ? COMMAND_RELOAD_MS : FILE_RELOAD_MS) };
+    }
+    return this.#cached.settings;
+  }
+
+  /** One request, signed if there are credentials. Rejects as `settings` does, or with the error of the socket. */
+  async send(request: HttpRequest): Promise<HttpReply> {
+    const settings = await this.settings();
+    const { address } = request;
+    if (address.includes("://")) return await this.#sendTo(address, request, settings);
+    if (!settings.usesTls) return await this.#sendTo(`http://${address}`, request, settings);
+    try {
+      return await this.#sendTo(`https://${address}`, request, settings);
+    } catch (error) {
+      // A cluster on loopback has a secret but, by default, no TLS. Nowhere else is plaintext tried.
+      const isPlain = /wrong version number|packet length too long/.test((error as Error).message);
+      if (!isPlain) throw error;
+      if (!LOOPBACK.test(address) || this.#environment["COVEY_TLS"] === "true")
+        throw new Error("the port does not use TLS; if that is intended, set COVEY_TLS=false", {
+          cause: error,
+        });
+      return await this.#sendTo(`http://${address}`, request, settings);
+    }
+  }
+
+  async #sendTo(
+    origin: string,
+    request: HttpRequest,
+    { ca, serverName, credentials }: ConnectionSettings,
+  ): Promise<HttpReply> {
+    const {
+      path,
+      service,
+      method = request.body === undefined ? "GET" : "POST",
+      timeoutMs = TIMEOUT_MS,
+    } = request;
+    const url = new URL(origin);
+    const body = Buffer.from(request.body ?? "");
+    const unsigned = { ...request.headers, host: url.host };
+    const scope = {
+      service,
+      region: this.#environment["AWS_REGION"] || "us-east-1",
+      nowMs: this.#clock.wallMs(),
+    };
+    const headers =
+      credentials === undefined
+        ? unsigned
+        : signRequest({ method, path, headers: unsigned, body }, { ...scope, credentials });
+    const trust = {
+      ca,
+      ...(serverName !== undefined && { servername: serverName, sigalgs: NODE_SIGNATURE_ALGORITHM }),
+    };
+    // No agent: the node may close an idle connection just as the next request is sent on it.
+    const options = { method, path, headers, agent: false, signal: AbortSignal.timeout(timeoutMs) };
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      const sent =
+        url.protocol === "http:" ? httpRequest(url, options) : httpsRequest(url, { ...options, ...trust });
+      sent.on("response", resolve).on("error", reject).end(body);
+    });
+    return { status: response.statusCode!, text: await text(response) };
+  }
+}
+
+async function readSettings(
+  options: ConnectionOptions,
+  environment: NodeJS.ProcessEnv,
+): Promise<ConnectionSettings> {
+  const secrets = await readSecrets(secretSourceOf(options, environment));
+  const ownCa =
+    (await readAuthorities(options.caFile ?? environment["COVEY_CA_FILE"])) ??
+    (secrets && authorityCertificates(secrets));
+  const ca = ownCa ?? (await readAuthorities(environment["AWS_CA_BUNDLE"]));
+  const isClusterCa = ca !== undefined && isClusterBundle(ca);
+  // AWS_CA_BUNDLE may be meant for something else, such as a company's proxy.
+  const suggestsTls = (ownCa !== undefined || isClusterCa) && environment["COVEY_INSECURE"] !== "true";
+  const administrator = secrets && administratorKey(secrets[0]!);
+  return {
+    usesTls: environment["COVEY_TLS"] ? environment["COVEY_TLS"] !== "false" : suggestsTls,
+    ca,
+    serverName: isClusterCa ? ANY_NODE_NAME : undefined,
+    credentials: accessKeyOf("COVEY", environment) ?? administrator ?? accessKeyOf("AWS", environment),
+  };
+}
+
+async function readAuthorities(file: string | undefined): Promise<string | undefined> {
+  if (!file) return undefined;
+  const pem = await readFile(file, "utf8");
+  // Given an empty text, Node.js would trust the public authorities.
+  if (!pem.includes("CERTIFICATE-----")) throw new Error(`${file} contains no certificate`);
+  return pem;
+}
+
+function accessKeyOf(prefix: "COVEY" | "AWS", environment: NodeJS.ProcessEnv): Credentials | undefined {
+  const accessKeyId = environment[`${prefix}_ACCESS_KEY_ID`];
+  const secretAccessKey = environment[`${prefix}_SECRET_ACCESS_KEY`];
+  const sessionToken = environment[`${prefix}_SESSION_TOKEN`];
+  if (!accessKeyId) return undefined;
+  if (!secretAccessKey) throw new Error(`${prefix}_ACCESS_KEY_ID needs ${prefix}_SECRET_ACCESS_KEY`);
+  return { accessKeyId, secretAccessKey, ...(sessionToken && { sessionToken }) };
+}

@@ -1,0 +1,90 @@
+/** The operator's own certificate for clients, read again while the node runs (C3). */
+import { createPrivateKey, X509Certificate } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { createSecureContext } from "node:tls";
+import type { Clock } from "../../core/clock.js";
+import { StartError } from "../../core/start-error.js";
+import type { Logger } from "../logging.js";
+
+const RELOAD_MS = 2_000;
+
+interface Files {
+  readonly tlsCertFile: string;
+  readonly tlsKeyFile: string;
+}
+
+/** As PEM. */
+export interface KeyPair {
+  readonly cert: string;
+  readonly key: string;
+}
+
+export class OperatorCertificate {
+  readonly #files: Files;
+  readonly #logger: Logger;
+  #current: KeyPair;
+  /** Why the last reload was ignored: it is logged once. */
+  #problem = "";
+
+  private constructor(files: Files, logger: Logger, pair: KeyPair) {
+    this.#files = files;
+    this.#logger = logger;
+    this.#current = pair;
+  }
+
+  /** Rejects with StartError. */
+  static async open(files: Files, logger: Logger): Promise<OperatorCertificate> {
+    try {
+      const pair = await readPair(files);
+      checkPair(pair);
+      return new OperatorCertificate(files, logger, pair);
+    } catch (cause) {
+      const what = `tlsCertFile ${files.tlsCertFile} and tlsKeyFile ${files.tlsKeyFile}`;
+      throw new StartError("configuration", `${what} cannot be used: ${(cause as Error).message}`, { cause });
+    }
+  }
+
+  /** The same object until the files change. */
+  get current(): KeyPair {
+    return this.#current;
+  }
+
+  /** Reloads regularly, until the returned function is called. */
+  watch(clock: Clock): () => void {
+    let reloading: Promise<void> | undefined;
+    return clock.every(RELOAD_MS, () => {
+      reloading ??= this.reload().finally(() => (reloading = undefined));
+    });
+  }
+
+  /** Files that cannot be used are logged and ignored. */
+  async reload(): Promise<void> {
+    try {
+      const pair = await readPair(this.#files);
+      if (pair.cert !== this.#current.cert || pair.key !== this.#current.key) {
+        const { subject, validTo } = checkPair(pair);
+        this.#current = pair;
+        this.#logger.info({ subject, validTo }, "TLS certificate changed");
+      }
+      this.#problem = "";
+    } catch (error) {
+      const { message: reason } = error as Error;
+      if (reason !== this.#problem) this.#logger.error({ reason }, "changed TLS certificate ignored");
+      this.#problem = reason;
+    }
+  }
+}
+
+async function readPair({ tlsCertFile, tlsKeyFile }: Files): Promise<KeyPair> {
+  return { cert: await readFile(tlsCertFile, "utf8"), key: await readFile(tlsKeyFile, "utf8") };
+}
+
+/** Throws unless a server can use the pair. */
+function checkPair(pair: KeyPair): X509Certificate {
+  const certificate = new X509Certificate(pair.cert);
+  // OpenSSL would accept a key of another type, and fail each handshake.
+  if (!certificate.checkPrivateKey(createPrivateKey(pair.key)))
+    throw new Error("the key does not match the certificate");
+  createSecureContext(pair);
+  return certificate;
+}

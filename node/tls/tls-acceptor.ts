@@ -1,0 +1,161 @@
+/**
+ * Puts TLS in front of a plain HTTP/1.1 or HTTP/2 server. The server still listens and counts connections, but its handlers
+ * get a socket only after the handshake. Until then the socket is watched here (C6): the TLS servers of Node.js would neither
+ * make room for new connections nor close unfinished handshakes when they stop.
+ */
+import type { Server, Socket } from "node:net";
+import { createSecureContext, createServer, type TLSSocket } from "node:tls";
+import { ANY_NODE_NAME } from "../../access/tls/authority.js";
+import { describeCertificate, type IssuedCertificate } from "../../access/tls/node-certificates.js";
+import type { NodeTls } from "./node-tls.js";
+import type { KeyPair } from "./operator-certificate.js";
+
+/** The first byte of every TLS connection. */
+const HANDSHAKE_RECORD = 0x16;
+/** One in so many places stays free as long as an unfinished handshake can make room. */
+const NEWCOMERS_PART = 16;
+/** Anyone can cause a refusal, so they are logged at most this often. */
+const REFUSAL_LOG_MS = 1_000;
+
+const HINT = 'This port uses TLS: use https://, and trust the certificates that "covey ca" prints';
+/** SDKs read `__type` and `message`; clients of the admin port read `error`. */
+const HINT_BODY = JSON.stringify({
+  __type: "com.amazon.coral.service#AccessDeniedException",
+  message: HINT,
+  error: { code: "tls-required", message: HINT },
+});
+const PLAIN_HTTP_ANSWER = `HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\nContent-Length: ${HINT_BODY.length}\r\nConnection: close\r\n\r\n${HINT_BODY}`;
+
+/** As ALPN names it. `h2` is the gRPC port, where peers present their certificates. */
+type Protocol = "http/1.1" | "h2";
+
+interface Handshake {
+  readonly socket: Socket;
+  readonly cancelTimeout: () => void;
+}
+
+export class TlsAcceptor {
+  readonly #server: Server;
+  readonly #tls: NodeTls;
+  readonly #protocol: Protocol;
+  readonly #handOver: (socket: TLSSocket) => void;
+  /** By `addressesOf`, oldest first. */
+  readonly #handshakes = new Map<string, Handshake>();
+  #connections = 0;
+  #terminator: { own: IssuedCertificate; operator: KeyPair | undefined; server: Server } | undefined;
+  #refusalLoggedMs = -Infinity;
+
+  /** Takes over the `connection` listeners that `server` has now. It must not have accepted a connection yet. */
+  constructor(server: Server, tls: NodeTls, protocol: Protocol) {
+    this.#server = server;
+    this.#tls = tls;
+    this.#protocol = protocol;
+    const listeners = server.listeners("connection");
+    this.#handOver = (socket) => listeners.forEach((listener) => listener.call(server, socket));
+    server.removeAllListeners("connection");
+    server.on("connection", (socket) => this.#accept(socket));
+  }
+
+  /** Closes the connections whose handshake is unfinished. */
+  close(): void {
+    for (const { socket } of this.#handshakes.values()) socket.destroy();
+  }
+
+  #accept(socket: Socket): void {
+    // The client has already reset the connection.
+    if (socket.remotePort === undefined) return void socket.destroy();
+    const key = addressesOf(socket);
+    this.#connections++;
+    this.#makeRoom();
+    const cancelTimeout = this.#tls.clock.after(this.#tls.handshakeTimeoutMs, () => socket.destroy());
+    this.#handshakes.set(key, { socket, cancelTimeout });
+    // `close` follows, and nobody is left to tell.
+    socket.on("error", () => undefined);
+    socket.once("close", () => {
+      this.#connections--;
+      cancelTimeout();
+      if (this.#handshakes.get(key)?.socket === socket) this.#handshakes.delete(key);
+    });
+    socket.once("readable", () => this.#begin(socket));
+  }
+
+  #makeRoom(): void {
+    const { maxConnections = Infinity } = this.#server;
+    const [oldest] = this.#handshakes;
+    if (oldest === undefined || this.#connections <= maxConnections * (1 - 1 / NEWCOMERS_PART)) return;
+    const [key, { socket }] = oldest;
+    this.#handshakes.delete(key);
+    socket.destroy();
+  }
+
+  #begin(socket: Socket): void {
+    const bytes = socket.read() as Buffer | null;
+    if (bytes?.[0] === HANDSHAKE_RECORD) {
+      socket.unshift(bytes);
+      this.#currentTerminator().emit("connection", socket);
+    } else if (bytes === null) {
+      socket.destroy();
+    } else {
+      if (this.#protocol === "h2") this.#logRefusal(socket, "the other end does not use TLS");
+      // The rest is read and dropped: closing with unread bytes would reset the connection, answer and all.
+      socket.on("data", () => undefined).end(PLAIN_HTTP_ANSWER);
+    }
+  }
+
+  /** A TLS server that never listens. New certificates get a new one, which resumes no earlier session. */
+  #currentTerminator(): Server {
+    const own = this.#tls.certificates.current;
+    const operator = this.#tls.operator?.current;
+    if (this.#terminator?.own !== own || this.#terminator.operator !== operator)
+      this.#terminator = { own, operator, server: this.#createTerminator(own, operator) };
+    return this.#terminator.server;
+  }
+
+  #createTerminator({ pem }: IssuedCertificate, operator: KeyPair | undefined): Server {
+    const hasPeers = this.#protocol === "h2";
+    const own = hasPeers ? pem : { cert: pem.cert, key: pem.key };
+    const ownContext = createSecureContext(own);
+    const server = createServer({
+      ...own,
+      ...operator,
+      SNICallback: (name, choose) => choose(null, name === ANY_NODE_NAME ? ownContext : undefined),
+      minVersion: "TLSv1.2",
+      ALPNProtocols: [this.#protocol],
+      // Clients have no certificate. The services for peers insist on one (C2).
+      requestCert: hasPeers,
+      rejectUnauthorized: false,
+    });
+    server.on("tlsClientError", (_error, socket) => socket.destroy());
+    return server.on("secureConnection", (socket) => this.#finish(socket));
+  }
+
+  #finish(socket: TLSSocket): void {
+    socket.on("error", () => socket.destroy());
+    socket.disableRenegotiation();
+    const foreign = socket.authorized ? undefined : socket.getPeerX509Certificate();
+    if (foreign !== undefined)
+      this.#logRefusal(
+        socket,
+        `${describeCertificate(foreign)} is not trusted: ${socket.authorizationError}`,
+      );
+    const key = addressesOf(socket);
+    const handshake = this.#handshakes.get(key);
+    const lacksHttp2 = this.#protocol === "h2" && socket.alpnProtocol !== "h2";
+    if (handshake === undefined || foreign !== undefined || lacksHttp2) return void socket.destroy();
+    handshake.cancelTimeout();
+    this.#handshakes.delete(key);
+    this.#handOver(socket);
+  }
+
+  #logRefusal({ remoteAddress }: Socket, reason: string): void {
+    const nowMs = this.#tls.clock.monotonicMs();
+    if (nowMs - this.#refusalLoggedMs < REFUSAL_LOG_MS) return;
+    this.#refusalLoggedMs = nowMs;
+    this.#tls.logger.warn({ remoteAddress, reason }, "connection refused");
+  }
+}
+
+/** The same for a TCP socket and the TLS socket around it. */
+function addressesOf({ localAddress, remoteAddress, remotePort }: Socket): string {
+  return `${localAddress} ${remoteAddress} ${remotePort}`;
+}
