@@ -7,7 +7,6 @@
  *
  * Writes carry an operation id, so the client repeats them safely when a node fails in the middle.
  */
-import { credentials as grpcCredentials, type ChannelCredentials } from "@grpc/grpc-js";
 import type { Clock } from "../core/clock.js";
 import type { Random } from "../core/random.js";
 import { newId, SystemClock, systemRandom } from "../core/system.js";
@@ -21,6 +20,7 @@ import type * as requests from "./requests.js";
 import { DEFAULT_RETRY_POLICY, type RetryPolicy } from "./retry-policy.js";
 import { followStream } from "./streams/follow-stream.js";
 import type * as streams from "./streams/stream-requests.js";
+import { channelCredentialsOf, type TlsOptions } from "./tls.js";
 import type { GetAction, TransactionOptions } from "./transactions/actions.js";
 import type { TransactionSender } from "./transactions/transaction-request.js";
 import { readTransaction, SqlTransaction, Transaction } from "./transactions/transaction.js";
@@ -28,8 +28,8 @@ import { readTransaction, SqlTransaction, Transaction } from "./transactions/tra
 export interface CoveyClientOptions {
   /** gRPC addresses to begin with, "host:port": one is enough, a few survive the loss of one. */
   readonly endpoints: readonly string[];
-  /** Default: no encryption. */
-  readonly credentials?: ChannelCredentials;
+  /** `true`: TLS with the authorities that Node.js trusts. Default: no encryption. */
+  readonly tls?: boolean | TlsOptions | undefined;
   /** The time for a request with all its attempts, in milliseconds. Default 10,000. */
   readonly requestTimeoutMs?: number;
   /**
@@ -68,7 +68,7 @@ export class CoveyClient {
     this.#requestTimeoutMs = options.requestTimeoutMs ?? 10_000;
     this.#cluster = new ClusterConnections({
       endpoints: options.endpoints,
-      credentials: options.credentials ?? grpcCredentials.createInsecure(),
+      credentials: channelCredentialsOf(options.tls),
       clock,
       random,
       connectTimeoutMs: attemptTimeoutMs,
