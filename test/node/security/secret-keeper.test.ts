@@ -1,0 +1,95 @@
+import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pino } from "pino";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
+import { newId, SystemClock } from "../../../core/system.js";
+import { SecretKeeper, type SecretKeeperOptions } from "../../../node/security/secret-keeper.js";
+import { DataDirectory } from "../../../storage/directory/data-directory.js";
+
+const [OLD, NEW] = [new ClusterSecret(), new ClusterSecret()];
+
+let root: string;
+let directory: DataDirectory;
+let errors: string[];
+
+beforeEach(async () => {
+  root = mkdtempSync(join(tmpdir(), "covey-secrets-"));
+  directory = await DataDirectory.open({ path: join(root, "data"), durability: "fsync", newId });
+  errors = [];
+});
+afterEach(async () => {
+  await directory.close();
+  rmSync(root, { recursive: true });
+});
+
+function give(...secrets: ClusterSecret[]): { clusterSecretFile: string } {
+  const clusterSecretFile = join(root, "secret");
+  writeFileSync(clusterSecretFile, secrets.map((secret) => secret.toLine()).join(""));
+  return { clusterSecretFile };
+}
+
+function open(config: Partial<SecretKeeperOptions["config"]> = {}): Promise<SecretKeeper | undefined> {
+  const logger = pino({ level: "error" }, { write: (line) => void errors.push(line) });
+  const alone = { expect: 1, seeds: [], insecure: false };
+  return SecretKeeper.open({ config: { ...alone, ...config }, directory, clock: new SystemClock(), logger });
+}
+
+const joinCluster = () => directory.joinCluster({ clusterId: "cluster", partitionCount: 1 });
+
+describe("a node's secrets", () => {
+  it("are created for a new cluster of one, and found again (K4)", async () => {
+    const created = (await open())!.report();
+    expect(statSync(join(directory.path, "cluster-secret")).mode & 0o777).toBe(0o600);
+    await joinCluster();
+    expect((await open())!.report()).toEqual(created);
+  });
+
+  it("are not created where other nodes would lack them", async () => {
+    expect(await open({ expect: 3 })).toBeUndefined();
+    await joinCluster();
+    expect(await open()).toBeUndefined();
+  });
+
+  it("must be those of the data directory, once it holds data (K3)", async () => {
+    await open(give(NEW));
+    await open(give(OLD));
+    await joinCluster();
+    await expect(open(give(NEW))).rejects.toThrow(
+      `${OLD.fingerprint}, but the node was given ${NEW.fingerprint}`,
+    );
+    await expect(open()).rejects.toThrow("was given none");
+  });
+
+  it("stay when the file is damaged or foreign, which is logged once", async () => {
+    const keeper = (await open(give(OLD)))!;
+    await joinCluster();
+    for (const secrets of [[], [], [NEW], [NEW]]) {
+      give(...secrets);
+      await keeper.reload();
+    }
+    expect(keeper.report().fingerprints).toEqual([OLD.fingerprint]);
+    expect(errors).toHaveLength(2);
+  });
+
+  it("are dropped only when no stored key needs them (K2)", async () => {
+    const keeper = (await open(give(OLD)))!;
+    await joinCluster();
+    const wrap = () => keeper.secrets.seal("wrap", Buffer.alloc(32), "table");
+    let wrapped = wrap();
+    keeper.protect({ wrappedKeys: () => [wrapped], rewrap: () => Promise.resolve(0) });
+    for (const secrets of [[NEW, OLD], [NEW]]) {
+      give(...secrets);
+      await keeper.reload();
+    }
+    expect(keeper.report()).toEqual({
+      fingerprints: [NEW.fingerprint, OLD.fingerprint],
+      inUse: [OLD.fingerprint],
+    });
+    expect(errors).toEqual([expect.stringContaining("covey secret rewrap")]);
+    wrapped = wrap();
+    await keeper.reload();
+    expect(directory.secretFingerprints).toEqual([NEW.fingerprint]);
+  });
+});
