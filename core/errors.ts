@@ -30,6 +30,7 @@ export const ERROR_CODES = [
   "IncompleteSignatureException",
   "InvalidSignatureException",
   "UnrecognizedClientException",
+  "ExpiredTokenException",
   // The world's misfortune.
   "ThrottlingException",
   "ServiceUnavailable",

@@ -8,6 +8,8 @@ import type { WriteOptions } from "../replication/partitions.js";
 export interface RequestContext extends WriteOptions {
   /** Absent: no policies are enforced. */
   readonly authorize?: Authorize | undefined;
+  /** Keeps the transaction tokens of principals apart (A5). Of a fixed length, without spaces. */
+  readonly clientScope?: string | undefined;
 }
 
 export interface Database {

@@ -1,4 +1,5 @@
 /** The doors of a node: gRPC (which carries the peers' streams too), the DynamoDB endpoint and the operator's port. */
+import { IamApi } from "../access/iam/iam-api.js";
 import type { Database } from "../database/database.js";
 import { createAdminServer } from "./admin/admin-server.js";
 import type { Drain } from "./composition/drain.js";
@@ -22,6 +23,9 @@ import { PageGuard } from "./page-guard.js";
 import { DEFAULT_PEER_LIMITS } from "./peer/peer-limits.js";
 import { peerChannelOptions } from "./peer/peer-service.js";
 import type { PeerTransport } from "./peer/peer-transport.js";
+import type { Gate } from "./security/gate.js";
+import { gateInterceptor } from "./security/grpc-gate.js";
+import { openGate } from "./security/open-gate.js";
 import type { TopologyAdmin } from "../cluster/topology/topology-admin.js";
 
 export interface EndpointsOptions extends NodeContext {
@@ -72,9 +76,11 @@ export class Endpoints {
   async start(): Promise<Ports> {
     const stopWatching = this.#options.tls?.operator?.watch(this.#options.clock);
     this.#endings.push(async () => stopWatching?.());
-    const grpcPort = await this.#startGrpc();
-    const httpPort = await this.#startHttp();
-    const adminPort = await this.#startAdmin();
+    const { gate, close } = await openGate(this.#options, this.#options.metrics.registry);
+    this.#endings.push(close);
+    const grpcPort = await this.#startGrpc(gate);
+    const httpPort = await this.#startHttp(gate);
+    const adminPort = await this.#startAdmin(gate);
     return { grpcPort, httpPort, adminPort };
   }
 
@@ -98,7 +104,7 @@ export class Endpoints {
     this.#arrivals.stop();
   }
 
-  async #startGrpc(): Promise<number> {
+  async #startGrpc(gate: Gate | undefined): Promise<number> {
     const { config, clock, logger, tracer, metrics, memory, status, transport, stores, topology } =
       this.#options;
     const { requestTimeoutMs, requestsInFlightMax, shutdownGraceMs, grpcHost, grpcPort } = config;
@@ -130,6 +136,7 @@ export class Endpoints {
         stores,
       ],
       channelOptions: peerChannelOptions(DEFAULT_PEER_LIMITS),
+      gate: gate && gateInterceptor({ gate, clock, logger }),
       intake: new GrpcIntake({
         clock,
         memory: memory.messages,
@@ -157,8 +164,8 @@ export class Endpoints {
     return port;
   }
 
-  async #startHttp(): Promise<number> {
-    const { config, clock, logger, tracer, metrics, memory, status } = this.#options;
+  async #startHttp(gate: Gate | undefined): Promise<number> {
+    const { config, clock, logger, tracer, metrics, memory, status, identities } = this.#options;
     const server = createDynamoDbServer({
       tls: this.#options.tls,
       database: this.#database,
@@ -170,6 +177,8 @@ export class Endpoints {
       limits: config,
       memory,
       authentication: config.auth,
+      gate,
+      iam: identities && new IamApi({ identities, clock }),
       pageGuard: new PageGuard({ hosts: hostsOf(config), origins: config.allowedOrigins }),
       liveNodes: () => status.liveEndpoints(),
     });
@@ -181,7 +190,7 @@ export class Endpoints {
     return port;
   }
 
-  async #startAdmin(): Promise<number> {
+  async #startAdmin(gate: Gate | undefined): Promise<number> {
     const { config, clock, logger, metrics, illness, drain, status, topology, participant } = this.#options;
     const load = new NodeLoad(config.dataDirectory, () => metrics.requests.totals(), participant);
     const server = createAdminServer({
@@ -191,6 +200,7 @@ export class Endpoints {
       metrics,
       // A page that may read and write data is not thereby one that may remove nodes.
       pageGuard: new PageGuard({ hosts: hostsOf(config), origins: [] }),
+      gate,
       illness,
       readiness: () => {
         const reason = status.waitingFor;

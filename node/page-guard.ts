@@ -1,5 +1,5 @@
 /**
- * Keeps web pages from a node that their reader's browser can reach. Signatures do not: they are not verified. A page is
+ * Keeps web pages from a node that their reader's browser can reach. Signatures do not: on loopback they are not verified. A page is
  * told from other clients by what browsers add to its requests and do not let it change: `Origin` (on every POST to another
  * origin, also those without a preflight), `Sec-Fetch-Site`, and `Host` (known-hosts.ts). SDKs and tools send neither of the
  * first two.

@@ -128,6 +128,9 @@ export const storesService = {
   Compare: unaryMethod("/covey.peer.v1.Stores/Compare", CompareStoresRequest, CompareStoresResponse),
 };
 
+/** The service in the scope of a call's signature (A6). No other port accepts it. */
+export const SIGNING_SERVICE = "covey-grpc";
+
 /** The trailing metadata of a failed unary call: an encoded covey.v1.Error. */
 export const ERROR_METADATA = "covey-error-bin";
 

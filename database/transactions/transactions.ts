@@ -74,8 +74,11 @@ export class Transactions {
     context: RequestContext,
   ): Promise<TransactionOutcome> {
     const operationId = context.operationId || this.#options.newUuid();
-    // A client's token never begins like that of an operation: it has at most 36 characters.
-    const token = clientToken ?? `operation without a token of its client: ${operationId}`;
+    // A client's token never begins like that of an operation: it has at most 36 characters, after a scope without spaces.
+    const token =
+      clientToken === undefined
+        ? `operation without a token of its client: ${operationId}`
+        : (context.clientScope ?? "") + clientToken;
     const hash = createHash("sha256").update(JSON.stringify(request)).digest().subarray(0, HASH_BYTES);
     // A refusal that is noted under it must not answer another request that reuses the id.
     const refusalId = `${operationId}/${hash.toString("base64")}`;

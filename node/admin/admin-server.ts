@@ -21,6 +21,8 @@ import type { Metrics } from "../metrics/metrics.js";
 import type { PageGuard, RequestSource } from "../page-guard.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import type { Drain } from "../composition/drain.js";
+import type { Gate } from "../security/gate.js";
+import { throughGate } from "./admin-gate.js";
 import { answerDrain } from "./drain-pages.js";
 import { answerTopology } from "./topology-pages.js";
 import type { NodeTls } from "../tls/node-tls.js";
@@ -39,6 +41,8 @@ export interface AdminServerOptions {
   /** Absent: plaintext. */
   readonly tls?: NodeTls | undefined;
   readonly pageGuard: PageGuard;
+  /** Absent: no page needs a signature. */
+  readonly gate?: Gate | undefined;
   /** Why the process should be started anew, in one line; empty while it should not. Must not wait. */
   readonly illness: () => string;
   /** Asked at each request; must not wait. */
@@ -94,6 +98,16 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     const refusal = PROBES.has(path) ? undefined : pageGuard.refusal(sourceOf(request));
     if (refusal !== undefined)
       return json(403, { error: { code: "AccessDeniedException", message: refusal } });
+    const serve = (): Promise<Page> => admittedPage(path, request);
+    if (options.gate === undefined) return await serve();
+    return await throughGate(
+      options.gate,
+      { path, request },
+      { serve, refuse: (why) => json(why.status, why.body) },
+    );
+  };
+
+  const admittedPage = async (path: string, request: IncomingMessage): Promise<Page> => {
     const answered =
       (await answerDrain(path, request, drain)) ?? (await answerTopology(path, request, topology()));
     if (answered) return { ...json(answered.status, answered.body), allow: answered.allow };
@@ -110,6 +124,7 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
 
   const answer = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const path = request.url!.split("?", 1)[0]!;
+    const { socket } = request;
     let page: Page;
     try {
       page = await pageOf(path, request);
@@ -123,6 +138,7 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
       "Content-Type": page.contentType,
       "Content-Length": Buffer.byteLength(page.body),
       "Cache-Control": "no-store",
+      ...(options.gate?.mustClose(socket) === true ? { Connection: "close" } : {}),
       ...(page.allow === undefined ? {} : { Allow: page.allow }),
     });
     response.end(page.body);

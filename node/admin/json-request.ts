@@ -20,6 +20,18 @@ export function checkJson(request: IncomingMessage): JsonAnswer | undefined {
 
 /** Throws SyntaxError for what is no JSON, RangeError for what is too long. */
 export async function readJson(request: IncomingMessage): Promise<unknown> {
+  return JSON.parse((await readBytes(request)).toString("utf8"));
+}
+
+const bodies = new WeakMap<IncomingMessage, Promise<Buffer>>();
+
+/** The same bytes for the gate and for the page. Rejects with RangeError for what is too long. */
+export function readBytes(request: IncomingMessage): Promise<Buffer> {
+  if (!bodies.has(request)) bodies.set(request, collect(request));
+  return bodies.get(request)!;
+}
+
+async function collect(request: IncomingMessage): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
@@ -28,7 +40,7 @@ export async function readJson(request: IncomingMessage): Promise<unknown> {
       throw new RangeError(`the request body has more than ${BODY_BYTES_MAX} bytes`);
     chunks.push(chunk);
   }
-  return JSON.parse(Buffer.concat(chunks).toString("utf8"));
+  return Buffer.concat(chunks);
 }
 
 /** The answer to a body that `readJson` or a schema has refused. Throws every other error. */

@@ -55,6 +55,11 @@ export const securitySettings = {
     defaultText: "`verify` if a port is beyond loopback and `insecure` is not set, otherwise `any`",
     cost: "`verify`: signatures are verified and policies enforced. `warn`: what `verify` would refuse is counted and logged, but served. `any`: requests to the DynamoDB endpoint need a signature, but it is not verified. `none`: they need none, which helps with tools such as curl.",
   }),
+  auditLogFile: optionalFile({
+    summary: "File that gets a JSON line for each refusal and each change of tables, identities or topology",
+    defaultText: "none",
+    cost: "Each node records the requests that it received. Rotate the file by renaming it.",
+  }),
 
   gossipSeal: toggle(true, {
     summary: "Whether to encrypt outgoing gossip, if there is a cluster secret",

@@ -5,6 +5,7 @@ import type { CoveyError } from "../../core/errors.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { databaseService, OPERATION_ID_METADATA, type UnaryOperation } from "../../proto/services.js";
+import { passOf } from "../security/grpc-gate.js";
 import { conversions } from "./conversions.js";
 import { StreamFollowers } from "./follow-stream.js";
 import type { GrpcService } from "./grpc-server.js";
@@ -47,6 +48,7 @@ function unaryHandler(operation: UnaryOperation, { runner, clock, answers }: Dat
     runner
       .run({
         operation,
+        pass: passOf(call),
         input: () => request.toJson(call.request),
         output: (body) => {
           const heldBytes = holdAnswer(answers, body.length, operation);

@@ -9,6 +9,7 @@ import { renewedShardIterator } from "../../database/operations/streams/shard-it
 import type { covey } from "../../proto/generated/covey.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryShare } from "../memory/memory-share.js";
+import { passOf } from "../security/grpc-gate.js";
 import type { OperationRunner } from "./operation-runner.js";
 import { serviceError } from "./status.js";
 
@@ -218,6 +219,7 @@ class Follower {
   #run(operation: string, input: object): Promise<Uint8Array> {
     return this.#options.runner.run({
       operation,
+      pass: passOf(this.#call),
       input: () => input,
       output: (body) => body,
       operationId: undefined,

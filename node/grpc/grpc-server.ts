@@ -7,6 +7,7 @@ import {
   Server,
   ServerCredentials,
   setLogVerbosity,
+  type ServerInterceptor,
   type ServerOptions,
   type ServiceDefinition,
   type UntypedServiceImplementation,
@@ -34,6 +35,8 @@ export interface GrpcServerOptions {
   readonly channelOptions?: ServerOptions | undefined;
   /** What watches over messages and answers; absent: they are bounded in length only. */
   readonly intake?: GrpcIntake | undefined;
+  /** Stands before every method; absent: no call needs a signature. */
+  readonly gate?: ServerInterceptor | undefined;
   readonly clock: Clock;
   /** Absent: plaintext. */
   readonly tls?: NodeTls | undefined;
@@ -63,7 +66,11 @@ const OPTIONS: ServerOptions = {
 export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   // The library writes to standard error what it also tells its caller, who says it better.
   setLogVerbosity(logVerbosity.NONE);
-  const server = new Server({ ...OPTIONS, ...options.channelOptions });
+  const server = new Server({
+    ...OPTIONS,
+    ...options.channelOptions,
+    interceptors: options.gate ? [options.gate] : [],
+  });
   for (const { definition, implementation } of options.services) {
     server.addService(definition, implementation);
   }

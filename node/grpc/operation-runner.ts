@@ -2,6 +2,7 @@
  * One request to the database, whichever gRPC method brought it: counts it, bounds how many run at once and for how
  * long, and turns whatever goes wrong into a CoveyError.
  */
+import { scopedId } from "../../access/signatures/client-scope.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, quoted, throttled } from "../../core/errors.js";
 import { OPERATION_ID_LENGTH_MAX } from "../../core/ids.js";
@@ -12,6 +13,7 @@ import { errorOfAttempt, type Attempt } from "../attempt.js";
 import type { Logger } from "../logging.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
+import { audited, passEnded, type Pass } from "../security/pass.js";
 
 export interface OperationRunnerOptions {
   readonly database: Pick<Database, "operations" | "execute">;
@@ -33,6 +35,8 @@ export interface OperationRequest<Answer> extends Attempt {
   readonly input: () => unknown;
   /** Makes the answer from the database's, which is UTF-8 JSON. */
   readonly output: (body: Uint8Array) => Answer;
+  /** Of the gRPC call; undefined if the server has no gate. */
+  readonly pass: Pass | undefined;
   readonly session?: Session | undefined;
   /** What the client allows, in milliseconds from now; `undefined` or 0: no bound of its own. */
   readonly timeoutMs: number | undefined;
@@ -82,7 +86,8 @@ export class OperationRunner {
     startMs: number,
     trace: TracePart | undefined,
   ): Promise<Uint8Array> {
-    const { operationId, retry, session } = request;
+    const { operationId, retry, session, pass } = request;
+    if (pass?.renew() === false) throw passEnded();
     const { database, requestTimeoutMs, requestsInFlightMax } = this.#options;
     if (operationId !== undefined && operationId.length > OPERATION_ID_LENGTH_MAX) {
       throw new CoveyError(
@@ -94,8 +99,22 @@ export class OperationRunner {
     this.#inFlight++;
     try {
       const timeoutMs = Math.min(request.timeoutMs || requestTimeoutMs, requestTimeoutMs);
-      const context = { operationId, retry, session, trace, deadlineMs: startMs + timeoutMs };
-      return await database.execute(request.operation, request.input(), context);
+      const context = {
+        operationId: scopedId(pass?.scope, operationId),
+        authorize: pass?.authorize,
+        clientScope: pass?.scope,
+        retry,
+        session,
+        trace,
+        deadlineMs: startMs + timeoutMs,
+      };
+      const input = request.input();
+      return await audited(
+        pass,
+        request.operation,
+        input,
+        database.execute(request.operation, input, context),
+      );
     } finally {
       this.#inFlight--;
     }

@@ -13,6 +13,8 @@ import { errorOfAttempt, type Attempt } from "../attempt.js";
 import { parseInput } from "../http/input.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
+import { passOf } from "../security/grpc-gate.js";
+import { passEnded, type Pass } from "../security/pass.js";
 import { CallSession } from "./call-session.js";
 import type { ClusterView } from "./cluster-view.js";
 import type { OperationRunner } from "./operation-runner.js";
@@ -64,6 +66,7 @@ export class PipelineHandler {
 class PipelineStream {
   readonly #stream: Stream;
   readonly #options: PipelineOptions;
+  readonly #pass: Pass | undefined;
   readonly #onClosed: () => void;
   #replies: Reply[] = [];
   /** Taken for replies that the client has not got yet: all of them, and those that are not in a frame yet. */
@@ -71,8 +74,8 @@ class PipelineStream {
   #heldForFrame = 0;
   #inFlight = 0;
   #flushScheduled = false;
-  /** Calls are refused: the server stops. */
-  #draining = false;
+  /** Why calls are refused: the server stops, or the credentials have ended. */
+  #refusal: CoveyError | undefined;
   /** The client sends no more. */
   #ended = false;
   /** Nothing can be written any more. */
@@ -80,6 +83,7 @@ class PipelineStream {
 
   constructor(stream: Stream, options: PipelineOptions, onClosed: () => void) {
     this.#stream = stream;
+    this.#pass = passOf(stream);
     this.#options = options;
     this.#onClosed = onClosed;
     stream.on("data", (frame: Frame) => this.#onFrame(frame));
@@ -94,17 +98,18 @@ class PipelineStream {
   }
 
   drain(): void {
-    this.#draining = true;
+    this.#refusal = new CoveyError("ServiceUnavailable", "the node is stopping");
     this.#closeWhenDone();
   }
 
   #onFrame(frame: Frame): void {
+    if (this.#pass?.renew() === false) this.#refusal ??= passEnded();
     for (const call of frame.calls ?? []) this.#onCall(call);
   }
 
   #onCall(call: Call): void {
-    if (this.#draining) {
-      this.#fail(call, new CoveyError("ServiceUnavailable", "the node is stopping"));
+    if (this.#refusal !== undefined) {
+      this.#fail(call, this.#refusal);
       return;
     }
     if (this.#inFlight >= this.#options.callsInFlightMax) {
@@ -131,6 +136,7 @@ class PipelineStream {
           return body;
         },
         session,
+        pass: this.#pass,
         timeoutMs: call.timeoutMs ?? 0,
       })
       .then(
@@ -204,7 +210,7 @@ class PipelineStream {
   }
 
   #closeWhenDone(): void {
-    if (!this.#draining && !this.#ended) return;
+    if (this.#refusal === undefined && !this.#ended) return;
     if (this.#closed || this.#inFlight > 0 || this.#flushScheduled) return;
     this.#stream.end();
     this.#close();

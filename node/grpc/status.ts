@@ -30,6 +30,7 @@ const STATUS: Readonly<Record<ErrorCode, status>> = {
   IncompleteSignatureException: status.UNAUTHENTICATED,
   InvalidSignatureException: status.UNAUTHENTICATED,
   UnrecognizedClientException: status.UNAUTHENTICATED,
+  ExpiredTokenException: status.UNAUTHENTICATED,
   // Clients of every language repeat UNAVAILABLE without asking, which is right: its outcome is always `none`.
   ServiceUnavailable: status.UNAVAILABLE,
   InternalServerError: status.INTERNAL,

@@ -1,10 +1,14 @@
 /**
  * What the DynamoDB endpoint does with one request: the checks in the service's order (content type, JSON, target,
  * signature, body), then the database, then the answer. Connections and life cycle are `dynamodb-server.ts`'s.
+ * Where signatures are verified, that comes first: nothing of a stranger's is decompressed or parsed.
  *
  * Nothing here rejects or throws to its caller: every request ends in one answer, or in none when its client is gone.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import type { IamApi } from "../../access/iam/iam-api.js";
+import { UNVERIFIED_SCOPE } from "../../access/signatures/client-scope.js";
+import { requireSignature } from "../../access/signatures/signature-presence.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
 import type { TracePart } from "../../core/request-trace.js";
@@ -15,13 +19,15 @@ import type { MemoryAccount } from "../memory/memory-account.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
 import type { PageGuard } from "../page-guard.js";
+import type { Authentication, Connection, Gate, GateRequest } from "../security/gate.js";
+import { audited, type Pass } from "../security/pass.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 import { acceptedCoding } from "./accepted-coding.js";
 import { compressBody, decodeBody } from "./compression.js";
 import { DEFAULT_JSON_TYPE, JSON_1_1, jsonType } from "./content-type.js";
 import { corsHeaders, preflightHeaders } from "./cors.js";
-import { requireCredentials, type Authentication } from "./credentials.js";
 import { errorAnswer } from "./error-body.js";
+import { answerForm, formFailure, isForm } from "./form-requests.js";
 import { parseInput } from "./input.js";
 import type { HttpLimits } from "./limits.js";
 import { readBody, RequestAborted, RequestTooLarge } from "./request-body.js";
@@ -45,6 +51,10 @@ export interface HandlerOptions {
   /** What requests and answers are taken from. */
   readonly memory: MemoryAccount;
   readonly authentication: Authentication;
+  /** Required with `verify` and `warn`. */
+  readonly gate?: Gate | undefined;
+  /** Absent: the node has no cluster secret, and so no identities. */
+  readonly iam?: Pick<IamApi, "handle"> | undefined;
   readonly pageGuard: PageGuard;
   /** The addresses of the DynamoDB endpoints that are alive, for `GET /localnodes`. */
   readonly liveNodes: () => readonly string[];
@@ -55,6 +65,7 @@ export interface Post {
   readonly headers: RequestHeaders;
   /** Path and query. */
   readonly url: string;
+  readonly connection: Connection;
   /**
    * The bytes as sent, as many of which are then taken from `memory`. Throws or rejects, with nothing taken, with
    * RequestTooLarge, with RequestAborted, or with what `memory` throws when it is full.
@@ -65,12 +76,18 @@ export interface Post {
 /** One request on its way through the handler. */
 interface Exchange {
   readonly post: Post;
-  readonly attempt: SdkAttempt;
+  readonly operation: string | undefined;
+  /** Present if the request is one for IAM or STS. */
+  readonly iam: HandlerOptions["iam"];
+  pass: Pass | undefined;
+  attempt: SdkAttempt | undefined;
   readonly requestId: string;
   readonly startMs: number;
   readonly trace: TracePart | undefined;
 }
 
+const DYNAMODB = ["dynamodb"];
+const IAM_AND_STS = ["iam", "sts"];
 const NO_HEADERS: readonly string[] = [];
 const NO_BODY = new Uint8Array(0);
 const CLOSE: readonly string[] = ["Connection", "close"];
@@ -89,6 +106,7 @@ export class DynamoDbHandler {
   #draining = false;
 
   constructor(options: HandlerOptions) {
+    if (options.authentication === "verify" && !options.gate) throw new TypeError("verify needs a gate");
     this.#options = options;
     this.#date = new ResponseDate(options.clock);
     this.#targets = new Targets(options.database.operations, options.metrics);
@@ -116,9 +134,16 @@ export class DynamoDbHandler {
         if (reply !== undefined) deliverAnswer(request, response, reply, this.#options);
       });
     } else {
-      const answer = this.#final(headers, this.#plainAnswer(request, headers));
-      const reply = { requestId: this.#requestIds.next(), date: this.#date.now(), answer, heldBytes: 0 };
-      deliverAnswer(request, response, reply, this.#options);
+      const requestId = this.#requestIds.next();
+      void this.#plainAnswer(request, headers, requestId).then((plain) => {
+        const reply = {
+          requestId,
+          date: this.#date.now(),
+          answer: this.#final(headers, plain),
+          heldBytes: 0,
+        };
+        deliverAnswer(request, response, reply, this.#options);
+      });
     }
   }
 
@@ -127,6 +152,7 @@ export class DynamoDbHandler {
     return this.post({
       headers,
       url: request.url ?? "/",
+      connection: request.socket,
       readBody: (memory) => readBody(request, headers.contentLength, requestBytesMax, memory),
     });
   }
@@ -138,13 +164,16 @@ export class DynamoDbHandler {
     const requestId = this.#requestIds.next();
     const exchange: Exchange = {
       post,
-      attempt: this.#attempts.begin(target?.operation, headers),
+      operation: target?.operation,
+      iam: isForm(headers) ? this.#options.iam : undefined,
+      pass: undefined,
+      attempt: undefined,
       requestId,
       startMs: this.#options.clock.monotonicMs(),
       trace: this.#options.tracer?.begin(target?.operation ?? "unknown", requestId, headers.traceparent),
     };
     const recorder = target?.recorder ?? this.#targets.unknown;
-    const { memory } = this.#options;
+    const { memory, gate } = this.#options;
     let bytesTaken = 0;
     let bytesUnpacked = 0;
     let heldBytes = 0;
@@ -154,9 +183,13 @@ export class DynamoDbHandler {
       const refusal = this.#refusal(headers);
       if (refusal !== undefined) throw refusal;
       const { requestBytesMax } = this.#options.limits;
+      const head = gate && headOf(exchange);
+      const checked = head && gate.check(head);
+      const claim = checked instanceof Promise ? await checked : checked;
       const read = post.readBody(memory.requests);
       let body = read instanceof Promise ? await read : read;
       bytesTaken = body.length;
+      exchange.pass = head && gate.admit(head, claim, body);
       if (headers.contentEncoding !== undefined) {
         const plain = await decodeBody(body, headers.contentEncoding, requestBytesMax, memory.unpacked);
         if (plain !== body) bytesUnpacked = plain.length;
@@ -171,7 +204,7 @@ export class DynamoDbHandler {
         return undefined;
       }
       problem = thrown instanceof Error ? thrown.name : "unknown";
-      answer = this.#failure(exchange, recorder, thrown);
+      answer = this.#closingFloods(post.connection, this.#failure(exchange, recorder, thrown));
     } finally {
       memory.requests.release(bytesTaken);
       memory.unpacked.release(bytesUnpacked);
@@ -200,6 +233,10 @@ export class DynamoDbHandler {
   /** The checks in the service's order; throws what they or the database throw. */
   async #answer(exchange: Exchange, target: Target | undefined, body: Buffer): Promise<Answer> {
     const { headers, url } = exchange.post;
+    if (exchange.iam !== undefined) {
+      if (this.#options.authentication === "any") requireSignature(headers, url);
+      return await answerForm(exchange.iam, body, exchange);
+    }
     const contentType = jsonType(headers.contentType);
     if (contentType === undefined && body.length > 0) return UNKNOWN_PAGE;
     const input = body.length > 0 ? inputOf(body) : undefined;
@@ -208,7 +245,7 @@ export class DynamoDbHandler {
       throw new CoveyError("SerializationException", "");
     }
     if (!target) throw new CoveyError("UnknownOperationException", unknownTargetMessage(headers.target));
-    if (this.#options.authentication === "any") requireCredentials(headers, url);
+    if (this.#options.authentication === "any") requireSignature(headers, url);
     if (input === undefined) throw new CoveyError("SerializationException", "");
     const answerBody = await this.#execute(exchange, target.operation, input);
     const sentBody = target.isBodiless ? NO_BODY : answerBody;
@@ -218,19 +255,34 @@ export class DynamoDbHandler {
   async #execute(exchange: Exchange, operation: string, input: unknown): Promise<Uint8Array> {
     const { database, limits } = this.#options;
     if (this.#requestsInFlight >= limits.requestsInFlightMax) throw throttled("HTTP requests to this node");
+    const { pass } = exchange;
+    const { operationId, retry } = this.#attemptOf(exchange);
     const context: RequestContext = {
-      operationId: exchange.attempt.operationId,
-      retry: exchange.attempt.retry,
+      operationId,
+      retry,
+      authorize: pass?.authorize,
+      clientScope: pass?.scope,
       // From when the body was complete: a slow upload has a time limit of its own.
       deadlineMs: this.#options.arrivedMs() + limits.requestTimeoutMs,
       trace: exchange.trace,
     };
     this.#requestsInFlight++;
     try {
-      return await database.execute(operation, input, context);
+      return await audited(pass, operation, input, database.execute(operation, input, context));
     } finally {
       this.#requestsInFlight--;
     }
+  }
+
+  #attemptOf(exchange: Exchange): SdkAttempt {
+    const { operation, post, pass } = exchange;
+    const scope = pass?.scope ?? (this.#options.authentication === "verify" ? UNVERIFIED_SCOPE : undefined);
+    return (exchange.attempt ??= this.#attempts.begin(operation, post.headers, scope));
+  }
+
+  /** W3. */
+  #closingFloods(connection: Connection, refusal: Answer): Answer {
+    return this.#options.gate?.mustClose(connection) === true ? { ...refusal, headers: CLOSE } : refusal;
   }
 
   #maybeCompressed(headers: RequestHeaders, contentType: string, body: Uint8Array): Answer | Promise<Answer> {
@@ -257,24 +309,22 @@ export class DynamoDbHandler {
       };
       return { status: 413, contentType, body: Buffer.from(JSON.stringify(body)), headers: CLOSE };
     }
-    const cause = thrown instanceof CoveyError ? thrown : this.#bug(exchange, thrown);
-    const error = this.#attempts.failed(exchange.attempt, cause);
+    const cause =
+      thrown instanceof CoveyError ? thrown : this.#bug(exchange.requestId, exchange.post.headers, thrown);
+    const error = this.#attempts.failed(this.#attemptOf(exchange), cause);
     recorder.countError(error.code);
+    if (exchange.iam !== undefined) return formFailure(error, exchange.requestId);
     return { ...errorAnswer(error), contentType, headers: NO_HEADERS };
   }
 
   /** Our own mistake: the log gets everything, the client nothing but a request id to quote. */
-  #bug(exchange: Exchange, thrown: unknown): CoveyError {
-    const { requestId, post } = exchange;
-    this.#options.logger.error(
-      { err: thrown, requestId, target: post.headers.target },
-      "unhandled error in request",
-    );
+  #bug(requestId: string, { target }: RequestHeaders, thrown: unknown): CoveyError {
+    this.#options.logger.error({ err: thrown, requestId, target }, "unhandled error in request");
     return new CoveyError("InternalServerError", INTERNAL_MESSAGE, { outcome: "unknown", cause: thrown });
   }
 
   /** What a browser, a load balancer or a client in search of nodes asks for. */
-  #plainAnswer(request: IncomingMessage, headers: RequestHeaders): Answer {
+  async #plainAnswer(request: IncomingMessage, headers: RequestHeaders, requestId: string): Promise<Answer> {
     const path = request.url ?? "/";
     const isRead = request.method === "GET" || request.method === "HEAD";
     // Load balancers ask for it under names of their own, and it tells nothing. The space at the end is the service's.
@@ -285,10 +335,18 @@ export class DynamoDbHandler {
     if (request.method === "OPTIONS" && headers.origin !== undefined) {
       return text(200, "text/plain", "", preflightHeaders(request.headers));
     }
-    if (!isRead) return UNKNOWN_PAGE;
-    if (path === "/localnodes")
-      return text(200, "application/json", JSON.stringify(this.#options.liveNodes()));
-    return UNKNOWN_PAGE;
+    if (!isRead || path !== "/localnodes") return UNKNOWN_PAGE;
+    const { gate, liveNodes } = this.#options;
+    const { method = "", rawHeaders, socket: connection } = request;
+    try {
+      const head = { method, url: path, rawHeaders, services: DYNAMODB, connection, name: path, requestId };
+      gate?.admit(head, await gate.check(head), NO_BODY);
+      return text(200, "application/json", JSON.stringify(liveNodes()));
+    } catch (thrown) {
+      const error = thrown instanceof CoveyError ? thrown : this.#bug(requestId, headers, thrown);
+      const answer = { ...errorAnswer(error), contentType: DEFAULT_JSON_TYPE, headers: NO_HEADERS };
+      return this.#closingFloods(connection, answer);
+    }
   }
 
   /** The answer with the headers that have nothing to do with what was asked. */
@@ -300,6 +358,12 @@ export class DynamoDbHandler {
     if (this.#draining && !more.includes("Connection")) more.push(...CLOSE);
     return { ...answer, headers: more };
   }
+}
+
+function headOf({ post, operation: name = "unknown", iam, requestId }: Exchange): GateRequest {
+  const { url, headers, connection } = post;
+  const services = iam === undefined ? DYNAMODB : IAM_AND_STS;
+  return { method: "POST", url, rawHeaders: headers.raw, services, connection, name, requestId };
 }
 
 /** Undefined when the body is not the text of a JSON object. Over HTTP, the service does not say why. */

@@ -21,6 +21,7 @@ const FORMS: Readonly<Record<ErrorCode, WireForm>> = {
   IncompleteSignatureException: form("com.amazon.coral.service#IncompleteSignatureException"),
   InvalidSignatureException: form("com.amazon.coral.service#InvalidSignatureException"),
   UnrecognizedClientException: form("com.amazon.coral.service#UnrecognizedClientException"),
+  ExpiredTokenException: form("com.amazon.coral.service#ExpiredTokenException"),
   ResourceNotFoundException: dynamoDb("ResourceNotFoundException"),
   TableNotFoundException: dynamoDb("TableNotFoundException"),
   ResourceInUseException: dynamoDb("ResourceInUseException"),

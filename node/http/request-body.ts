@@ -38,6 +38,8 @@ export function readBody(
   bytesMax: number,
   memory: MemoryShare,
 ): Promise<Buffer> {
+  // It may have waited at the gate.
+  if (request.destroyed) return Promise.reject(new RequestAborted());
   return new Promise((resolve, reject) => {
     if (declaredBytes !== undefined && declaredBytes > bytesMax * DISCARDED_FACTOR) {
       reject(new RequestTooLarge(bytesMax));

@@ -3,6 +3,8 @@
  * compare and store every header of every request, the dozen that nobody reads included.
  */
 export interface RequestHeaders {
+  /** All of them, names and values in turn: a signature may cover any. */
+  readonly raw: string[];
   host: string | undefined;
   /** Only a browser sends it. */
   origin: string | undefined;
@@ -28,6 +30,7 @@ export interface RequestHeaders {
 /** Of a request whose head is yet to be read; `addHeader` fills them in. */
 export function noHeaders(): RequestHeaders {
   return {
+    raw: [],
     host: undefined,
     origin: undefined,
     fetchSite: undefined,
@@ -56,6 +59,7 @@ export function readRequestHeaders(raw: readonly string[]): RequestHeaders {
  * names.
  */
 export function addHeader(headers: RequestHeaders, name: string, value: string): void {
+  headers.raw.push(name, value);
   switch (name.length) {
     case 4:
       if (is(name, "host")) headers.host ??= value;

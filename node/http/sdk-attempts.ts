@@ -5,6 +5,7 @@
  *
  * Other nodes' refusals are not known here. Then a refused retry ends with an unknown outcome, which is always true.
  */
+import { scopedId } from "../../access/signatures/client-scope.js";
 import { isPassing, type CoveyError } from "../../core/errors.js";
 import { OPERATION_ID_LENGTH_MAX, type OperationId } from "../../core/ids.js";
 import { errorOfAttempt, isWrite, type Attempt } from "../attempt.js";
@@ -27,8 +28,9 @@ export class SdkAttempts {
     this.#callsMax = callsMax;
   }
 
-  begin(operation: string | undefined, headers: RequestHeaders): SdkAttempt {
-    const operationId = operationIdOf(headers);
+  /** `scope` is that of the client, where clients are told apart (A5). */
+  begin(operation: string | undefined, headers: RequestHeaders, scope?: string): SdkAttempt {
+    const operationId = scopedId(scope, operationIdOf(headers));
     const number = attemptNumber(headers);
     const isFirst = number === 1 || (number !== undefined && this.#refusedBefore(operationId) === number - 1);
     // To take a first attempt for a retry costs little.

@@ -151,6 +151,7 @@ export class FastConnection {
     const reply = await this.#options.handler.post({
       headers,
       url: "/",
+      connection: this.#socket,
       readBody: (memory) => {
         memory.take(body.length);
         return body;

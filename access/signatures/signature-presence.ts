@@ -1,11 +1,10 @@
 /**
  * Whether a request carries a signature at all, in the form that the service asks for. The signature itself is not verified
- * here: any credentials are as good as any other.
+ * here. With `auth = "any"` this is the only check.
  *
  * The order of the checks and their messages are the service's, as the dynalite project recorded them.
  */
 import { CoveyError } from "../../core/errors.js";
-import type { RequestHeaders } from "./request-headers.js";
 
 const HEADER_PARAMETERS = ["Credential", "Signature", "SignedHeaders"];
 const QUERY_PARAMETERS = [
@@ -16,11 +15,11 @@ const QUERY_PARAMETERS = [
   "X-Amz-Date",
 ];
 
-/** `any`: a request must be signed by someone. `none`: it need not be, for use with bare HTTP tools. */
-export type Authentication = "verify" | "warn" | "any" | "none";
-
 /** Throws the service's error when the request is not signed. `url` is the request's path and query. */
-export function requireCredentials(headers: RequestHeaders, url: string): void {
+export function requireSignature(
+  headers: { readonly authorization: string | undefined; readonly dated: boolean },
+  url: string,
+): void {
   const { authorization } = headers;
   const query = url.includes("?") ? new URLSearchParams(url.slice(url.indexOf("?") + 1)) : undefined;
   if (query?.has("X-Amz-Algorithm")) {

@@ -1,0 +1,102 @@
+/** One JSON line, with CloudTrail's member names, for each change and each refusal (W4, docs/security/audit-log.md). */
+import { randomUUID } from "node:crypto";
+import type { Clock } from "../core/clock.js";
+import { ACCOUNT_ID, type Principal } from "./principal.js";
+
+export interface AuditEvent {
+  /** `dynamodb`, `iam`, `sts` or `covey`. */
+  readonly service: string;
+  readonly name: string;
+  /** Absent unless a signature was verified. */
+  readonly principal?: Principal | undefined;
+  readonly accessKeyId?: string | undefined;
+  readonly sourceIp?: string | undefined;
+  readonly requestId?: string | undefined;
+  /** Never items, secrets or signatures. */
+  readonly parameters?: unknown;
+  readonly errorCode?: string | undefined;
+  readonly errorMessage?: string | undefined;
+  /** Of a refusal that was not enforced (D3). */
+  readonly wasServed?: true | undefined;
+}
+
+const IDENTITY_TYPES = { administrator: "Root", user: "IAMUser", session: "AssumedRole" } as const;
+const REPEATS_MS = 60_000;
+/** Different refusals in that time. Strangers get a part only, so that they cannot hide those of principals. */
+const REFUSALS_MAX = 1_000;
+const STRANGERS_MAX = 200;
+const PARAMETERS_LENGTH_MAX = 32_768;
+const OTHERS: AuditEvent = { service: "covey", name: "OtherRefusals" };
+
+export class AuditLog {
+  readonly #clock: Clock;
+  readonly #write: (line: string) => void;
+  readonly #stop: () => void;
+  readonly #refusals = new Map<string, { readonly event: AuditEvent; repeats: number }>();
+  #others = 0;
+
+  constructor(clock: Clock, write: (line: string) => void) {
+    this.#clock = clock;
+    this.#write = write;
+    this.#stop = clock.every(REPEATS_MS, () => this.#writeRepeats());
+  }
+
+  changed(event: AuditEvent): void {
+    this.#line(event);
+  }
+
+  /** The first of its kind is written at once, its repeats as one line at the end of the minute. */
+  refused(event: AuditEvent): void {
+    const { sourceIp, principal, name, errorCode, errorMessage } = event;
+    const kind = [sourceIp, principal?.arn, name, errorCode, errorMessage].join("\n");
+    const known = this.#refusals.get(kind);
+    if (known !== undefined) {
+      known.repeats++;
+    } else if (this.#refusals.size >= (principal === undefined ? STRANGERS_MAX : REFUSALS_MAX)) {
+      this.#others++;
+    } else {
+      this.#refusals.set(kind, { event, repeats: 0 });
+      this.#line(event);
+    }
+  }
+
+  /** Writes the repeats counted so far. */
+  stop(): void {
+    this.#stop();
+    this.#writeRepeats();
+  }
+
+  #writeRepeats(): void {
+    for (const { event, repeats } of this.#refusals.values()) if (repeats > 0) this.#line(event, repeats);
+    if (this.#others > 0) this.#line(OTHERS, this.#others);
+    this.#refusals.clear();
+    this.#others = 0;
+  }
+
+  #line(event: AuditEvent, repeats?: number): void {
+    const { service, principal, parameters = null, wasServed } = event;
+    const record = {
+      eventVersion: "1.08",
+      eventTime: new Date(this.#clock.wallMs()).toISOString(),
+      eventSource: service.startsWith("covey") ? "covey" : `${service}.amazonaws.com`,
+      eventName: event.name,
+      userIdentity: {
+        type: principal === undefined ? "Unknown" : IDENTITY_TYPES[principal.kind],
+        principalId: principal?.id,
+        arn: principal?.arn,
+        userName: principal?.userName,
+        accessKeyId: event.accessKeyId,
+      },
+      sourceIPAddress: event.sourceIp,
+      requestParameters:
+        JSON.stringify(parameters).length > PARAMETERS_LENGTH_MAX ? { omitted: true } : parameters,
+      errorCode: event.errorCode,
+      errorMessage: event.errorMessage,
+      additionalEventData: (repeats ?? wasServed) && { repeats, wasServed },
+      requestID: event.requestId,
+      eventID: randomUUID(),
+      recipientAccountId: ACCOUNT_ID,
+    };
+    this.#write(`${JSON.stringify(record)}\n`);
+  }
+}

@@ -1,0 +1,87 @@
+/** What a request says about its signature, read from the `Authorization` header or the query string. Nothing is verified here. */
+import { CoveyError } from "../../core/errors.js";
+import { SIGNATURE_ALGORITHM, signatureDate } from "../../core/signature.js";
+
+/** The part of a claim that is the same in all requests of a client on one day. */
+export interface Signer {
+  readonly accessKeyId: string;
+  /** `day/region/service/aws4_request`. */
+  readonly scope: string;
+  readonly day: string;
+  readonly service: string;
+  /** As sent: names separated by semicolons. */
+  readonly signedHeaders: string;
+  readonly headerNames: readonly string[];
+}
+
+/** Each one costs a search through the request's headers. SDKs sign about ten. */
+const SIGNED_HEADERS_MAX = 64;
+
+/** Throws IncompleteSignatureException or InvalidSignatureException. */
+export function readAuthorization(authorization: string): { signer: Signer; signature: string } {
+  const algorithm = authorization.split(" ", 1)[0]!;
+  const parameters = new Map<string, string>();
+  for (const pair of authorization.slice(algorithm.length).split(",")) {
+    const [, name, value] = /^ *(Credential|SignedHeaders|Signature)=(\S+) *$/.exec(pair) ?? [];
+    if (name === undefined || parameters.has(name))
+      throw incomplete(`'${pair.trim()}' not a valid key=value pair in Authorization header.`);
+    parameters.set(name, value!);
+  }
+  const get = (name: string): string => parameters.get(name) ?? "";
+  return {
+    signer: signerOf(algorithm, get("Credential"), get("SignedHeaders")),
+    signature: get("Signature"),
+  };
+}
+
+/** Throws IncompleteSignatureException or InvalidSignatureException. */
+export function signerOf(algorithm: string, credential: string, signedHeaders: string): Signer {
+  if (algorithm !== SIGNATURE_ALGORITHM) throw incomplete(`Unsupported AWS 'algorithm': '${algorithm}'.`);
+  const parts = credential.split("/");
+  if (parts.length !== 5) {
+    throw incomplete(
+      `Credential must have exactly 5 slash-delimited elements, e.g. keyid/date/region/service/term, got '${credential}'`,
+    );
+  }
+  const [accessKeyId, day, , service, terminator] = parts as [string, string, string, string, string];
+  const headerNames = signedHeaders.split(";");
+  if (headerNames.length > SIGNED_HEADERS_MAX)
+    throw incomplete(`At most ${SIGNED_HEADERS_MAX} headers may be signed.`);
+  if (new Set(headerNames).size < headerNames.length) throw incomplete("A header may be signed only once.");
+  if (!headerNames.includes("host"))
+    throw incomplete("'Host' or ':authority' must be a 'SignedHeader' in the AWS Authorization.");
+  if (terminator !== "aws4_request")
+    throw invalid(
+      `Credential should be scoped with a valid terminator: 'aws4_request', not '${terminator}'. `,
+    );
+  return { accessKeyId, scope: parts.slice(1).join("/"), day, service, signedHeaders, headerNames };
+}
+
+/** Milliseconds since the epoch of a date such as `20150830T123600Z`. Throws IncompleteSignatureException. */
+export function epochMsOf(date: string): number {
+  const epochMs = Date.parse(date.replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/, "$1-$2-$3:$4:$5"));
+  if (!Number.isNaN(epochMs) && signatureDate(epochMs) === date) return epochMs;
+  throw incomplete(
+    `Date must be in ISO-8601 'basic format'. Got '${date}'. See http://en.wikipedia.org/wiki/ISO_8601`,
+  );
+}
+
+/** `rawHeaders` alternates names and values; `name` is in lower case. The values of a repeated header are joined. */
+export function headerValue(rawHeaders: readonly string[], name: string): string | undefined {
+  let value: string | undefined;
+  for (let i = 0; i < rawHeaders.length; i += 2) {
+    const sent = rawHeaders[i]!;
+    if (sent.length !== name.length || (sent.charCodeAt(0) | 0x20) !== (name.charCodeAt(0) | 0x20)) continue;
+    if (sent !== name && sent.toLowerCase() !== name) continue;
+    value = value === undefined ? rawHeaders[i + 1] : `${value},${rawHeaders[i + 1]}`;
+  }
+  return value;
+}
+
+export function incomplete(message: string): CoveyError {
+  return new CoveyError("IncompleteSignatureException", message);
+}
+
+export function invalid(message: string): CoveyError {
+  return new CoveyError("InvalidSignatureException", message);
+}

@@ -1,0 +1,58 @@
+/**
+ * An unknown access key may just have been created through another node, so its request waits for a refresh that starts
+ * after it arrived (A7). Anyone can cause that: refreshes are shared and spaced, and waiting is bounded in time and number.
+ */
+import type { Clock } from "../../core/clock.js";
+import { CoveyError, throttled } from "../../core/errors.js";
+import { pause } from "../../core/pause.js";
+
+const INTERVAL_MS = 100;
+const WAIT_MS = 2_000;
+const WAITING_MAX = 256;
+
+type Waiter = (failure?: CoveyError) => void;
+
+export class SharedRefresh {
+  readonly #refresh: () => Promise<unknown>;
+  readonly #clock: Clock;
+  readonly #waiting = new Set<Waiter>();
+  #isRunning = false;
+
+  constructor(refresh: () => Promise<unknown>, clock: Clock) {
+    this.#refresh = refresh;
+    this.#clock = clock;
+  }
+
+  /** Rejects with ServiceUnavailable or ThrottlingException. */
+  next(): Promise<void> {
+    if (this.#waiting.size >= WAITING_MAX) return Promise.reject(throttled("unknown access keys"));
+    return new Promise((resolve, reject) => {
+      const waiter: Waiter = (failure) => {
+        cancel();
+        this.#waiting.delete(waiter);
+        if (failure === undefined) resolve();
+        else reject(failure);
+      };
+      const cancel = this.#clock.after(WAIT_MS, () => waiter(identitiesUnavailable()));
+      this.#waiting.add(waiter);
+      if (!this.#isRunning) void this.#run();
+    });
+  }
+
+  async #run(): Promise<void> {
+    this.#isRunning = true;
+    while (this.#waiting.size > 0) {
+      const waiters = [...this.#waiting];
+      const failure = await this.#refresh().then(() => undefined, identitiesUnavailable);
+      for (const waiter of waiters) waiter(failure);
+      await pause(this.#clock, INTERVAL_MS);
+    }
+    this.#isRunning = false;
+  }
+}
+
+export function identitiesUnavailable(cause?: unknown): CoveyError {
+  return new CoveyError("ServiceUnavailable", "this node cannot look up access keys at the moment", {
+    cause,
+  });
+}

@@ -1,0 +1,162 @@
+/**
+ * Verifies AWS Signature Version 4 (A1 to A4), in two steps: the head of a request is judged before its body is read.
+ * Messages and their order are DynamoDB's (docs/security/signatures.md).
+ */
+import { hash } from "node:crypto";
+import { canonicalHeaderValue, canonicalTarget, signatureDate } from "../../core/signature.js";
+import {
+  epochMsOf,
+  headerValue,
+  incomplete,
+  invalid,
+  readAuthorization,
+  signerOf,
+  type Signer,
+} from "./claim.js";
+import { requireSignature } from "./signature-presence.js";
+import { SigningKey } from "./signing-key.js";
+
+export interface SignedHead {
+  readonly method: string;
+  /** Path and query, as sent. */
+  readonly url: string;
+  /** Names and values in turn. */
+  readonly rawHeaders: readonly string[];
+  /** Those for which the signature may be made (A4). */
+  readonly services: readonly string[];
+}
+
+export interface Claim {
+  readonly signer: CachedSigner;
+  readonly signature: string;
+  readonly date: string;
+  readonly sessionToken: string | undefined;
+  /** How long after `date` the signature is good. */
+  readonly lifeMs: number;
+}
+
+interface CachedSigner extends Signer {
+  /** The `Authorization` header up to the signature. Absent: not to be cached. */
+  readonly prefix: string | undefined;
+  key: SigningKey | undefined;
+}
+
+/** A3. */
+const SKEW_MS = 5 * 60_000;
+const SIGNATURE_LENGTH = 64;
+/** About 2 KB each. */
+const SIGNERS_MAX = 4_096;
+const CACHED_LENGTH_MAX = 1_024;
+
+const MISMATCH =
+  "The request signature we calculated does not match the signature you provided. Check your AWS Secret Access Key and signing method. Consult the service documentation for details.";
+
+export class Verifier {
+  /** By prefix, oldest first. Only a valid signature adds one, so strangers evict nobody (A2). */
+  readonly #signers = new Map<string, CachedSigner>();
+  /** Most requests have the date of the one before. */
+  #last: { readonly date: string; readonly epochMs: number } | undefined;
+
+  /** Checks all that needs neither key nor body. `nowMs` is wall time. Throws CoveyError. */
+  claimOf(head: SignedHead, nowMs: number): Claim {
+    const claim = this.#read(head);
+    const { signer, date, lifeMs } = claim;
+    signedValue(head, signer, "x-amz-target");
+    if (date !== this.#last?.date) this.#last = { date, epochMs: epochMsOf(date) };
+    checkTime(this.#last.epochMs, lifeMs, nowMs);
+    if (!head.services.includes(signer.service))
+      throw invalid(`Credential should be scoped to correct service: '${head.services[0]}'. `);
+    if (signer.day !== date.slice(0, 8))
+      throw invalid(
+        "Date in Credential scope does not match YYYYMMDD from ISO-8601 version of date from HTTP. ",
+      );
+    return claim;
+  }
+
+  /** `body` is as sent: a payload hash in a header, or `UNSIGNED-PAYLOAD`, does not replace it (A1). Throws InvalidSignatureException. */
+  verify(head: SignedHead, body: Uint8Array, claim: Claim, secretAccessKey: string): void {
+    const { signer } = claim;
+    let canonical = `${head.method}\n${canonicalTarget(head.url)}\n`;
+    for (const name of signer.headerNames) {
+      const value = headerValue(head.rawHeaders, name);
+      if (value === undefined) throw invalid(MISMATCH);
+      canonical += `${name}:${canonicalHeaderValue(value)}\n`;
+    }
+    canonical += `\n${signer.signedHeaders}\n${hash("sha256", body)}`;
+    const key = signer.key?.isOf(secretAccessKey)
+      ? signer.key
+      : new SigningKey(secretAccessKey, signer.scope);
+    if (!key.accepts(claim.signature, claim.date, canonical)) throw invalid(MISMATCH);
+    if (key === signer.key || signer.prefix === undefined) return;
+    signer.key = key;
+    this.#signers.set(signer.prefix, signer);
+    if (this.#signers.size > SIGNERS_MAX) this.#signers.delete(this.#signers.keys().next().value!);
+  }
+
+  #read(head: SignedHead): Claim {
+    const { rawHeaders, url } = head;
+    const authorization = headerValue(rawHeaders, "authorization");
+    const known = authorization && this.#signers.get(authorization.slice(0, -SIGNATURE_LENGTH));
+    const date = known && !url.includes("?") ? dateOf(head, known) : undefined;
+    if (known && date !== undefined)
+      return claimInHeaders(head, known, authorization.slice(-SIGNATURE_LENGTH), date);
+
+    const dated = (headerValue(rawHeaders, "x-amz-date") ?? headerValue(rawHeaders, "date")) !== undefined;
+    requireSignature({ authorization, dated }, url);
+    if (authorization === undefined) return claimInQuery(head);
+    // Slices of the original would keep the whole request alive in the cache.
+    const copy = Buffer.from(authorization, "latin1").toString("latin1");
+    const { signer, signature } = readAuthorization(copy);
+    const start = copy.slice(0, -SIGNATURE_LENGTH);
+    const isUsual =
+      copy.length <= CACHED_LENGTH_MAX && copy === start + signature && start.endsWith("Signature=");
+    const cached = { ...signer, prefix: isUsual ? start : undefined, key: undefined };
+    return claimInHeaders(head, cached, signature, dateOf(head, signer)!);
+  }
+}
+
+function claimInHeaders(head: SignedHead, signer: CachedSigner, signature: string, date: string): Claim {
+  const sessionToken = signedValue(head, signer, "x-amz-security-token");
+  return { signer, signature, date, sessionToken, lifeMs: SKEW_MS };
+}
+
+function claimInQuery(head: SignedHead): Claim {
+  const query = new URLSearchParams(head.url.slice(head.url.indexOf("?") + 1));
+  const get = (name: string): string => query.get(`X-Amz-${name}`) ?? "";
+  const signer = signerOf(get("Algorithm"), get("Credential"), get("SignedHeaders"));
+  const expires = get("Expires");
+  if (!/^\d*$/.test(expires)) throw incomplete("X-Amz-Expires must be a number of seconds.");
+  return {
+    signer: { ...signer, prefix: undefined, key: undefined },
+    signature: get("Signature"),
+    date: get("Date"),
+    sessionToken: get("Security-Token") || signedValue(head, signer, "x-amz-security-token"),
+    lifeMs: expires === "" ? SKEW_MS : Math.min(SKEW_MS, 1_000 * Number(expires)),
+  };
+}
+
+function dateOf(head: SignedHead, signer: Signer): string | undefined {
+  const date = signedValue(head, signer, "x-amz-date");
+  if (date !== undefined) return date;
+  const httpDate = signedValue(head, signer, "date");
+  const epochMs = Date.parse(httpDate ?? "");
+  return Number.isNaN(epochMs) ? httpDate : signatureDate(epochMs);
+}
+
+/** The value of a header that must be signed if it is sent (A1). */
+function signedValue({ rawHeaders }: SignedHead, signer: Signer, name: string): string | undefined {
+  const value = headerValue(rawHeaders, name);
+  if (value === undefined || signer.headerNames.includes(name)) return value;
+  throw incomplete(`'${name}' must be a 'SignedHeader' in the AWS Authorization.`);
+}
+
+function checkTime(signedMs: number, lifeMs: number, nowMs: number): void {
+  if (signedMs >= nowMs - lifeMs && signedMs <= nowMs + SKEW_MS) return;
+  const [date, now] = [signatureDate(signedMs), signatureDate(nowMs)];
+  const life = lifeMs === SKEW_MS ? "5 min." : `${lifeMs / 1_000} sec.`;
+  throw invalid(
+    signedMs < nowMs
+      ? `Signature expired: ${date} is now earlier than ${signatureDate(nowMs - lifeMs)} (${now} - ${life})`
+      : `Signature not yet current: ${date} is still later than ${signatureDate(nowMs + SKEW_MS)} (${now} + 5 min.)`,
+  );
+}

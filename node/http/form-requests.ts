@@ -1,0 +1,36 @@
+/** Requests of the IAM and STS query API, which share the DynamoDB endpoint (I5). */
+import { iamErrorXml, type IamApi } from "../../access/iam/iam-api.js";
+import type { CoveyError } from "../../core/errors.js";
+import type { Pass } from "../security/pass.js";
+import { RequestTooLarge } from "./request-body.js";
+import type { RequestHeaders } from "./request-headers.js";
+import type { Answer } from "./response.js";
+
+/** Holds the longest policy that IAM takes, percent-encoded. */
+const FORM_BYTES_MAX = 512 * 1024;
+
+export function isForm({ target, contentType = "" }: RequestHeaders): boolean {
+  return target === undefined && /^application\/x-www-form-urlencoded\s*(;|$)/i.test(contentType);
+}
+
+/** A request without a verified caller acts as the administrator. Rejects with RequestTooLarge. */
+export async function answerForm(
+  iam: Pick<IamApi, "handle">,
+  body: Buffer,
+  { requestId, pass }: { readonly requestId: string; readonly pass: Pass | undefined },
+): Promise<Answer> {
+  if (body.length > FORM_BYTES_MAX) throw new RequestTooLarge(FORM_BYTES_MAX);
+  const form = new URLSearchParams(body.toString());
+  const outcome = await iam.handle({ form, requestId, caller: pass?.caller, authorize: pass?.authorize });
+  const { service, action: name, auditParameters: parameters, errorCode } = outcome;
+  if (outcome.isChange) pass?.record({ service, name, parameters, errorCode });
+  return xmlAnswer(outcome);
+}
+
+export function formFailure(error: CoveyError, requestId: string): Answer {
+  return xmlAnswer(iamErrorXml(error, requestId));
+}
+
+function xmlAnswer({ status, xml }: { readonly status: number; readonly xml: string }): Answer {
+  return { status, contentType: "text/xml", body: Buffer.from(xml), headers: [] };
+}

@@ -1,0 +1,238 @@
+/**
+ * The one gate of the DynamoDB endpoint, gRPC and the admin port (P2): who sends a request, and what they may do. A request
+ * passes in two steps, `check` for its head and `admit` for its body, so that the body of a stranger is never collected.
+ */
+import type { AuditEvent, AuditLog } from "../../access/audit-log.js";
+import type { Need } from "../../access/need.js";
+import { refusalOf } from "../../access/policies/authorizer.js";
+import type { AccessKey, AccessKeys, Caller } from "../../access/principal.js";
+import { scopeOf } from "../../access/signatures/client-scope.js";
+import { FailureCounts } from "../../access/signatures/failure-counts.js";
+import { identitiesUnavailable, SharedRefresh } from "../../access/signatures/shared-refresh.js";
+import { Verifier, type Claim, type SignedHead } from "../../access/signatures/verifier.js";
+import type { Clock } from "../../core/clock.js";
+import { CoveyError, isPassing, type ErrorCode } from "../../core/errors.js";
+import type { Logger } from "../logging.js";
+import type { Change, Pass } from "./pass.js";
+
+/** The setting `auth` (D3). */
+export type Authentication = "verify" | "warn" | "any" | "none";
+
+export interface GateOptions {
+  /** With `any` and `none` the gate only keeps the audit log. */
+  readonly authentication: Authentication;
+  /** Absent: the node has no cluster secret, and no key is valid. */
+  readonly keys: (AccessKeys & { readonly isAttached: boolean; refresh(): Promise<unknown> }) | undefined;
+  readonly audit: AuditLog | undefined;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+/** A socket will do. The same object for all requests on it. */
+export interface Connection {
+  readonly remoteAddress?: string | undefined;
+  readonly encrypted?: boolean | undefined;
+}
+
+export interface GateRequest extends SignedHead {
+  readonly connection: Connection;
+  /** What is asked for, for logs. Short. */
+  readonly name: string;
+  readonly requestId?: string | undefined;
+}
+
+/** Other ids are neither looked for at other nodes nor logged: they may be a secret in the wrong field. */
+const ACCESS_KEY_ID = /^A[KS]IA[A-Z0-9]{8,32}$/;
+const WARNINGS_MAX = 10_000;
+const MESSAGE_LENGTH_MAX = 2_048;
+
+export class Gate {
+  readonly counts = {
+    verified: 0,
+    /** Or, with `warn`, served although they would be. */
+    refused: new Map<ErrorCode, number>(),
+    connectionsClosed: 0,
+    refreshes: 0,
+  };
+  readonly #options: GateOptions;
+  readonly #verifier = new Verifier();
+  readonly #failures = new FailureCounts();
+  readonly #refresh: SharedRefresh;
+  readonly #authenticated = new WeakSet<Connection>();
+  readonly #flooding = new WeakSet<Connection>();
+  readonly #warned = new Set<string>();
+  readonly #isEnforcing: boolean;
+
+  constructor(options: GateOptions) {
+    this.#options = options;
+    this.#isEnforcing = options.authentication === "verify";
+    this.#refresh = new SharedRefresh(async () => {
+      this.counts.refreshes++;
+      await options.keys?.refresh();
+    }, options.clock);
+  }
+
+  /** Judges the head; the result is for `admit`. Waits only for an unknown key (A7). Throws or rejects with CoveyError. */
+  check(request: GateRequest): Claim | undefined | Promise<Claim | undefined> {
+    const { authentication, keys, clock } = this.#options;
+    if (authentication === "any" || authentication === "none") return undefined;
+    let claim: Claim | undefined;
+    try {
+      claim = this.#verifier.claimOf(request, clock.wallMs());
+      if (this.#find(claim) !== undefined) return claim;
+      if (keys?.isAttached !== true) throw identitiesUnavailable();
+      // With `warn`, clients that have no real key yet must not become slow.
+      if (!this.#isEnforcing || !ACCESS_KEY_ID.test(claim.signer.accessKeyId)) throw unrecognized();
+      return this.#checkAfterRefresh(request, claim);
+    } catch (error) {
+      this.#refuseSignature(request, claim, error);
+      return undefined;
+    }
+  }
+
+  /** `body` is as sent. Throws CoveyError. */
+  admit(request: GateRequest, claim: Claim | undefined, body: Uint8Array): Pass {
+    if (claim === undefined) return this.#anonymousPass(request);
+    try {
+      const key = this.#find(claim);
+      if (key === undefined) throw unrecognized();
+      if (this.#isExpired(key))
+        throw new CoveyError(
+          "ExpiredTokenException",
+          "The security token included in the request is expired",
+        );
+      this.#verifier.verify(request, body, claim, key.secretAccessKey);
+      this.#authenticated.add(request.connection);
+      this.counts.verified++;
+      return this.#pass(request, claim, key);
+    } catch (error) {
+      this.#refuseSignature(request, claim, error);
+      return this.#anonymousPass(request);
+    }
+  }
+
+  /** Whether the connection is to be closed after the refusal that it is getting (W3). */
+  mustClose(connection: Connection): boolean {
+    return this.#flooding.has(connection);
+  }
+
+  async #checkAfterRefresh(request: GateRequest, claim: Claim): Promise<Claim> {
+    try {
+      await this.#refresh.next();
+      if (this.#find(claim) === undefined) throw unrecognized();
+    } catch (error) {
+      this.#refuseSignature(request, claim, error);
+    }
+    return claim;
+  }
+
+  #find({ signer, sessionToken }: Claim): AccessKey | undefined {
+    return this.#options.keys?.find(signer.accessKeyId, sessionToken);
+  }
+
+  #isExpired({ expiresAtMs }: AccessKey): boolean {
+    return expiresAtMs !== undefined && this.#options.clock.wallMs() >= expiresAtMs;
+  }
+
+  #pass(request: GateRequest, claim: Claim, { principal }: AccessKey): Pass {
+    let caller: Caller = {
+      principal,
+      accessKeyId: claim.signer.accessKeyId,
+      sourceIp: addressOf(request.connection),
+      isSecureTransport: request.connection.encrypted === true,
+    };
+    let wasAllowed = false;
+    return {
+      caller,
+      scope: scopeOf(principal),
+      authorize: (need) => {
+        this.#authorize(request, caller, need);
+        wasAllowed = true;
+      },
+      renew: () => {
+        const key = this.#find(claim);
+        if (key === undefined || this.#isExpired(key)) return !this.#isEnforcing;
+        if (key.principal !== caller.principal) caller = { ...caller, principal: key.principal };
+        return true;
+      },
+      record: (change) => {
+        // Principals without rights must not be able to fill the disk.
+        if (change.errorCode === undefined || wasAllowed) this.#record(request, change, caller);
+      },
+    };
+  }
+
+  #anonymousPass(request: GateRequest): Pass {
+    if (this.#isEnforcing) throw new Error("a request was admitted without a check of its head");
+    const sourceIp = addressOf(request.connection);
+    return { renew: () => true, record: (change) => this.#record(request, change, { sourceIp }) };
+  }
+
+  #record({ requestId }: GateRequest, change: Change, caller: Partial<Caller>): void {
+    // It is in the log as a refusal.
+    if (change.errorCode?.startsWith("AccessDenied") === true) return;
+    this.#options.audit?.changed({ ...change, ...caller, requestId });
+  }
+
+  #authorize({ requestId }: GateRequest, caller: Caller, need: Need): void {
+    const message = refusalOf(caller, need, this.#options.clock.wallMs());
+    if (message === undefined) return;
+    const [service = "", name = ""] = need.action.split(":");
+    const errorMessage = message.slice(0, MESSAGE_LENGTH_MAX);
+    this.#refuse(new CoveyError("AccessDeniedException", message), {
+      service,
+      name,
+      ...caller,
+      requestId,
+      errorMessage,
+    });
+  }
+
+  /** The error's message stays out of logs: some quote the signature. */
+  #refuseSignature(request: GateRequest, claim: Claim | undefined, error: unknown): void {
+    if (!(error instanceof CoveyError)) throw error;
+    const { connection, services, name, requestId } = request;
+    const sourceIp = addressOf(connection);
+    const isFlood =
+      this.#isEnforcing &&
+      !isPassing(error) &&
+      this.#failures.add(sourceIp, this.#options.clock.monotonicMs());
+    // Behind a load balancer, clients share their address with strangers, and even their connections.
+    if (isFlood && !this.#authenticated.has(connection) && !this.#flooding.has(connection)) {
+      this.#flooding.add(connection);
+      this.counts.connectionsClosed++;
+    }
+    const accessKeyId = ACCESS_KEY_ID.exec(claim?.signer.accessKeyId ?? "")?.[0];
+    this.#refuse(error, { service: services[0]!, name, sourceIp, accessKeyId, requestId });
+  }
+
+  /** Throws the error, except with `warn` (D3). */
+  #refuse(error: CoveyError, event: AuditEvent): void {
+    const { audit, logger } = this.#options;
+    const { code } = error;
+    this.counts.refused.set(code, (this.counts.refused.get(code) ?? 0) + 1);
+    audit?.refused({ ...event, errorCode: code, wasServed: this.#isEnforcing ? undefined : true });
+    if (this.#isEnforcing) throw error;
+    const principal = event.principal?.arn ?? event.accessKeyId ?? event.sourceIp;
+    const action = `${event.service}:${event.name}`;
+    const kind = [principal, action].join(" ");
+    if (this.#warned.has(kind) || this.#warned.size >= WARNINGS_MAX) return;
+    this.#warned.add(kind);
+    logger.warn(
+      { principal, action, code, sourceIp: event.sourceIp, reason: event.errorMessage },
+      "request would be refused",
+    );
+  }
+}
+
+function unrecognized(): CoveyError {
+  return new CoveyError(
+    "UnrecognizedClientException",
+    "The security token included in the request is invalid.",
+  );
+}
+
+/** A listener on `::` sees IPv4 clients as `::ffff:192.0.2.1`. */
+function addressOf({ remoteAddress = "" }: Connection): string {
+  return remoteAddress.startsWith("::ffff:") ? remoteAddress.slice("::ffff:".length) : remoteAddress;
+}

@@ -1,0 +1,205 @@
+/**
+ * The gate on the gRPC port (A6). It stands before every method of the server, and no message of a call is read before its
+ * signature is verified. A method that is not listed here is refused.
+ */
+import {
+  ServerInterceptingCall,
+  status,
+  type Metadata,
+  type ServerInterceptingCallInterface,
+  type ServerInterceptor,
+} from "@grpc/grpc-js";
+import type { ServerHttp2Stream } from "node:http2";
+import type { Clock } from "../../core/clock.js";
+import { CoveyError } from "../../core/errors.js";
+import {
+  clusterService,
+  databaseService,
+  OPERATION_ID_METADATA,
+  SIGNING_SERVICE,
+  storesService,
+} from "../../proto/services.js";
+import { errorOfAttempt } from "../attempt.js";
+import { serviceError } from "../grpc/status.js";
+import type { Logger } from "../logging.js";
+import type { Connection, Gate, GateRequest } from "./gate.js";
+import { passEnded, type Pass } from "./pass.js";
+
+interface Rule {
+  /** Absent: any principal may open the call. */
+  readonly action?: string;
+  readonly isChange?: boolean;
+}
+
+const READ: Rule = { action: "covey:Read" };
+const PLAN: Rule = { action: "covey:ChangeTopology" };
+const CHANGE: Rule = { ...PLAN, isChange: true };
+
+const RULES: ReadonlyMap<string, Rule> = new Map([
+  // Their operations declare what they need.
+  ...Object.values(databaseService).map(({ path }): [string, Rule] => [path, {}]),
+  // Every client routes by it.
+  [clusterService.GetTopology.path, {}],
+  [clusterService.GetStatus.path, READ],
+  [clusterService.GetTopologyProgress.path, READ],
+  [clusterService.PlanTopology.path, PLAN],
+  [clusterService.PlanUnsafeRecovery.path, PLAN],
+  [clusterService.CommitTopology.path, CHANGE],
+  [clusterService.CancelTopology.path, CHANGE],
+  [clusterService.CommitUnsafeRecovery.path, CHANGE],
+]);
+
+/** Nodes identify themselves by their certificates (C2). */
+const PEER_METHODS: ReadonlySet<string> = new Set([
+  "/covey.peer.v1.Peer/Exchange",
+  "/covey.peer.v1.Peer/Bulk",
+  storesService.Compare.path,
+]);
+
+const SERVICES = [SIGNING_SERVICE];
+const NO_BODY = new Uint8Array(0);
+/** How often an idle stream's credentials are looked up. */
+const RENEWAL_MS = 1_000;
+
+const passes = new WeakMap<Metadata, Pass>();
+
+/** Undefined if the server has no gate. */
+export function passOf(call: { readonly metadata: Metadata }): Pass | undefined {
+  return passes.get(call.metadata);
+}
+
+export interface GrpcGateOptions {
+  readonly gate: Gate;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+/** Must be the server's first interceptor. */
+export function gateInterceptor(options: GrpcGateOptions): ServerInterceptor {
+  return ({ path, responseStream }, call) =>
+    // The library needs no more than the interface, and peers' frames are spared a layer.
+    PEER_METHODS.has(path)
+      ? (call as ServerInterceptingCall)
+      : new GatedCall(path, call, options).intercept(responseStream);
+}
+
+class GatedCall {
+  readonly #path: string;
+  readonly #name: string;
+  readonly #call: ServerInterceptingCallInterface;
+  readonly #stream: ServerHttp2Stream;
+  readonly #options: GrpcGateOptions;
+  #pass: Pass | undefined;
+  /** The request for a change, until its outcome is recorded. */
+  #change: unknown;
+
+  constructor(path: string, call: ServerInterceptingCallInterface, options: GrpcGateOptions) {
+    this.#path = path;
+    this.#name = path.slice(path.lastIndexOf("/") + 1);
+    this.#call = call;
+    this.#options = options;
+    // The library offers no other way to close a stream or connection that its client keeps open.
+    const { stream } = call as { stream?: ServerHttp2Stream };
+    if (stream === undefined) throw new Error("grpc-js no longer exposes the HTTP/2 stream of a call");
+    this.#stream = stream;
+  }
+
+  intercept(isStream: boolean): ServerInterceptingCall {
+    const isChange = RULES.get(this.#path)?.isChange === true;
+    return new ServerInterceptingCall(this.#call, {
+      start: (start) =>
+        start({
+          onReceiveMetadata: (metadata, next) => {
+            this.#admit(metadata).then(
+              (pass) => {
+                if (this.#stream.closed || this.#stream.destroyed || this.#stream.headersSent) return;
+                this.#pass = pass;
+                passes.set(metadata, pass);
+                if (isStream) this.#endWith(pass);
+                next(metadata);
+              },
+              (error: unknown) => this.#refuse(error, metadata),
+            );
+          },
+          onReceiveMessage: (message, next) => {
+            if (isChange) this.#change ??= message;
+            next(message);
+          },
+        }),
+      // No status follows if the client has gone.
+      sendMessage: (message, next) => {
+        this.#record(undefined);
+        next(message);
+      },
+      sendStatus: (outcome, next) => {
+        this.#record(status[outcome.code]);
+        next(outcome);
+      },
+    });
+  }
+
+  async #admit(metadata: Metadata): Promise<Pass> {
+    const { gate } = this.#options;
+    const rawHeaders = ["host", this.#call.getHost()];
+    for (const [name, values] of Object.entries(metadata.toJSON()))
+      if (name !== "host") rawHeaders.push(name, values.join(","));
+    const socket = this.#stream.session?.socket;
+    const connection = connectionOf(socket ?? {});
+    const request: GateRequest = {
+      method: "POST",
+      url: this.#path,
+      rawHeaders,
+      services: SERVICES,
+      connection,
+      name: this.#name,
+    };
+    const pass = gate.admit(request, await gate.check(request), NO_BODY);
+    const rule = RULES.get(this.#path);
+    if (rule === undefined) throw new CoveyError("AccessDeniedException", `nobody may call ${this.#path}`);
+    if (rule.action !== undefined) pass.authorize?.({ action: rule.action, resource: "*" });
+    return pass;
+  }
+
+  #refuse(thrown: unknown, metadata: Metadata): void {
+    const { gate, logger } = this.#options;
+    const isBug = !(thrown instanceof CoveyError);
+    if (isBug) logger.error({ err: thrown, path: this.#path }, "unhandled error in request");
+    const error = isBug
+      ? new CoveyError("InternalServerError", "the request failed because of an internal error")
+      : thrown;
+    const { session, headersSent } = this.#stream;
+    const operationId = metadata.get(OPERATION_ID_METADATA)[0]?.toString();
+    if (!headersSent)
+      this.#call.sendStatus(
+        serviceError(errorOfAttempt({ operation: this.#name, operationId, retry: true }, error)),
+      );
+    // A call that stays open would hold one of the clients' places (grpc-connections.ts).
+    this.#stream.close();
+    if (session?.destroyed === false && gate.mustClose(connectionOf(session.socket))) session.close();
+  }
+
+  #endWith(pass: Pass): void {
+    let hasEnded = false;
+    const stop = this.#options.clock.every(RENEWAL_MS, () => {
+      if (hasEnded) return void this.#stream.destroy();
+      hasEnded = !pass.renew();
+      if (hasEnded) this.#call.sendStatus(serviceError(passEnded()));
+    });
+    this.#stream.once("close", stop);
+  }
+
+  #record(errorCode: string | undefined): void {
+    if (this.#change === undefined) return;
+    this.#pass?.record({ service: "covey", name: this.#name, parameters: this.#change, errorCode });
+    this.#change = undefined;
+  }
+}
+
+const connections = new WeakMap<Connection, Connection>();
+
+/** A copy, made once: the socket of an HTTP/2 session throws when it is read after the session has ended. */
+function connectionOf(socket: Connection): Connection {
+  if (!connections.has(socket))
+    connections.set(socket, { remoteAddress: socket.remoteAddress, encrypted: socket.encrypted });
+  return connections.get(socket)!;
+}

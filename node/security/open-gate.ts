@@ -1,0 +1,60 @@
+/** Builds a node's gate, with its audit log and metrics. */
+import type { Registry } from "prom-client";
+import { AuditLog } from "../../access/audit-log.js";
+import type { NodeContext } from "../composition/node-context.js";
+import { figuresOf, type Sample } from "../metrics/figures.js";
+import { AuditFile } from "./audit-file.js";
+import { Gate, type Authentication } from "./gate.js";
+
+/** There is no gate if there is nothing to verify and nothing to record. Rejects with StartError. */
+export async function openGate(
+  { config, clock, logger, identities }: NodeContext,
+  registry: Registry,
+): Promise<{ readonly gate: Gate | undefined; readonly close: () => Promise<void> }> {
+  const { auth, auditLogFile } = config;
+  const file = auditLogFile === undefined ? undefined : await AuditFile.open(auditLogFile, logger);
+  const audit = file && new AuditLog(clock, (line) => file.write(line));
+  const gate = new Gate({ authentication: auth, keys: identities, audit, clock, logger });
+
+  const { counts } = gate;
+  const refusedWith = (mode: Authentication) => (): Sample[] =>
+    auth === mode ? Array.from(counts.refused, ([code, value]) => ({ labels: { code }, value })) : [];
+  const counter = figuresOf(registry, "counter");
+  counter(
+    "covey_auth_verified_total",
+    "Valid signatures of requests and gRPC streams.",
+    () => counts.verified,
+  );
+  counter(
+    "covey_auth_refused_total",
+    "Refusals because of a signature or a policy, by error code.",
+    refusedWith("verify"),
+  );
+  counter(
+    "covey_auth_would_refuse_total",
+    "Refusals that were not enforced because auth is warn, by error code.",
+    refusedWith("warn"),
+  );
+  counter(
+    "covey_auth_connections_closed_total",
+    "Connections closed because too many signatures from their address failed.",
+    () => counts.connectionsClosed,
+  );
+  counter(
+    "covey_auth_refreshes_total",
+    "Times that identities were read again because an access key was unknown.",
+    () => counts.refreshes,
+  );
+  counter(
+    "covey_audit_lines_lost_total",
+    "Lines that could not be written to the audit log.",
+    () => file?.linesLost ?? 0,
+  );
+
+  const isIdle = (auth === "any" || auth === "none") && audit === undefined;
+  const close = async (): Promise<void> => {
+    audit?.stop();
+    await file?.flush();
+  };
+  return { gate: isIdle ? undefined : gate, close };
+}

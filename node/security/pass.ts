@@ -1,0 +1,66 @@
+/** What the gate gives a request, or a gRPC stream, that it has let in. */
+import type { AuditEvent } from "../../access/audit-log.js";
+import type { Authorize } from "../../access/need.js";
+import type { Caller } from "../../access/principal.js";
+import { CoveyError } from "../../core/errors.js";
+
+export type Change = Pick<AuditEvent, "service" | "name" | "parameters" | "errorCode">;
+
+/** Caller, scope and `authorize` are absent if no signature was verified, which `auth = "verify"` rules out. */
+export interface Pass {
+  readonly caller?: Caller;
+  /** Of its operation ids and transaction tokens (A5). */
+  readonly scope?: string;
+  readonly authorize?: Authorize;
+  /** For streams: takes up changed policies. False when the access key or session has ended (A6). */
+  renew(): boolean;
+  /** Adds a change, or a failed attempt at one, to the audit log. */
+  record(change: Change): void;
+}
+
+/** Clients repeat the call on a new stream, whose opening either succeeds with new credentials or tells what is wrong. */
+export function passEnded(): CoveyError {
+  return new CoveyError("ServiceUnavailable", "the credentials that opened this stream are no longer valid");
+}
+
+const TABLE_CHANGES: ReadonlySet<string> = new Set([
+  "CreateTable",
+  "UpdateTable",
+  "DeleteTable",
+  "UpdateTimeToLive",
+  "TagResource",
+  "UntagResource",
+  "PutResourcePolicy",
+  "DeleteResourcePolicy",
+]);
+const TEXT_LENGTH_MAX = 1_024;
+const MEMBERS_MAX = 24;
+
+/** Returns `answer`. If the operation changes a table, its outcome is recorded (W4). `input` is not validated yet. */
+export function audited<Answer>(
+  pass: Pass | undefined,
+  operation: string,
+  input: unknown,
+  answer: Promise<Answer>,
+): Promise<Answer> {
+  if (pass === undefined || !TABLE_CHANGES.has(operation)) return answer;
+  const { TableName, ResourceArn, ...others } = input as Record<string, unknown>;
+  const parameters = {
+    tableName: textOf(TableName),
+    resourceArn: textOf(ResourceArn),
+    members: Object.keys(others)
+      .filter((name) => /^\w{1,64}$/.test(name))
+      .slice(0, MEMBERS_MAX),
+  };
+  const record = (errorCode?: string): void =>
+    pass.record({ service: "dynamodb", name: operation, parameters, errorCode });
+  answer.then(
+    () => record(),
+    (error: unknown) => record(error instanceof CoveyError ? error.code : "InternalServerError"),
+  );
+  return answer;
+}
+
+function textOf(value: unknown): string | undefined {
+  return typeof value === "string" ? value.slice(0, TEXT_LENGTH_MAX) : undefined;
+}
