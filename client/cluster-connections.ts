@@ -9,6 +9,8 @@ import type { NodeId } from "../core/ids.js";
 import { shuffle, type Random } from "../core/random.js";
 import { covey } from "../proto/generated/covey.js";
 import { clusterService } from "../proto/services.js";
+import type { CredentialsSource } from "./call-signer.js";
+import { isAccessRefusal } from "./errors.js";
 import { NodeConnection } from "./node-connection.js";
 import { RouteTable, type Topology } from "./route-table.js";
 import { Session } from "./session.js";
@@ -17,6 +19,8 @@ export interface ClusterConnectionsOptions {
   /** Addresses to begin with, "host:port"; any node of the cluster. At least one. */
   readonly endpoints: readonly string[];
   readonly credentials: ChannelCredentials;
+  /** Absent: calls are not signed. */
+  readonly signWith?: CredentialsSource | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly connectTimeoutMs: number;
@@ -130,11 +134,11 @@ export class ClusterConnections {
         this.#dropForeign();
         return;
       } catch (error) {
-        cause = error;
+        if (!isAccessRefusal(cause)) cause = error;
       }
     }
     if (this.#closed) throw new CoveyError("ServiceUnavailable", "the client is closed", { cause });
-    throw this.unanswered(cause);
+    throw isAccessRefusal(cause) ? cause : this.unanswered(cause);
   }
 
   /** Nodes that are well first, in random order, so that many clients do not all ask one. */

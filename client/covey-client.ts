@@ -10,6 +10,7 @@
 import type { Clock } from "../core/clock.js";
 import type { Random } from "../core/random.js";
 import { newId, SystemClock, systemRandom } from "../core/system.js";
+import type { CredentialsSource } from "./call-signer.js";
 import { ClusterConnections } from "./cluster-connections.js";
 import { Dispatcher } from "./dispatcher.js";
 import type { NativeValue } from "./marshalling.js";
@@ -37,6 +38,8 @@ export interface CoveyClientOptions {
    * sooner, and repeats more for nothing when nodes are merely slow.
    */
   readonly attemptTimeoutMs?: number;
+  /** An access key, or a function that provides one, such as those of the AWS SDK. Default: calls are not signed. */
+  readonly credentials?: CredentialsSource | undefined;
   readonly retryPolicy?: RetryPolicy;
   /** Requests that wait or are in flight; further ones are refused with ThrottlingException. Default 10,000. */
   readonly requestsInFlightMax?: number;
@@ -71,6 +74,7 @@ export class CoveyClient {
       credentials: channelCredentialsOf(options.tls),
       clock,
       random,
+      signWith: options.credentials,
       connectTimeoutMs: attemptTimeoutMs,
       callsInFlightMax: options.callsInFlightMax ?? 512,
     });

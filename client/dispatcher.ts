@@ -7,7 +7,7 @@ import { CoveyError, refusalOfRetry, throttled } from "../core/errors.js";
 import type { NodeId } from "../core/ids.js";
 import type { Random } from "../core/random.js";
 import type { ClusterConnections } from "./cluster-connections.js";
-import { UnknownOutcomeError } from "./errors.js";
+import { isAccessRefusal, UnknownOutcomeError } from "./errors.js";
 import { retryDelayMs, type RetryPolicy } from "./retry-policy.js";
 
 export interface DispatcherOptions {
@@ -135,7 +135,9 @@ function finalError(request: DispatchRequest, last: CoveyError, doubt: CoveyErro
   // But of a transaction only a cancellation rules out that an earlier attempt commits (T11, T12).
   const leavesDoubt =
     doubt !== undefined && request.isTransaction && last.code !== "TransactionCanceledException";
-  if (isAnswer && !leavesDoubt) return last;
+  // Nor does an attempt that was not let in say what became of an earlier one.
+  const wasKeptOut = doubt !== undefined && isAccessRefusal(last);
+  if (isAnswer && !leavesDoubt && !wasKeptOut) return last;
   if (!doubt) {
     // Of what an earlier call with the same operation id did, the refusal of this one says nothing (R11).
     const refusal = request.retry ? refusalOfRetry(last) : last;

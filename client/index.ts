@@ -1,5 +1,7 @@
 /** The public face of the client library. */
 export { CoveyError, type ErrorCode, type Outcome } from "../core/errors.js";
+export type { Credentials } from "../core/signature.js";
+export type { CredentialsSource } from "./call-signer.js";
 export { CoveyClient, type CoveyClientOptions } from "./covey-client.js";
 export { DecimalNumber } from "./decimal-number.js";
 export {

@@ -10,6 +10,7 @@ import {
   type ChannelCredentials,
   type ChannelOptions,
   type ClientDuplexStream,
+  type Metadata,
   type ServiceError,
 } from "@grpc/grpc-js";
 import type { Clock } from "../core/clock.js";
@@ -17,7 +18,8 @@ import { CoveyError } from "../core/errors.js";
 import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
 import type { covey } from "../proto/generated/covey.js";
 import { MESSAGE_BYTES_MAX, pipelineMethod, type Method } from "../proto/services.js";
-import { errorFromMessage, errorFromStatus } from "./errors.js";
+import { signCall, type CredentialsSource } from "./call-signer.js";
+import { errorFromMessage, errorFromStatus, isAccessRefusal } from "./errors.js";
 import type { Written } from "./session.js";
 
 type Stream = ClientDuplexStream<covey.v1.PipelineRequest.$Properties, covey.v1.PipelineResponse.$Properties>;
@@ -39,6 +41,8 @@ export interface ConnectionCall {
 export interface ConnectionOptions {
   readonly address: string;
   readonly credentials: ChannelCredentials;
+  /** Absent: calls are not signed. */
+  readonly signWith?: CredentialsSource | undefined;
   readonly clock: Clock;
   /** How long it may take to connect, in milliseconds. */
   readonly connectTimeoutMs: number;
@@ -112,10 +116,7 @@ export class NodeConnection {
   /** Resolves to the answer's body. Rejects with CoveyError. */
   call(call: ConnectionCall): Promise<Uint8Array> {
     return new Promise((resolve, reject) => {
-      if (this.#closed) {
-        reject(new CoveyError("ServiceUnavailable", `the connection to ${this.address} is closed`));
-        return;
-      }
+      this.#requireOpen();
       const id = this.#nextId++;
       const cancelTimer = this.#options.clock.after(call.timeoutMs, () => this.#onTimeout(id));
       this.#queue.set(id, { call, resolve, reject, cancelTimer });
@@ -124,18 +125,21 @@ export class NodeConnection {
   }
 
   /** A unary call beside the pipeline. Rejects with CoveyError. */
-  callUnary<Request, Response>(
+  async callUnary<Request, Response>(
     method: Method<Request, Response>,
     request: Request,
     timeoutMs: number,
   ): Promise<Response> {
-    return new Promise((resolve, reject) => {
+    const metadata = await this.#sign(method.path);
+    this.#requireOpen();
+    return await new Promise((resolve, reject) => {
       this.#client.makeUnaryRequest(
         method.path,
         (message: Request) => method.requestSerialize(message),
         (bytes: Buffer) => method.responseDeserialize(bytes),
         request,
-        { deadline: this.#options.clock.wallMs() + timeoutMs },
+        metadata,
+        { ...this.#signedHost, deadline: this.#options.clock.wallMs() + timeoutMs },
         (error: ServiceError | null, response?: Response) =>
           error ? reject(errorFromStatus(error, true)) : resolve(response!),
       );
@@ -150,13 +154,17 @@ export class NodeConnection {
     request: Request,
     signal?: AbortSignal,
   ): AsyncGenerator<Response, void> {
+    const metadata = await this.#sign(method.path);
     // It tells nobody any more that it is aborted.
     if (signal?.aborted === true) return;
+    this.#requireOpen();
     const call = this.#client.makeServerStreamRequest(
       method.path,
       (message: Request) => method.requestSerialize(message),
       (bytes: Buffer) => method.responseDeserialize(bytes),
       request,
+      metadata,
+      this.#signedHost,
     );
     const cancel = (): void => call.cancel();
     this.#streamCalls.add(cancel);
@@ -185,6 +193,20 @@ export class NodeConnection {
     this.#client.close();
   }
 
+  #requireOpen(): void {
+    if (this.#closed)
+      throw new CoveyError("ServiceUnavailable", `the connection to ${this.address} is closed`);
+  }
+
+  #sign(path: string): Promise<Metadata> {
+    return signCall(this.#options.signWith, { host: this.address, path }, this.#options.clock);
+  }
+
+  /** The call option that makes `:authority` what was signed. */
+  get #signedHost(): { host?: string } {
+    return this.#options.signWith === undefined ? {} : { host: this.address };
+  }
+
   #scheduleFlush(): void {
     if (this.#flushScheduled) return;
     this.#flushScheduled = true;
@@ -201,16 +223,17 @@ export class NodeConnection {
     this.#connecting = true;
     const deadline = this.#options.clock.wallMs() + this.#options.connectTimeoutMs;
     const channel = this.#client.getChannel();
-    const settle = (error?: Error): void => {
+    const settle = (outcome: Error | Metadata): void => {
       this.#connecting = false;
       if (this.#closed) return;
-      if (error) this.#onDown(error);
-      else this.#open();
+      if (outcome instanceof CoveyError) this.#failAll(outcome);
+      else if (outcome instanceof Error) this.#onDown(outcome);
+      else this.#open(outcome);
     };
     const look = (): void => {
       if (this.#closed) return;
       const state = channel.getConnectivityState(true);
-      if (state === connectivityState.READY) settle();
+      if (state === connectivityState.READY) this.#sign(pipelineMethod.path).then(settle, settle);
       // The library goes on trying, and calls would wait for that; those that wait here are better off at another node.
       else if (state === connectivityState.TRANSIENT_FAILURE) settle(new Error("no connection established"));
       else channel.watchConnectivityState(state, deadline, (error) => (error ? settle(error) : look()));
@@ -218,11 +241,13 @@ export class NodeConnection {
     look();
   }
 
-  #open(): void {
+  #open(metadata: Metadata): void {
     const stream: Stream = this.#client.makeBidiStreamRequest(
       pipelineMethod.path,
       (frame: covey.v1.PipelineRequest.$Properties) => pipelineMethod.requestSerialize(frame),
       (bytes: Buffer) => pipelineMethod.responseDeserialize(bytes),
+      metadata,
+      this.#signedHost,
     );
     this.#stream = stream;
     this.#writable = true;
@@ -301,7 +326,10 @@ export class NodeConnection {
   #onStreamEnd(stream: Stream, error: Error): void {
     if (this.#stream !== stream) return;
     this.#stream = undefined;
-    this.#onDown(error);
+    // A node refuses a signature before it reads any call.
+    const refusal = errorFromStatus(error as ServiceError, true);
+    if (isAccessRefusal(refusal)) this.#failAll(refusal);
+    else this.#onDown(error);
   }
 
   #onDown(error: Error): void {

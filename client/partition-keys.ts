@@ -3,12 +3,14 @@
  * was deleted and made anew with another key costs a hop until the entry is old.
  */
 import type { Clock } from "../core/clock.js";
+import { CoveyError } from "../core/errors.js";
 import type { KeyType } from "../core/items/attribute-value.js";
 import type { PartitionKey } from "./request-route.js";
 import type { Json } from "./request-shape.js";
 
 interface Entry {
-  readonly key: PartitionKey;
+  /** Undefined: the client may not describe the table. */
+  readonly key: PartitionKey | undefined;
   readonly untilMs: number;
 }
 
@@ -28,7 +30,7 @@ export class PartitionKeys {
   }
 
   /** At once when known, else by asking. Resolves to `undefined` when the cluster does not say. */
-  get(tableName: string): PartitionKey | Promise<PartitionKey | undefined> {
+  get(tableName: string): PartitionKey | undefined | Promise<PartitionKey | undefined> {
     const entry = this.#entries.get(tableName);
     if (entry && this.#clock.monotonicMs() < entry.untilMs) return entry.key;
     const asked = this.#asked.get(tableName) ?? this.#ask(tableName);
@@ -46,7 +48,9 @@ export class PartitionKeys {
       const key = partitionKeyOf(await this.#describeTable(tableName));
       if (key) this.#keep(tableName, key);
       return key;
-    } catch {
+    } catch (error) {
+      if (error instanceof CoveyError && error.code === "AccessDeniedException")
+        this.#keep(tableName, undefined);
       // The request that needs the key is sent all the same, to any node, and meets whatever is wrong itself.
       return undefined;
     } finally {
@@ -54,7 +58,7 @@ export class PartitionKeys {
     }
   }
 
-  #keep(tableName: string, key: PartitionKey): void {
+  #keep(tableName: string, key: PartitionKey | undefined): void {
     this.#entries.delete(tableName);
     this.#entries.set(tableName, { key, untilMs: this.#clock.monotonicMs() + KEEP_MS });
     if (this.#entries.size > TABLES_MAX) this.#entries.delete(this.#entries.keys().next().value!);

@@ -7,6 +7,7 @@ const END = "<!-- end of metrics -->";
 const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Node", /^covey_(build|ready|insecure)/],
   ["Requests", /^covey_(request|http|memory)/],
+  ["Signatures and audit log", /^covey_(auth|audit)_/],
   ["Tables", /^covey_(table|consumed|items|stream)/],
   ["Global indexes", /^covey_(outbox|index)/],
   ["Proposers and logs", /^covey_(elections|proposer|log|operations|quorum|clock|partitions_(leading|w))/],
