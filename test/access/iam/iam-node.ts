@@ -1,0 +1,116 @@
+/** A node's identities and IAM API in process, behind the real SDK clients. Signatures are tested elsewhere. */
+import { IAM } from "@aws-sdk/client-iam";
+import { STS } from "@aws-sdk/client-sts";
+import { IamApi, type IamResponse } from "../../../access/iam/iam-api.js";
+import { Identities } from "../../../access/identities/identities.js";
+import type { Need } from "../../../access/need.js";
+import { refusalOf } from "../../../access/policies/authorizer.js";
+import type { AccessKey, Caller } from "../../../access/principal.js";
+import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
+import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
+import { CoveyError } from "../../../core/errors.js";
+import type { SystemGroup } from "../../../replication/system-group/system-group.js";
+import { LocalSystemGroup, ManualClock } from "../../support/single-node.js";
+
+export const ARN = "arn:aws:iam::000000000000";
+export const SECRET = new ClusterSecret();
+
+export interface Key {
+  readonly AccessKeyId: string | undefined;
+  readonly SecretAccessKey?: string | undefined;
+  readonly SessionToken?: string | undefined;
+}
+
+export function allow(Action: string | string[], more: object = {}): string {
+  return JSON.stringify({
+    Version: "2012-10-17",
+    Statement: { Effect: "Allow", Action, Resource: "*", ...more },
+  });
+}
+
+export function trust(who: string, more: object = {}): string {
+  return allow("sts:AssumeRole", { Resource: undefined, Principal: { AWS: `${ARN}:${who}` }, ...more });
+}
+
+/** "ok", or status and error code. */
+export function outcome(call: Promise<unknown>): Promise<string> {
+  return call.then(
+    () => "ok",
+    (error: { $metadata: { httpStatusCode: number }; name: string }) =>
+      `${error.$metadata.httpStatusCode} ${error.name.replace(/Exception$/, "")}`,
+  );
+}
+
+export class IamNode {
+  readonly clock = new ManualClock();
+  readonly secrets = new ClusterSecrets([SECRET]);
+  readonly identities = new Identities({ secrets: this.secrets, hasAdministrator: true });
+  readonly group: SystemGroup;
+  /** As the administrator. */
+  readonly iam = this.iamAs(undefined);
+  readonly #api = new IamApi(this);
+
+  constructor(group: SystemGroup = new LocalSystemGroup()) {
+    this.group = group;
+    this.identities.attach(group);
+  }
+
+  iamAs(key: Key | undefined): IAM {
+    return new IAM(this.#config(key));
+  }
+
+  stsAs(key: Key | undefined): STS {
+    return new STS(this.#config(key));
+  }
+
+  handle(form: string | Record<string, string>, key?: Key): Promise<IamResponse> {
+    const caller = key && this.#caller(key);
+    const authorize = (need: Need): void => {
+      const refusal = caller && refusalOf(caller, need, this.clock.nowMs);
+      if (refusal !== undefined) throw new CoveyError("AccessDeniedException", refusal);
+    };
+    return this.#api.handle({ form: new URLSearchParams(form), requestId: "request", caller, authorize });
+  }
+
+  find(key: Key): AccessKey | undefined {
+    return this.identities.find(key.AccessKeyId!, key.SessionToken);
+  }
+
+  /** Which of three operations on items the key may use. */
+  permissions(key: Key): string[] {
+    return ["Get", "Put", "Delete"].filter(
+      (verb) =>
+        refusalOf(this.#caller(key), { action: `dynamodb:${verb}Item`, resource: "*" }, this.clock.nowMs) ===
+        undefined,
+    );
+  }
+
+  async createUser(UserName: string, PolicyDocument?: string): Promise<Key> {
+    await this.iam.createUser({ UserName });
+    if (PolicyDocument !== undefined)
+      await this.iam.putUserPolicy({ UserName, PolicyName: "own", PolicyDocument });
+    return (await this.iam.createAccessKey({ UserName })).AccessKey!;
+  }
+
+  async createPolicy(PolicyName: string, PolicyDocument = allow("dynamodb:GetItem")): Promise<string> {
+    return (await this.iam.createPolicy({ PolicyName, PolicyDocument })).Policy!.Arn!;
+  }
+
+  #caller(key: Key): Caller {
+    return {
+      principal: this.find(key)!.principal,
+      accessKeyId: key.AccessKeyId!,
+      sourceIp: "127.0.0.1",
+      isSecureTransport: true,
+    };
+  }
+
+  #config(key: Key | undefined) {
+    const handle = async ({ body }: { body: string }) => {
+      const { status, xml } = await this.handle(body, key);
+      return { response: { statusCode: status, headers: {}, body: Buffer.from(xml) } };
+    };
+    const credentials = { accessKeyId: "any", secretAccessKey: "any" };
+    return { region: "us-east-1", credentials, maxAttempts: 1, requestHandler: { handle } };
+  }
+}

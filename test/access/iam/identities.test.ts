@@ -1,0 +1,146 @@
+import { beforeEach, describe, expect, test } from "vitest";
+import { IamApi } from "../../../access/iam/iam-api.js";
+import { Identities } from "../../../access/identities/identities.js";
+import { administratorKey } from "../../../access/secret/administrator.js";
+import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
+import { sealerOf } from "../../../access/secret/cluster-secrets.js";
+import type { SystemGroup } from "../../../replication/system-group/system-group.js";
+import { IamNode, outcome, SECRET } from "./iam-node.js";
+
+const UserName = "alice";
+const NEXT = new ClusterSecret();
+let node: IamNode;
+
+beforeEach(() => void (node = new IamNode()));
+
+/**
+ * A copy that announces changes only when it is asked to catch up. Like a follower in the middle of a change, it already shows
+ * newer records. `afterRefresh` runs once, when the copy has just caught up.
+ */
+function lagging(group: SystemGroup, afterRefresh?: () => Promise<unknown>): SystemGroup {
+  const pending: string[] = [];
+  let listener: (keys: readonly string[]) => void;
+  let { version } = group;
+  group.onChange((keys) => pending.push(...keys));
+  const catchUp = (): void => {
+    ({ version } = group);
+    listener(pending.splice(0));
+  };
+  return {
+    get version() {
+      return version;
+    },
+    get: (key) => group.get(key),
+    list: (prefix) => group.list(prefix),
+    versionEverywhere: () => version,
+    compareAndSet: (changes) => group.compareAndSet(changes).finally(catchUp),
+    async refresh() {
+      catchUp();
+      await afterRefresh?.();
+      afterRefresh = undefined;
+    },
+    onChange(given) {
+      listener = given;
+      return () => undefined;
+    },
+  };
+}
+
+describe("through several nodes (I6)", () => {
+  const overtakenBy = (change: () => Promise<unknown>) => new IamNode(lagging(node.group, change));
+
+  test("a request sees what another node has committed", async () => {
+    const [reader, writer] = [new IamNode(lagging(node.group)), new IamNode(lagging(node.group))];
+    await node.createUser(UserName);
+    expect(await outcome(reader.iam.getUser({ UserName }))).toBe("ok");
+    expect(await outcome(writer.iam.createAccessKey({ UserName }))).toBe("ok");
+  });
+
+  test("a name is given once", async () => {
+    const { iam } = overtakenBy(() => node.createUser(UserName));
+    expect(await outcome(iam.createUser({ UserName }))).toBe("409 EntityAlreadyExists");
+  });
+
+  test("a policy is not deleted while it is being attached", async () => {
+    await node.createUser(UserName);
+    const PolicyArn = await node.createPolicy("p");
+    const { iam } = overtakenBy(() => node.iam.attachUserPolicy({ UserName, PolicyArn }));
+    expect(await outcome(iam.deletePolicy({ PolicyArn }))).toBe("409 DeleteConflict");
+  });
+
+  test("no change is lost, and a quota holds", async () => {
+    await node.createUser(UserName);
+    const arns = await Promise.all(Array.from({ length: 15 }, (_, i) => node.createPolicy(`p${i}`)));
+    const nodes = [node, new IamNode(lagging(node.group)), new IamNode(lagging(node.group))];
+    const outcomes = await Promise.all(
+      arns.map((PolicyArn, i) => outcome(nodes[i % 3]!.iam.attachUserPolicy({ UserName, PolicyArn }))),
+    );
+    const attached = (await node.iam.listAttachedUserPolicies({ UserName })).AttachedPolicies!.map(
+      ({ PolicyArn }) => PolicyArn,
+    );
+    expect(attached).toHaveLength(10);
+    expect(outcomes).toEqual(arns.map((arn) => (attached.includes(arn) ? "ok" : "409 LimitExceeded")));
+  });
+});
+
+describe("access keys", () => {
+  test("are not stored in plaintext (I1)", async () => {
+    const { AccessKeyId, SecretAccessKey } = await node.createUser(UserName);
+    const stored = Buffer.concat([
+      ...node.group.list("").map(({ value }) => value),
+      ...node.identities.wrappedKeys(),
+    ]);
+    expect([stored.includes(AccessKeyId!), stored.includes(SecretAccessKey!)]).toEqual([true, false]);
+  });
+
+  test("stay the same object while others change", async () => {
+    const key = await node.createUser(UserName);
+    const found = node.find(key);
+    await node.createUser("bob");
+    expect(node.find(key)!.principal).toBe(found!.principal);
+  });
+
+  test("outlive their secret once rewrapped (K2)", async () => {
+    const key = await node.createUser(UserName);
+    node.secrets.replace([NEXT, SECRET]);
+    await node.iam.createAccessKey({ UserName });
+    expect([await node.identities.rewrap(), await node.identities.rewrap()]).toEqual([1, 0]);
+    expect(node.identities.wrappedKeys().map(sealerOf)).toEqual([NEXT.fingerprint, NEXT.fingerprint]);
+    node.secrets.replace([NEXT]);
+    expect(node.find(key)?.secretAccessKey).toBe(key.SecretAccessKey);
+  });
+
+  test("are unknown to a node until it gets their secret", async () => {
+    const behind = new IamNode(node.group);
+    node.secrets.replace([NEXT, SECRET]);
+    const key = await node.createUser(UserName);
+    expect(behind.find(key)).toBeUndefined();
+    await expect(behind.identities.rewrap()).rejects.toThrow(NEXT.fingerprint);
+    behind.secrets.replace([SECRET, NEXT]);
+    expect(behind.find(key)?.secretAccessKey).toBe(key.SecretAccessKey);
+  });
+});
+
+test("the administrator of every current secret is valid, unless disabled (I2)", () => {
+  const { secrets } = node;
+  const known = (identities: Identities) =>
+    [SECRET, NEXT].map(
+      (secret) => identities.find(administratorKey(secret).accessKeyId, undefined)?.principal.kind,
+    );
+  const identities = new Identities({ secrets, hasAdministrator: true });
+  secrets.replace([SECRET, NEXT]);
+  expect(known(identities)).toEqual(["administrator", "administrator"]);
+  secrets.replace([NEXT]);
+  expect(known(identities)).toEqual([undefined, "administrator"]);
+  expect(known(new Identities({ secrets, hasAdministrator: false }))).toEqual([undefined, undefined]);
+});
+
+test("a node that is starting asks the client to try again", async () => {
+  const api = new IamApi({
+    identities: new Identities({ secrets: node.secrets, hasAdministrator: true }),
+    clock: node.clock,
+  });
+  expect(await api.handle({ form: new URLSearchParams("Action=ListUsers"), requestId: "" })).toMatchObject({
+    status: 503,
+  });
+});

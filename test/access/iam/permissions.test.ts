@@ -1,0 +1,85 @@
+import { beforeEach, expect, test } from "vitest";
+import { ACTIONS } from "../../../access/iam/actions/index.js";
+import { allow, ARN, IamNode, outcome, trust } from "./iam-node.js";
+
+const DENIED = "403 AccessDenied";
+let node: IamNode;
+
+beforeEach(() => void (node = new IamNode()));
+
+test("every action needs its own permission, and a refusal does not tell what exists", async () => {
+  const key = await node.createUser("eve");
+  const names = { UserName: "it", GroupName: "it", RoleName: "it", PolicyName: "it", RoleSessionName: "it" };
+  const form = { ...names, PolicyArn: `${ARN}:policy/it`, RoleArn: `${ARN}:role/it` };
+  const tryAll = () =>
+    Promise.all(Array.from(ACTIONS.keys(), (Action) => node.handle({ Action, ...form }, key)));
+  const absent = await tryAll();
+  for (const { xml, service, action } of absent)
+    expect(xml).toContain(`not authorized to perform: ${service}:${action} on`);
+
+  await node.createUser("it");
+  await node.createPolicy("it");
+  await node.iam.createGroup({ GroupName: "it" });
+  await node.iam.createRole({ RoleName: "it", AssumeRolePolicyDocument: trust("root") });
+  expect(await tryAll()).toEqual(absent);
+  expect(await node.stsAs(key).getCallerIdentity({})).toMatchObject({
+    Arn: `${ARN}:user/eve`,
+    Account: "000000000000",
+  });
+});
+
+test("a user who may manage its own keys cannot touch another's", async () => {
+  const { AccessKeyId } = await node.createUser("bob");
+  const iam = node.iamAs(
+    await node.createUser("eve", allow("iam:*AccessKey", { Resource: `${ARN}:user/\${aws:username}` })),
+  );
+  expect((await iam.createAccessKey({})).AccessKey?.UserName).toBe("eve");
+  expect(await outcome(iam.createAccessKey({ UserName: "bob" }))).toBe(DENIED);
+  expect(await outcome(iam.deleteAccessKey({ AccessKeyId }))).toBe("404 NoSuchEntity");
+});
+
+test("another spelling or a new name does not get past a policy", async () => {
+  await node.iam.createUser({ UserName: "boss", Path: "/admins/" });
+  const iam = node.iamAs(
+    await node.createUser(
+      "eve",
+      allow("iam:*", { Resource: undefined, NotResource: `${ARN}:user/admins/b*` }),
+    ),
+  );
+  expect(await outcome(iam.createAccessKey({ UserName: "BOSS" }))).toBe(DENIED);
+  expect(await outcome(iam.updateUser({ UserName: "eve", NewUserName: "bea", NewPath: "/admins/" }))).toBe(
+    DENIED,
+  );
+  expect(await outcome(iam.updateUser({ UserName: "eve", NewUserName: "bea" }))).toBe("ok");
+});
+
+test("iam:PolicyARN limits what can be attached", async () => {
+  await node.createPolicy("read");
+  const Condition = { ArnNotEquals: { "iam:PolicyARN": await node.createPolicy("all", allow("*")) } };
+  const iam = node.iamAs(await node.createUser("eve", allow("iam:AttachUserPolicy", { Condition })));
+  const attach = (name: string) =>
+    outcome(iam.attachUserPolicy({ UserName: "eve", PolicyArn: `${ARN}:policy/${name}` }));
+  expect(await Promise.all(["all", "ALL", "x/all", "read"].map(attach))).toEqual([
+    DENIED,
+    "404 NoSuchEntity",
+    "404 NoSuchEntity",
+    "ok",
+  ]);
+});
+
+test("tags at creation need the permission to tag, and conditions see tags", async () => {
+  const tagged = (Value: string) => ({ UserName: Value, Tags: [{ Key: "team", Value }] });
+  const grant = (action: string, key: string) =>
+    node.iam.putUserPolicy({
+      UserName: "eve",
+      PolicyName: action,
+      PolicyDocument: allow(`iam:${action}`, { Condition: { StringEquals: { [key]: "red" } } }),
+    });
+  const iam = node.iamAs(await node.createUser("eve", allow("iam:CreateUser")));
+  await grant("TagUser", "aws:RequestTag/team");
+  await grant("GetUser", "aws:ResourceTag/team");
+  expect(await outcome(iam.createUser(tagged("blue")))).toBe(DENIED);
+  await iam.createUser(tagged("red"));
+  expect((await iam.getUser({ UserName: "red" })).User).toMatchObject(tagged("red"));
+  expect(await outcome(iam.getUser({}))).toBe(DENIED);
+});
