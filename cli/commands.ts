@@ -6,6 +6,7 @@ import { printAuthorities } from "./ca.js";
 import { withConnectionOptions, type ConnectionOptions } from "./connection.js";
 import { drain, undrain, type DrainOptions } from "./drain.js";
 import { parseDuration } from "./duration.js";
+import { addIdentityCommands } from "./identities/commands.js";
 import { changeMembers, type ChangeOptions } from "./member-change.js";
 import { showStatus } from "./status.js";
 import { CommandError, EXIT_FAILED, type Surroundings } from "./surroundings.js";
@@ -54,6 +55,7 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
     (options: { admin: string }) => report(undrain(options, surroundings)),
   );
 
+  addIdentityCommands(program, surroundings, report);
   addAutoscaleCommand(program, surroundings, report);
 }
 

@@ -8,6 +8,8 @@ export interface Surroundings {
   readonly clock: Clock;
   /** "host:port" of the admin port that a node started here would have. */
   readonly adminAddress: string;
+  /** The same of its DynamoDB endpoint. */
+  readonly httpAddress: string;
   /** Writes to standard output. */
   readonly print: (text: string) => void;
   readonly createLog: (name: string) => Log;

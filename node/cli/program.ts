@@ -44,7 +44,8 @@ export function createProgram(startNode: StartNode): Command {
   addSinkCommand(program);
   addClusterCommands(program, {
     clock: new SystemClock(),
-    adminAddress: localAdminAddress(process.env),
+    adminAddress: localAddress("admin", process.env),
+    httpAddress: localAddress("http", process.env),
     print: (text) => void process.stdout.write(text),
     confirm,
     createLog: (name) => {
@@ -56,9 +57,10 @@ export function createProgram(startNode: StartNode): Command {
 }
 
 /** Of a node that was started with the same variables, as in the same container. */
-function localAdminAddress(environment: NodeJS.ProcessEnv): string {
-  const host = environment[variableOf("adminHost")] ?? "127.0.0.1";
-  const port = environment[variableOf("adminPort")] ?? settings.shape.adminPort.parse(undefined);
+function localAddress(listener: "admin" | "http", environment: NodeJS.ProcessEnv): string {
+  const host = environment[variableOf(`${listener}Host`)] ?? "127.0.0.1";
+  const port =
+    environment[variableOf(`${listener}Port`)] ?? settings.shape[`${listener}Port`].parse(undefined);
   return `${host === "0.0.0.0" || host === "::" ? "127.0.0.1" : host}:${port}`;
 }
 

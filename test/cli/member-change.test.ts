@@ -30,6 +30,7 @@ function decommission(): Promise<void> {
   const surroundings: Surroundings = {
     clock,
     adminAddress: "",
+    httpAddress: "",
     print: (text) => void (output += text),
     createLog: () => () => undefined,
     confirm: () => Promise.resolve(true),

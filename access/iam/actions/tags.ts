@@ -51,9 +51,7 @@ export function requestedTags({ parameters }: Call, kind: Kind): Tag[] {
 }
 
 export function tagNeed(tags: readonly Tag[]): Partial<Need> {
-  return tags.length === 0
-    ? {}
-    : { requestTags: () => new Map(tags), values: { "aws:tagkeys": () => keysOf(tags) } };
+  return tags.length === 0 ? {} : { requestTags: () => new Map(tags) };
 }
 
 export function tagsView({ tags }: Entity): XmlMembers {

@@ -1,0 +1,148 @@
+/** `covey user` and `covey role`. They use the IAM and STS API on a node's DynamoDB endpoint, as the AWS CLI does (I5). */
+import type { Command } from "commander";
+import { Connection, withConnectionOptions, type ConnectionOptions } from "../connection.js";
+import { parseDuration } from "../duration.js";
+import { CommandError, type Surroundings } from "../surroundings.js";
+import { credentialLines, list, readDocument, type Kind } from "./holders.js";
+import { IamClient, textOf } from "./iam-client.js";
+import { assumeRole, createRole, deleteRole, revokeSessions, showRole } from "./roles.js";
+import { deleteUser, showUser } from "./users.js";
+
+/** As in AWS's console. */
+const REVOCATION_MARGIN_MS = 30_000;
+
+/** Adds a subcommand. `run` gets its arguments and then its options, and returns the text to print. */
+type Add = <Arguments extends unknown[]>(
+  usage: string,
+  description: string,
+  run: (iam: IamClient, ...given: Arguments) => Promise<string>,
+) => Command;
+
+export function addIdentityCommands(
+  program: Command,
+  surroundings: Surroundings,
+  report: (done: Promise<void>) => Promise<void>,
+): void {
+  const under =
+    (parent: Command): Add =>
+    (usage, description, run) => {
+      const command = parent
+        .command(usage)
+        .description(description)
+        .option(
+          "--endpoint <host:port>",
+          "DynamoDB endpoint of any node, or its URL",
+          surroundings.httpAddress,
+        );
+      return withConnectionOptions(command).action((...given) => {
+        const options = command.opts<ConnectionOptions & { endpoint: string }>();
+        const iam = new IamClient(options.endpoint, Connection.of(options));
+        return report(run(iam, ...(given as never)).then(surroundings.print));
+      });
+    };
+  addUserCommands(
+    under(program.command("user").description("manage users and their access keys")),
+    surroundings,
+  );
+  addRoleCommands(
+    under(program.command("role").description("manage roles and their sessions")),
+    surroundings,
+  );
+}
+
+function addUserCommands(add: Add, surroundings: Surroundings): void {
+  add(
+    "create <name>",
+    "create a user without keys or permissions",
+    async (iam, UserName: string) => `${textOf(await iam.call("CreateUser", { UserName }), "Arn")}\n`,
+  );
+  add("show <name>", "show its access keys, groups and policies", showUser);
+  addCommonCommands(add, "User", deleteUser, surroundings);
+  add(
+    "create-key <name>",
+    "create an access key and print it; it is never shown again",
+    async (iam, UserName: string) => credentialLines(await iam.call("CreateAccessKey", { UserName })),
+  );
+  for (const [verb, action, Status] of [
+    ["disable", "UpdateAccessKey", "Inactive"],
+    ["enable", "UpdateAccessKey", "Active"],
+    ["delete", "DeleteAccessKey", undefined],
+  ] as const) {
+    add(
+      `${verb}-key <name> <key-id>`,
+      `${verb} an access key`,
+      async (iam, UserName: string, AccessKeyId: string) => {
+        await iam.call(action, { UserName, AccessKeyId, Status });
+        return `${verb}d ${AccessKeyId}\n`;
+      },
+    );
+  }
+  add(
+    "whoami",
+    "print the ARN of the credentials in use",
+    async (iam) => `${textOf(await iam.call("GetCallerIdentity", {}, "sts"), "Arn")}\n`,
+  );
+}
+
+function addRoleCommands(add: Add, surroundings: Surroundings): void {
+  add("create <name>", "create a role without permissions", createRole)
+    .option("--trust <users...>", "users who may assume it")
+    .option("--trust-policy <file>", "its trust policy, instead of --trust")
+    .option("--max-duration <duration>", "longest session, from 1h (default) to 12h", parseDuration);
+  add("show <name>", "show its trust policy and policies", showRole);
+  addCommonCommands(add, "Role", deleteRole, surroundings);
+  add("assume <name-or-arn>", "print temporary credentials", assumeRole)
+    .option("--session-name <name>", "names the session in the audit log", "covey")
+    .option("--duration <duration>", "how long they are valid, at least 15m (default: 1h)", parseDuration)
+    .option("--policy <file>", "a session policy, which narrows the role's permissions")
+    .option("--external-id <id>", "the id that the trust policy asks for");
+  add(
+    "revoke-sessions <name>",
+    "deny everything to the sessions issued so far",
+    (iam, name: string, { margin }: { margin: number }) =>
+      revokeSessions(iam, name, surroundings.clock.wallMs() + margin),
+  ).option(
+    "--margin <duration>",
+    "and to those issued this much later, because clocks differ",
+    parseDuration,
+    REVOCATION_MARGIN_MS,
+  );
+}
+
+function addCommonCommands(
+  add: Add,
+  kind: Kind,
+  remove: (iam: IamClient, name: string) => Promise<string>,
+  { confirm }: Surroundings,
+): void {
+  const noun = kind.toLowerCase();
+  add("list", `list all ${noun}s`, (iam) => list(iam, kind));
+  add(
+    "delete <name>",
+    `delete a ${noun} with its credentials and inline policies`,
+    async (iam, name: string, { yes }: { yes?: true }) => {
+      if (yes === true || (await confirm(`Delete the ${noun} ${name}?`))) return await remove(iam, name);
+      throw new CommandError("nothing was deleted");
+    },
+  ).option("--yes", "delete without asking");
+  add(
+    "put-policy <name> <policy> <file>",
+    "add or replace an inline policy",
+    async (iam, name: string, PolicyName: string, file: string) => {
+      await iam.call(`Put${kind}Policy`, {
+        [`${kind}Name`]: name,
+        PolicyName,
+        PolicyDocument: await readDocument(file),
+      });
+      return `stored the policy ${PolicyName} of ${name}\n`;
+    },
+  );
+  add(
+    "delete-policy <name> <policy>",
+    "delete an inline policy",
+    async (iam, name: string, PolicyName: string) => {
+      await iam.call(`Delete${kind}Policy`, { [`${kind}Name`]: name, PolicyName });
+      return `deleted the policy ${PolicyName} of ${name}\n`;
+    },
+  );
+}

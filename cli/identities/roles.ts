@@ -1,0 +1,95 @@
+/** The commands of `covey role`. They return the text to print, and reject with CommandError. */
+import { arnOf } from "../../access/identities/entity.js";
+import { CommandError } from "../surroundings.js";
+import { credentialLines, deleteWithPolicies, documentOf, readDocument, showPolicies } from "./holders.js";
+import { textOf, type IamClient } from "./iam-client.js";
+
+/** The name that AWS's console gives this policy. */
+const REVOCATION_POLICY = "AWSRevokeOlderSessions";
+const DENY_ALL = { Effect: "Deny", Action: "*", Resource: "*" };
+
+export interface CreateOptions {
+  readonly trust?: readonly string[];
+  readonly trustPolicy?: string;
+  /** In milliseconds. */
+  readonly maxDuration?: number;
+}
+
+export interface AssumeOptions {
+  readonly sessionName: string;
+  /** In milliseconds. */
+  readonly duration?: number;
+  readonly policy?: string;
+  readonly externalId?: string;
+}
+
+export async function createRole(iam: IamClient, RoleName: string, options: CreateOptions): Promise<string> {
+  const xml = await iam.call("CreateRole", {
+    RoleName,
+    AssumeRolePolicyDocument: await trustPolicyOf(iam, options),
+    MaxSessionDuration: seconds(options.maxDuration),
+  });
+  return `${textOf(xml, "Arn")}\n`;
+}
+
+export async function showRole(iam: IamClient, RoleName: string): Promise<string> {
+  const xml = await iam.call("GetRole", { RoleName });
+  const policies = await showPolicies(iam, "Role", RoleName);
+  return `${textOf(xml, "Arn")}\ntrust policy: ${documentOf(xml, "AssumeRolePolicyDocument")}\n${policies}`;
+}
+
+/** `role` is a name or an ARN. */
+export async function assumeRole(iam: IamClient, role: string, options: AssumeOptions): Promise<string> {
+  const parameters = {
+    RoleArn: role.startsWith("arn:") ? role : arnOf({ kind: "Role", path: "/", name: role }),
+    RoleSessionName: options.sessionName,
+    DurationSeconds: seconds(options.duration),
+    Policy: options.policy === undefined ? undefined : await readDocument(options.policy),
+    ExternalId: options.externalId,
+  };
+  return credentialLines(await iam.call("AssumeRole", parameters, "sts"));
+}
+
+/** `beforeMs` is since the epoch. */
+export async function revokeSessions(iam: IamClient, role: string, beforeMs: number): Promise<string> {
+  const before = new Date(beforeMs).toISOString();
+  await putRevocation(iam, role, {
+    ...DENY_ALL,
+    Condition: { DateLessThan: { "aws:TokenIssueTime": before } },
+  });
+  return `revoked the sessions of ${role} issued before ${before}\n`;
+}
+
+/** Sessions are revoked first: removing a policy that denies would let them do more. */
+export async function deleteRole(iam: IamClient, role: string): Promise<string> {
+  await putRevocation(iam, role, DENY_ALL);
+  return await deleteWithPolicies(iam, "Role", role, REVOCATION_POLICY);
+}
+
+async function putRevocation(iam: IamClient, RoleName: string, statement: object): Promise<void> {
+  await iam.call("PutRolePolicy", {
+    RoleName,
+    PolicyName: REVOCATION_POLICY,
+    PolicyDocument: policyOf(statement),
+  });
+}
+
+async function trustPolicyOf(iam: IamClient, { trust, trustPolicy }: CreateOptions): Promise<string> {
+  if ((trust === undefined) === (trustPolicy === undefined))
+    throw new CommandError("give either --trust or --trust-policy");
+  if (trustPolicy !== undefined) return await readDocument(trustPolicy);
+  const users = await Promise.all(trust!.map((UserName) => iam.call("GetUser", { UserName })));
+  return policyOf({
+    Effect: "Allow",
+    Principal: { AWS: users.map((xml) => textOf(xml, "Arn")) },
+    Action: "sts:AssumeRole",
+  });
+}
+
+function policyOf(statement: object): string {
+  return JSON.stringify({ Version: "2012-10-17", Statement: [statement] });
+}
+
+function seconds(ms: number | undefined): string | undefined {
+  return ms === undefined ? undefined : String(Math.floor(ms / 1_000));
+}

@@ -1,0 +1,100 @@
+import { once } from "node:events";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { Command } from "commander";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { addIdentityCommands } from "../../cli/identities/commands.js";
+import { allow, ARN, IamNode, type Key } from "../access/iam/iam-node.js";
+
+let node: IamNode;
+let directory: string;
+let afterRequest: (() => void) | undefined;
+const server = createServer(async (request, response) => {
+  const { status, xml } = await node.handle(await text(request));
+  afterRequest?.();
+  response.writeHead(status).end(xml);
+});
+
+beforeAll(async () => {
+  directory = await mkdtemp(join(tmpdir(), "covey-identities-"));
+  await writeFile(join(directory, "read.json"), allow("dynamodb:GetItem"));
+  await writeFile(join(directory, "all.json"), allow("dynamodb:*"));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+});
+beforeEach(() => {
+  node = new IamNode();
+  afterRequest = undefined;
+});
+afterAll(async () => {
+  server.close();
+  await rm(directory, { recursive: true });
+});
+
+async function covey(line: string): Promise<string> {
+  let output = "";
+  const program = new Command().exitOverride();
+  const surroundings = {
+    clock: node.clock,
+    adminAddress: "",
+    httpAddress: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    print: (printed: string) => void (output += printed),
+    createLog: () => () => undefined,
+    confirm: () => Promise.resolve(false),
+  };
+  addIdentityCommands(program, surroundings, (done) => done);
+  const words = line.split(" ").map((word) => (word.endsWith(".json") ? join(directory, word) : word));
+  await program.parseAsync(words, { from: "user" });
+  return output;
+}
+
+async function credentials(line: string): Promise<Key> {
+  const output = await covey(line);
+  const key = { AccessKeyId: /KEY_ID=(.+)/.exec(output)?.[1], SessionToken: /TOKEN=(.+)/.exec(output)?.[1] };
+  expect(output).toContain(`export AWS_SECRET_ACCESS_KEY=${node.find(key)!.secretAccessKey}\n`);
+  return key;
+}
+
+test("covey user manages a user from creation to deletion", async () => {
+  expect(await covey("user create alice")).toBe(`${ARN}:user/alice\n`);
+  const key = await credentials("user create-key alice");
+  await covey("user put-policy alice read read.json");
+  expect(node.permissions(key)).toEqual(["Get"]);
+  await covey(`user disable-key alice ${key.AccessKeyId}`);
+  await node.iam.createGroup({ GroupName: "staff" });
+  await node.iam.addUserToGroup({ GroupName: "staff", UserName: "alice" });
+  await node.iam.attachUserPolicy({ UserName: "alice", PolicyArn: await node.createPolicy("p") });
+  await expect(covey("user delete alice")).rejects.toThrow("nothing was deleted");
+  expect(await covey("user show alice")).toMatch(
+    /inactive.*\ngroup staff\nattached policy .*\/p\npolicy read: {"Version"/,
+  );
+  await covey("user delete alice --yes");
+  await expect(covey("user show alice")).rejects.toThrow("The user with name alice cannot be found.");
+});
+
+test("covey user list reads all pages", async () => {
+  for (let i = 0; i < 101; i++) await node.handle({ Action: "CreateUser", UserName: `u${i}`, Path: "/a&b/" });
+  expect((await covey("user list")).match(/user\/a&b\//g)).toHaveLength(101);
+});
+
+test("covey role revokes older sessions, and they gain nothing while the role is deleted (I4)", async () => {
+  await covey("user create alice");
+  await covey("role create job --trust alice --max-duration 2h");
+  await covey("role put-policy job all all.json");
+  expect(await covey("role show job")).toContain(`"AWS":["${ARN}:user/alice"]`);
+  const older = await credentials("role assume job --duration 2h --policy read.json");
+  expect(node.find(older)?.expiresAtMs).toBe(node.clock.nowMs + 7_200_000);
+  expect(node.permissions(older)).toEqual(["Get"]);
+  await covey("role revoke-sessions job");
+  expect(node.permissions(older)).toEqual([]);
+  node.clock.advance(30_000);
+  expect(node.permissions(await credentials("role assume job"))).toEqual(["Get", "Put", "Delete"]);
+
+  const gained: string[] = [];
+  afterRequest = () => gained.push(...(node.find(older) ? node.permissions(older) : []));
+  await covey("role delete job --yes");
+  expect([gained, node.find(older)]).toEqual([[], undefined]);
+});
