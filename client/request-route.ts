@@ -44,6 +44,7 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   TransactGetItems: { effect: "read" },
   DescribeTable: { effect: "read" },
   ListTables: { effect: "read" },
+  GetResourcePolicy: { effect: "read" },
   ListTagsOfResource: { effect: "read" },
   DescribeTimeToLive: { effect: "read" },
   ListStreams: { effect: "read" },

@@ -14,6 +14,7 @@ export const ERROR_CODES = [
   "UnknownOperationException",
   "ResourceNotFoundException",
   "TableNotFoundException",
+  "PolicyNotFoundException",
   "ResourceInUseException",
   "ConditionalCheckFailedException",
   "DuplicateItemException",

@@ -14,6 +14,7 @@ import { IndexMender, type MenderOptions } from "./attachments/mender.js";
 import type { Database, RequestContext } from "./database.js";
 import type { FeedDriver } from "./feed/feed-driver.js";
 import { OPERATIONS } from "./operations/index.js";
+import { AuthorizedTables } from "./operations/needs/authorized-tables.js";
 import {
   DEFAULT_CONFIG,
   type DatabaseConfig,
@@ -168,12 +169,23 @@ class Coordinator implements Database {
     checkConstraints(operation.shape, request);
     const { TableName: table } = request;
     if (typeof table === "string") request["TableName"] = tableNameOf(table);
+    let services = this.#services;
+    if (context.authorize !== undefined) {
+      const tables = new AuthorizedTables(
+        services.tables,
+        () => operation.needs(request, this.#services),
+        context.authorize,
+      );
+      const admission = tables.admit();
+      if (admission !== undefined) await admission;
+      services = { ...services, tables };
+    }
     try {
-      return await operation.run(request, context, this.#services);
+      return await operation.run(request, context, services);
     } catch (error) {
       if (!(error instanceof CoveyError) || !NOT_FOUND.has(error.code)) throw error;
       await this.#services.tables.refresh();
-      return await operation.run(request, context, this.#services);
+      return await operation.run(request, context, services);
     }
   }
 }

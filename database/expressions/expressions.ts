@@ -14,6 +14,7 @@ export {
   type KeyAttribute,
   type KeyCondition,
   type KeySchema,
+  type KeyTerms,
   type SortCondition,
 } from "./key-condition.js";
 export {

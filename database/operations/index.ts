@@ -4,6 +4,7 @@ import { batchGetItem } from "./items/batch-get-item.js";
 import { batchWriteItem } from "./items/batch-write-item.js";
 import { createTable } from "./tables/create-table.js";
 import { deleteItem } from "./items/delete-item.js";
+import { deleteResourcePolicy } from "./policies/delete-resource-policy.js";
 import { deleteTable } from "./tables/delete-table.js";
 import { describeContinuousBackups } from "./tables/describe-continuous-backups.js";
 import { describeEndpoints } from "./tables/describe-endpoints.js";
@@ -15,12 +16,14 @@ import { executeTransaction } from "./statements/execute-transaction.js";
 import { executeStatement } from "./statements/execute-statement.js";
 import { getItem } from "./items/get-item.js";
 import { getRecords } from "./streams/get-records.js";
+import { getResourcePolicy } from "./policies/get-resource-policy.js";
 import { getShardIterator } from "./streams/get-shard-iterator.js";
 import { listStreams } from "./streams/list-streams.js";
 import { listTables } from "./tables/list-tables.js";
 import { listTagsOfResource } from "./tables/list-tags-of-resource.js";
 import type { Operation } from "./operation.js";
 import { putItem } from "./items/put-item.js";
+import { putResourcePolicy } from "./policies/put-resource-policy.js";
 import { query } from "./items/query.js";
 import { scan } from "./items/scan.js";
 import { tagResource } from "./tables/tag-resource.js";
@@ -37,6 +40,7 @@ export const OPERATIONS: readonly Operation[] = [
   batchWriteItem,
   createTable,
   deleteItem,
+  deleteResourcePolicy,
   deleteTable,
   describeContinuousBackups,
   describeEndpoints,
@@ -48,11 +52,13 @@ export const OPERATIONS: readonly Operation[] = [
   executeTransaction,
   getItem,
   getRecords,
+  getResourcePolicy,
   getShardIterator,
   listStreams,
   listTables,
   listTagsOfResource,
   putItem,
+  putResourcePolicy,
   query,
   scan,
   tagResource,

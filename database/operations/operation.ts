@@ -1,4 +1,6 @@
 /** What every operation is, and what it works with. */
+import type { Need } from "../../access/need.js";
+import { ACCOUNT_ID } from "../../access/principal.js";
 import type { Clock } from "../../core/clock.js";
 import type { Partitions } from "../../replication/partitions.js";
 import type { RequestContext } from "../database.js";
@@ -20,14 +22,25 @@ export interface DatabaseConfig {
 
 export const DEFAULT_CONFIG: DatabaseConfig = {
   region: "us-east-1",
-  accountId: "000000000000",
+  accountId: ACCOUNT_ID,
   endpoint: "localhost:8000",
 };
+
+/** What operations use of the catalog. */
+export type Tables = Pick<
+  TableCatalog,
+  "generation" | "byName" | "usable" | "described" | "names" | "statusOf" | "refresh" | "create" | "change"
+>;
+
+export interface OperationNeed extends Need {
+  /** This node does not know the resource. Another one may have made it a moment ago. */
+  readonly isMissing?: boolean;
+}
 
 /** The parts that operations share. */
 export interface Services {
   readonly partitions: Partitions;
-  readonly tables: TableCatalog;
+  readonly tables: Tables;
   readonly statistics: TableStatistics;
   readonly sweeper: TableSweeper;
   readonly transactions: Pick<Transactions, "write" | "items">;
@@ -50,6 +63,11 @@ export interface Operation<Request = unknown> {
   readonly checkFirst?: (input: unknown) => void;
   /** The tables that a request is about, when it has no `TableName` or `RequestItems`. `input` may be invalid. */
   readonly tablesIn?: (input: Readonly<Record<string, unknown>>) => readonly string[];
+  /**
+   * Everything that the caller must be allowed before `run` begins (P2). Called only if policies are enforced, once the shape
+   * is valid. It may throw CoveyError for an invalid request, but never one that depends on a table.
+   */
+  needs(request: Request, services: Services): readonly OperationNeed[];
   /** Resolves to the JSON of the answer in UTF-8. Throws CoveyError. */
   run(request: Request, context: RequestContext, services: Services): Promise<Uint8Array>;
 }

@@ -21,6 +21,8 @@ import { mistypedKey } from "./named-item.js";
 const RANGES_MAX = 50;
 
 export interface KeyRanges {
+  /** The partition keys that are named, each with a value for every attribute. */
+  readonly partitionKeys: readonly (readonly AttributeValue[])[];
   /** For each partition key that is named, in their order: its ranges of sort keys, in order. None overlap. */
   readonly partitions: readonly (readonly QueryRange[])[];
   /** For each of the conditions: it is true for all rows of the ranges, and need not be evaluated again. */
@@ -55,6 +57,7 @@ export function keyRangesOf(
   });
   if (partitions.flat().length > RANGES_MAX) throw tooManyReads();
   return {
+    partitionKeys: keys,
     partitions,
     isCovered: conditions.map((condition) => isAboutKeys(condition, schema)),
   };

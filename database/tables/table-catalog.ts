@@ -75,6 +75,7 @@ export class TableCatalog implements TableLookup {
   readonly #byName = new Map<string, CatalogEntry>();
   readonly #byId = new Map<number, TableDefinition>();
   #lastId = 0;
+  #generation = 0;
 
   /** Follows `group` for as long as the group lives. `lastRecovery`: see `repaired` of Attachments; 0: there was none. */
   constructor(group: SystemGroup, lastRecovery: () => Epoch = () => 0) {
@@ -85,6 +86,11 @@ export class TableCatalog implements TableLookup {
     group.onChange((keys) => {
       for (const key of keys) this.#load(key);
     });
+  }
+
+  /** Grows whenever a table appears, changes or disappears in this copy. */
+  get generation(): number {
+    return this.#generation;
   }
 
   byId(id: number): TableDefinition | undefined {
@@ -253,6 +259,7 @@ export class TableCatalog implements TableLookup {
     const record = this.#group.get(key);
     const known = this.#byName.get(name);
     if (known !== undefined && known.version === record?.version) return;
+    this.#generation++;
     if (known !== undefined) {
       this.#byName.delete(name);
       this.#byId.delete(known.table.id);

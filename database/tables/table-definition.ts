@@ -27,6 +27,14 @@ export interface Tag {
   readonly Value: string;
 }
 
+export interface ResourcePolicy {
+  /** As it was given. */
+  readonly json: string;
+  readonly revisionId: string;
+}
+
+export const TABLE_POLICY = "table";
+
 export interface TableDefinition {
   readonly name: string;
   /** Part of every key of the table's rows; never used for another table. */
@@ -58,6 +66,8 @@ export interface TableDefinition {
   /** Server-side encryption asked for with a KMS key: shown as asked. */
   readonly encryptionKeyArn?: string | undefined;
   readonly tags: readonly Tag[];
+  /** The table's under TABLE_POLICY, and those of its streams under their labels. */
+  readonly policies?: Readonly<Record<string, ResourcePolicy>>;
 }
 
 /** The names of the table's key attributes. */

@@ -6713,6 +6713,9 @@ export namespace covey {
             /** CreateTableRequest tags. */
             tags: covey.v1.Tag.$Properties[];
 
+            /** In the IAM policy language: JSON of up to 20 KB. */
+            resourcePolicy?: (string|null);
+
             /**
              * Creates a new CreateTableRequest instance using the specified properties.
              * @param [properties] Properties to set
@@ -6777,6 +6780,9 @@ export namespace covey {
 
                 /** CreateTableRequest tags */
                 tags?: (covey.v1.Tag.$Properties[]|null);
+
+                /** In the IAM policy language: JSON of up to 20 KB. */
+                resourcePolicy?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -12029,6 +12035,426 @@ export namespace covey {
               consumedCapacity?: covey.v1.ConsumedCapacity.$Shape[]|null;
               $unknowns?: Uint8Array[];
             };
+        }
+
+        /**
+         * Properties of a PutResourcePolicyRequest.
+         * @deprecated Use covey.v1.PutResourcePolicyRequest.$Properties instead.
+         */
+        interface IPutResourcePolicyRequest extends covey.v1.PutResourcePolicyRequest.$Properties {
+        }
+
+        /** Represents a PutResourcePolicyRequest. */
+        class PutResourcePolicyRequest {
+
+            /**
+             * Constructs a new PutResourcePolicyRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.PutResourcePolicyRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Of a table or a stream. */
+            resourceArn: string;
+
+            /** In the IAM policy language: JSON of up to 20 KB. */
+            policy: string;
+
+            /** Fails unless the current policy has this revision; NO_POLICY: unless there is none. */
+            expectedRevisionId?: (string|null);
+
+            /** Accepts a policy that the caller could not change again. */
+            confirmRemoveSelfResourceAccess?: (boolean|null);
+
+            /**
+             * Creates a new PutResourcePolicyRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns PutResourcePolicyRequest instance
+             */
+            static create(properties: covey.v1.PutResourcePolicyRequest.$Shape): covey.v1.PutResourcePolicyRequest & covey.v1.PutResourcePolicyRequest.$Shape;
+            static create(properties?: covey.v1.PutResourcePolicyRequest.$Properties): covey.v1.PutResourcePolicyRequest;
+
+            /**
+             * Encodes the specified PutResourcePolicyRequest message. Does not implicitly {@link covey.v1.PutResourcePolicyRequest.verify|verify} messages.
+             * @param message PutResourcePolicyRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.PutResourcePolicyRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a PutResourcePolicyRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.PutResourcePolicyRequest & covey.v1.PutResourcePolicyRequest.$Shape} PutResourcePolicyRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.PutResourcePolicyRequest & covey.v1.PutResourcePolicyRequest.$Shape;
+        }
+
+        namespace PutResourcePolicyRequest {
+
+            /** Properties of a PutResourcePolicyRequest. */
+            interface $Properties {
+
+                /** Of a table or a stream. */
+                resourceArn?: (string|null);
+
+                /** In the IAM policy language: JSON of up to 20 KB. */
+                policy?: (string|null);
+
+                /** Fails unless the current policy has this revision; NO_POLICY: unless there is none. */
+                expectedRevisionId?: (string|null);
+
+                /** Accepts a policy that the caller could not change again. */
+                confirmRemoveSelfResourceAccess?: (boolean|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a PutResourcePolicyRequest. */
+            type $Shape = covey.v1.PutResourcePolicyRequest.$Properties;
+        }
+
+        /**
+         * Properties of a PutResourcePolicyResponse.
+         * @deprecated Use covey.v1.PutResourcePolicyResponse.$Properties instead.
+         */
+        interface IPutResourcePolicyResponse extends covey.v1.PutResourcePolicyResponse.$Properties {
+        }
+
+        /** Represents a PutResourcePolicyResponse. */
+        class PutResourcePolicyResponse {
+
+            /**
+             * Constructs a new PutResourcePolicyResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.PutResourcePolicyResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** PutResourcePolicyResponse revisionId. */
+            revisionId: string;
+
+            /**
+             * Creates a new PutResourcePolicyResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns PutResourcePolicyResponse instance
+             */
+            static create(properties: covey.v1.PutResourcePolicyResponse.$Shape): covey.v1.PutResourcePolicyResponse & covey.v1.PutResourcePolicyResponse.$Shape;
+            static create(properties?: covey.v1.PutResourcePolicyResponse.$Properties): covey.v1.PutResourcePolicyResponse;
+
+            /**
+             * Encodes the specified PutResourcePolicyResponse message. Does not implicitly {@link covey.v1.PutResourcePolicyResponse.verify|verify} messages.
+             * @param message PutResourcePolicyResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.PutResourcePolicyResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a PutResourcePolicyResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.PutResourcePolicyResponse & covey.v1.PutResourcePolicyResponse.$Shape} PutResourcePolicyResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.PutResourcePolicyResponse & covey.v1.PutResourcePolicyResponse.$Shape;
+        }
+
+        namespace PutResourcePolicyResponse {
+
+            /** Properties of a PutResourcePolicyResponse. */
+            interface $Properties {
+
+                /** PutResourcePolicyResponse revisionId */
+                revisionId?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a PutResourcePolicyResponse. */
+            type $Shape = covey.v1.PutResourcePolicyResponse.$Properties;
+        }
+
+        /**
+         * Properties of a GetResourcePolicyRequest.
+         * @deprecated Use covey.v1.GetResourcePolicyRequest.$Properties instead.
+         */
+        interface IGetResourcePolicyRequest extends covey.v1.GetResourcePolicyRequest.$Properties {
+        }
+
+        /** Represents a GetResourcePolicyRequest. */
+        class GetResourcePolicyRequest {
+
+            /**
+             * Constructs a new GetResourcePolicyRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.GetResourcePolicyRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** GetResourcePolicyRequest resourceArn. */
+            resourceArn: string;
+
+            /**
+             * Creates a new GetResourcePolicyRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns GetResourcePolicyRequest instance
+             */
+            static create(properties: covey.v1.GetResourcePolicyRequest.$Shape): covey.v1.GetResourcePolicyRequest & covey.v1.GetResourcePolicyRequest.$Shape;
+            static create(properties?: covey.v1.GetResourcePolicyRequest.$Properties): covey.v1.GetResourcePolicyRequest;
+
+            /**
+             * Encodes the specified GetResourcePolicyRequest message. Does not implicitly {@link covey.v1.GetResourcePolicyRequest.verify|verify} messages.
+             * @param message GetResourcePolicyRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.GetResourcePolicyRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a GetResourcePolicyRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.GetResourcePolicyRequest & covey.v1.GetResourcePolicyRequest.$Shape} GetResourcePolicyRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.GetResourcePolicyRequest & covey.v1.GetResourcePolicyRequest.$Shape;
+        }
+
+        namespace GetResourcePolicyRequest {
+
+            /** Properties of a GetResourcePolicyRequest. */
+            interface $Properties {
+
+                /** GetResourcePolicyRequest resourceArn */
+                resourceArn?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a GetResourcePolicyRequest. */
+            type $Shape = covey.v1.GetResourcePolicyRequest.$Properties;
+        }
+
+        /**
+         * Properties of a GetResourcePolicyResponse.
+         * @deprecated Use covey.v1.GetResourcePolicyResponse.$Properties instead.
+         */
+        interface IGetResourcePolicyResponse extends covey.v1.GetResourcePolicyResponse.$Properties {
+        }
+
+        /** Represents a GetResourcePolicyResponse. */
+        class GetResourcePolicyResponse {
+
+            /**
+             * Constructs a new GetResourcePolicyResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.GetResourcePolicyResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** GetResourcePolicyResponse policy. */
+            policy: string;
+
+            /** GetResourcePolicyResponse revisionId. */
+            revisionId: string;
+
+            /**
+             * Creates a new GetResourcePolicyResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns GetResourcePolicyResponse instance
+             */
+            static create(properties: covey.v1.GetResourcePolicyResponse.$Shape): covey.v1.GetResourcePolicyResponse & covey.v1.GetResourcePolicyResponse.$Shape;
+            static create(properties?: covey.v1.GetResourcePolicyResponse.$Properties): covey.v1.GetResourcePolicyResponse;
+
+            /**
+             * Encodes the specified GetResourcePolicyResponse message. Does not implicitly {@link covey.v1.GetResourcePolicyResponse.verify|verify} messages.
+             * @param message GetResourcePolicyResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.GetResourcePolicyResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a GetResourcePolicyResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.GetResourcePolicyResponse & covey.v1.GetResourcePolicyResponse.$Shape} GetResourcePolicyResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.GetResourcePolicyResponse & covey.v1.GetResourcePolicyResponse.$Shape;
+        }
+
+        namespace GetResourcePolicyResponse {
+
+            /** Properties of a GetResourcePolicyResponse. */
+            interface $Properties {
+
+                /** GetResourcePolicyResponse policy */
+                policy?: (string|null);
+
+                /** GetResourcePolicyResponse revisionId */
+                revisionId?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a GetResourcePolicyResponse. */
+            type $Shape = covey.v1.GetResourcePolicyResponse.$Properties;
+        }
+
+        /**
+         * Properties of a DeleteResourcePolicyRequest.
+         * @deprecated Use covey.v1.DeleteResourcePolicyRequest.$Properties instead.
+         */
+        interface IDeleteResourcePolicyRequest extends covey.v1.DeleteResourcePolicyRequest.$Properties {
+        }
+
+        /** Represents a DeleteResourcePolicyRequest. */
+        class DeleteResourcePolicyRequest {
+
+            /**
+             * Constructs a new DeleteResourcePolicyRequest.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DeleteResourcePolicyRequest.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** DeleteResourcePolicyRequest resourceArn. */
+            resourceArn: string;
+
+            /** Fails unless the current policy has this revision. */
+            expectedRevisionId?: (string|null);
+
+            /**
+             * Creates a new DeleteResourcePolicyRequest instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DeleteResourcePolicyRequest instance
+             */
+            static create(properties: covey.v1.DeleteResourcePolicyRequest.$Shape): covey.v1.DeleteResourcePolicyRequest & covey.v1.DeleteResourcePolicyRequest.$Shape;
+            static create(properties?: covey.v1.DeleteResourcePolicyRequest.$Properties): covey.v1.DeleteResourcePolicyRequest;
+
+            /**
+             * Encodes the specified DeleteResourcePolicyRequest message. Does not implicitly {@link covey.v1.DeleteResourcePolicyRequest.verify|verify} messages.
+             * @param message DeleteResourcePolicyRequest message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DeleteResourcePolicyRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DeleteResourcePolicyRequest message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DeleteResourcePolicyRequest & covey.v1.DeleteResourcePolicyRequest.$Shape} DeleteResourcePolicyRequest
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DeleteResourcePolicyRequest & covey.v1.DeleteResourcePolicyRequest.$Shape;
+        }
+
+        namespace DeleteResourcePolicyRequest {
+
+            /** Properties of a DeleteResourcePolicyRequest. */
+            interface $Properties {
+
+                /** DeleteResourcePolicyRequest resourceArn */
+                resourceArn?: (string|null);
+
+                /** Fails unless the current policy has this revision. */
+                expectedRevisionId?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DeleteResourcePolicyRequest. */
+            type $Shape = covey.v1.DeleteResourcePolicyRequest.$Properties;
+        }
+
+        /**
+         * Properties of a DeleteResourcePolicyResponse.
+         * @deprecated Use covey.v1.DeleteResourcePolicyResponse.$Properties instead.
+         */
+        interface IDeleteResourcePolicyResponse extends covey.v1.DeleteResourcePolicyResponse.$Properties {
+        }
+
+        /** Represents a DeleteResourcePolicyResponse. */
+        class DeleteResourcePolicyResponse {
+
+            /**
+             * Constructs a new DeleteResourcePolicyResponse.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.DeleteResourcePolicyResponse.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Of the deleted policy. Absent if there was none. */
+            revisionId?: (string|null);
+
+            /**
+             * Creates a new DeleteResourcePolicyResponse instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns DeleteResourcePolicyResponse instance
+             */
+            static create(properties: covey.v1.DeleteResourcePolicyResponse.$Shape): covey.v1.DeleteResourcePolicyResponse & covey.v1.DeleteResourcePolicyResponse.$Shape;
+            static create(properties?: covey.v1.DeleteResourcePolicyResponse.$Properties): covey.v1.DeleteResourcePolicyResponse;
+
+            /**
+             * Encodes the specified DeleteResourcePolicyResponse message. Does not implicitly {@link covey.v1.DeleteResourcePolicyResponse.verify|verify} messages.
+             * @param message DeleteResourcePolicyResponse message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.DeleteResourcePolicyResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a DeleteResourcePolicyResponse message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.DeleteResourcePolicyResponse & covey.v1.DeleteResourcePolicyResponse.$Shape} DeleteResourcePolicyResponse
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.DeleteResourcePolicyResponse & covey.v1.DeleteResourcePolicyResponse.$Shape;
+        }
+
+        namespace DeleteResourcePolicyResponse {
+
+            /** Properties of a DeleteResourcePolicyResponse. */
+            interface $Properties {
+
+                /** Of the deleted policy. Absent if there was none. */
+                revisionId?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a DeleteResourcePolicyResponse. */
+            type $Shape = covey.v1.DeleteResourcePolicyResponse.$Properties;
         }
 
         /**

@@ -22,6 +22,8 @@ import {
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
 import { isUnprocessed, PARTITIONS_AT_ONCE, requestItems, tablesOf } from "./batch-members.js";
+import { itemNeed, reading } from "../needs/item-need.js";
+import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import { PROJECTION_PARAMETERS, readItems, readOptions } from "./read-members.js";
 
@@ -82,6 +84,13 @@ export const batchGetItem: Operation<BatchGetItemRequest> = {
     ),
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
   }),
+
+  needs(request, services) {
+    const envelope = { capacity: request.ReturnConsumedCapacity };
+    return Object.entries(request.RequestItems).map(([table, one]) =>
+      itemNeed("dynamodb:BatchGetItem", targetOf(services, table), reading(one, one.Keys), envelope),
+    );
+  },
 
   async run(request, context, services) {
     const asked = validatedKeys(request);

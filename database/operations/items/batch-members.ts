@@ -2,11 +2,11 @@
 import { createHash } from "node:crypto";
 import { CoveyError, isPassing } from "../../../core/errors.js";
 import { OPERATION_ID_LENGTH_MAX, type OperationId } from "../../../core/ids.js";
-import type { TableCatalog } from "../../tables/table-catalog.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { TABLE_NAMES } from "../../validation/constraint-check.js";
 import type { MapShape, Shape } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
+import type { Tables } from "../operation.js";
 
 /** Partitions that one batch has requests at, at the same time. */
 export const PARTITIONS_AT_ONCE = 16;
@@ -25,7 +25,7 @@ export function requestItems(of: Shape, javaType: string, more: Partial<MapShape
 }
 
 /** The tables of a batch, by the names that the request gives them. Throws ResourceNotFoundException. */
-export function tablesOf(tables: TableCatalog, items: object): ReadonlyMap<string, TableDefinition> {
+export function tablesOf(tables: Tables, items: object): ReadonlyMap<string, TableDefinition> {
   return new Map(Object.keys(items).map((name) => [name, tables.usable(tableNameOf(name))]));
 }
 

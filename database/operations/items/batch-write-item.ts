@@ -30,6 +30,8 @@ import {
   requestItems,
   tablesOf,
 } from "./batch-members.js";
+import { itemNeed, writing } from "../needs/item-need.js";
+import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import { writeItem } from "./write-members.js";
 
@@ -86,6 +88,14 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
     },
     { steps: "batchWrite" },
   ),
+
+  needs(request, services) {
+    const envelope = { capacity: request.ReturnConsumedCapacity };
+    return Object.entries(request.RequestItems).map(([table, writes]) => {
+      const items = writes.map((write) => write.PutRequest?.Item ?? write.DeleteRequest?.Key);
+      return itemNeed("dynamodb:BatchWriteItem", targetOf(services, table), writing({}, items), envelope);
+    });
+  },
 
   async run(request, context, services) {
     const writes = validatedWrites(request);

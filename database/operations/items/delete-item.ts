@@ -6,6 +6,8 @@ import { addressOfKey } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import { structure } from "../../validation/shape.js";
+import { itemNeed, writing } from "../needs/item-need.js";
+import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import {
   checkedWrite,
@@ -38,6 +40,12 @@ export const deleteItem: Operation<DeleteItemRequest> = {
     },
     { steps: "write" },
   ),
+
+  needs(request, services) {
+    const target = targetOf(services, request.TableName);
+    const envelope = { capacity: request.ReturnConsumedCapacity };
+    return [itemNeed("dynamodb:DeleteItem", target, writing(request, [request.Key]), envelope)];
+  },
 
   run: (request, context, services) =>
     runWrite(request, placeDelete(request, context, services), context, services),

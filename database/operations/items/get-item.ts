@@ -12,6 +12,8 @@ import {
   type ExpressionMembers,
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
+import { itemNeed, reading } from "../needs/item-need.js";
+import { targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 import { PROJECTION_PARAMETERS, readItems, readOptions } from "./read-members.js";
 
@@ -37,6 +39,12 @@ export const getItem: Operation<GetItemRequest> = {
     },
     { steps: "read" },
   ),
+
+  needs(request, services) {
+    const target = targetOf(services, request.TableName);
+    const envelope = { capacity: request.ReturnConsumedCapacity };
+    return [itemNeed("dynamodb:GetItem", target, reading(request, [request.Key]), envelope)];
+  },
 
   async run(request, context, services) {
     checkExpressionParameters(request, PROJECTION_PARAMETERS);

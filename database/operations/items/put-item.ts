@@ -8,6 +8,8 @@ import { addressOfItem } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import { structure } from "../../validation/shape.js";
+import { itemNeed, writing } from "../needs/item-need.js";
+import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import {
   checkedWrite,
@@ -40,6 +42,12 @@ export const putItem: Operation<PutItemRequest> = {
     },
     { steps: "write" },
   ),
+
+  needs(request, services) {
+    const target = targetOf(services, request.TableName);
+    const envelope = { capacity: request.ReturnConsumedCapacity };
+    return [itemNeed("dynamodb:PutItem", target, writing(request, [request.Item]), envelope)];
+  },
 
   run: (request, context, services) =>
     runWrite(request, placePut(request, context, services), context, services),

@@ -9,6 +9,7 @@ import {
   keyTermsOf,
   type BoundCondition,
   type KeyAttribute,
+  type KeyTerms,
 } from "../../expressions/expressions.js";
 import { keyAfter, type KeyRange } from "../../records/record-key.js";
 import { queryRange, schemaOf, type QueryRange } from "../../tables/query-range.js";
@@ -21,6 +22,8 @@ import {
   type ExpressionParameters,
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
+import { itemNeed, paging } from "../needs/item-need.js";
+import { targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 import { checkSelect, PAGE_BYTES_MAX, pageAnswer, startKeyValues, type PageMembers } from "./page-members.js";
 import { readOptions } from "./read-members.js";
@@ -61,19 +64,22 @@ export const query: Operation<QueryRequest> = {
     { steps: "read" },
   ),
 
+  needs(request, services) {
+    const target = targetOf(services, request.TableName, request.IndexName);
+    const use = paging(request, (table) => {
+      const terms = termsOf(request, bindRequestClauses(request).keyCondition);
+      return [keyConditionOf(terms, schemaOf(table, target.index)).partition];
+    });
+    return [itemNeed("dynamodb:Query", target, use, { capacity: request.ReturnConsumedCapacity })];
+  },
+
   async run(request, context, services) {
     checkExpressionParameters(request, PARAMETERS);
     const startKeyIfValid = startKeyValues(request);
     const { clauses, condition, keyCondition, projection } = bindRequestClauses(request);
     checkSelect(request);
     const startKey = startKeyIfValid();
-    if (request.KeyConditions === undefined && keyCondition === undefined) {
-      throw validationError(
-        "Either the KeyConditions or KeyConditionExpression parameter must be specified in the request.",
-      );
-    }
-    const terms =
-      keyCondition === undefined ? keyTermsFromConditions(request.KeyConditions) : keyTermsOf(keyCondition);
+    const terms = termsOf(request, keyCondition);
 
     const source = await readSource(request, services);
     const { table, index } = source;
@@ -109,6 +115,17 @@ export const query: Operation<QueryRequest> = {
     return pageAnswer(request, source, isOneItem ? { ...page, lastKey: undefined } : page, services.meter);
   },
 };
+
+function termsOf(request: QueryRequest, keyCondition: BoundCondition | undefined): KeyTerms {
+  if (request.KeyConditions === undefined && keyCondition === undefined) {
+    throw validationError(
+      "Either the KeyConditions or KeyConditionExpression parameter must be specified in the request.",
+    );
+  }
+  return keyCondition === undefined
+    ? keyTermsFromConditions(request.KeyConditions)
+    : keyTermsOf(keyCondition);
+}
 
 /** What is left of the range behind the starting key. Throws ValidationException when that lies outside the range. */
 function rangeBehind(

@@ -13,6 +13,8 @@ import {
   type ExpressionParameters,
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
+import { itemNeed, paging } from "../needs/item-need.js";
+import { targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 import { checkSelect, pageAnswer, startKeyValues, type PageMembers } from "./page-members.js";
 import { readOptions } from "./read-members.js";
@@ -56,6 +58,12 @@ export const scan: Operation<ScanRequest> = {
     },
     { steps: "read" },
   ),
+
+  needs(request, services) {
+    const target = targetOf(services, request.TableName, request.IndexName);
+    const envelope = { capacity: request.ReturnConsumedCapacity };
+    return [itemNeed("dynamodb:Scan", target, paging(request), envelope)];
+  },
 
   async run(request, context, services) {
     checkExpressionParameters(request, PARAMETERS);

@@ -8,6 +8,8 @@ import { checkGivenIndexKeys, refuseKeyUpdates, refusePathsIntoKeys } from "../.
 import type { ExpressionParameters } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
 import { checkStatementSize } from "../../validation/statement-size.js";
+import { itemNeed, writing } from "../needs/item-need.js";
+import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import { checkedWrite, runWrite, type PlacedWrite, type WriteRequest } from "./write-members.js";
 
@@ -41,6 +43,12 @@ export const updateItem: Operation<UpdateItemRequest> = {
     },
     { steps: "update" },
   ),
+
+  needs(request, services) {
+    const target = targetOf(services, request.TableName);
+    const envelope = { capacity: request.ReturnConsumedCapacity };
+    return [itemNeed("dynamodb:UpdateItem", target, writing(request, [request.Key]), envelope)];
+  },
 
   run: (request, context, services) =>
     runWrite(request, placeUpdate(request, context, services), context, services),

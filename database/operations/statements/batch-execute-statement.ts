@@ -15,6 +15,7 @@ import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import { isUnprocessed, partOfOperation, PARTITIONS_AT_ONCE } from "../items/batch-members.js";
+import { statementNeeds } from "../needs/statement-need.js";
 import type { Operation, Services } from "../operation.js";
 import { selectItem, type SelectRequest } from "./select.js";
 import { inPartiqlWords } from "./statement-error.js";
@@ -86,6 +87,10 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
     Array.isArray(statements)
       ? tablesOfStatements(statements.map((one: Partial<StatementRequest> | null) => one?.Statement))
       : [],
+
+  needs(request, services) {
+    return statementNeeds(request.Statements, { capacity: request.ReturnConsumedCapacity }, services);
+  },
 
   async run(request, context, services) {
     await refreshTables(request, services);

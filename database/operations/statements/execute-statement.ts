@@ -4,6 +4,7 @@ import { parseStatement } from "../../partiql/parser.js";
 import type { ParsedStatement, SelectStatement } from "../../partiql/statement.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
+import { statementNeeds } from "../needs/statement-need.js";
 import type { Operation } from "../operation.js";
 import { select } from "./select.js";
 import { inPartiqlWords } from "./statement-error.js";
@@ -38,6 +39,10 @@ export const executeStatement: Operation<ExecuteStatementRequest> = {
     ReturnValuesOnConditionCheckFailure: members.RETURN_VALUES_ON_FAILURE,
   }),
   tablesIn: ({ Statement: text }) => tablesOfStatements([text]),
+
+  needs(request, services) {
+    return statementNeeds([request], { capacity: request.ReturnConsumedCapacity }, services);
+  },
 
   async run(request, context, services) {
     return await inPartiqlWords(async () => {

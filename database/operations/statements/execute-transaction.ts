@@ -14,6 +14,7 @@ import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
+import { statementNeeds } from "../needs/statement-need.js";
 import type { Operation, Services } from "../operation.js";
 import { canceled, NO_REASON, placeOrCancel, type CancellationReason } from "../transactions/cancellation.js";
 import { transactGetItems } from "../transactions/transact-get-items.js";
@@ -65,6 +66,11 @@ export const executeTransaction: Operation<ExecuteTransactionRequest> = {
     Array.isArray(statements)
       ? tablesOfStatements(statements.map((one: Partial<TransactStatement> | null) => one?.Statement))
       : [],
+
+  needs(request, services) {
+    const envelope = { capacity: request.ReturnConsumedCapacity, transaction: "ExecuteTransaction" };
+    return statementNeeds(request.TransactStatements, envelope, services);
+  },
 
   run: (request, context, services) =>
     inPartiqlWords(async () => {

@@ -7,7 +7,7 @@ import { validationError } from "../../../core/errors.js";
 import type { ConsumedCapacity } from "../../answers/capacity.js";
 import { jsonList, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
 import type { RequestContext } from "../../database.js";
-import { bindCondition, Substitutions } from "../../expressions/expressions.js";
+import { bindCondition, Substitutions, type Path } from "../../expressions/expressions.js";
 import type { Condition } from "../../expressions/condition.js";
 import type { ConditionNode, PathNode } from "../../expressions/syntax.js";
 import { ExpressionWriter } from "../../partiql/expression-writer.js";
@@ -197,10 +197,11 @@ interface CheckedSelect {
   /** What WHERE joins by AND, parsed and bound. */
   readonly conjuncts: readonly ConditionNode[];
   readonly conditions: readonly Condition[];
+  readonly conditionPaths: readonly Path[];
 }
 
 /** What is checked without the table. */
-function checkedSelect(
+export function checkedSelect(
   parsed: ParsedStatement<SelectStatement>,
   parameters: readonly AttributeValue[],
 ): CheckedSelect {
@@ -208,10 +209,10 @@ function checkedSelect(
   const values = valuesOf(parsed, parameters);
   const substitutions = new Substitutions(undefined, parsed.values.length === 0 ? undefined : values);
   const conjuncts = conjunctsOf(where);
-  const conditions = conjuncts.map(
-    (root) => bindCondition({ kind: "FilterExpression", root }, substitutions).root!,
-  );
-  return { where, values, conjuncts, conditions, paths: paths && selectedPaths(paths) };
+  const bound = conjuncts.map((root) => bindCondition({ kind: "FilterExpression", root }, substitutions));
+  const conditions = bound.map(({ root }) => root!);
+  const conditionPaths = bound.flatMap((one) => one.paths);
+  return { where, values, conjuncts, conditions, conditionPaths, paths: paths && selectedPaths(paths) };
 }
 
 function boundClauses(

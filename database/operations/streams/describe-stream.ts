@@ -5,6 +5,7 @@ import { tableKeySchema, seconds, streamLabel } from "../../tables/table-descrip
 import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
+import { streamNeed } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import { FIRST_SEQUENCE_NUMBER, LAST_SEQUENCE_NUMBER } from "./sequence-number.js";
 import { SHARD_ID, shardId, streamOfArn } from "./stream-lookup.js";
@@ -33,6 +34,7 @@ export const describeStream: Operation<DescribeStreamRequest> = {
     },
     { steps: "streams" },
   ),
+  needs: (request, services) => [streamNeed("dynamodb:DescribeStream", request.StreamArn, services)],
 
   async run(request, _context, services) {
     const { Limit: limit = LIMIT_MAX, ExclusiveStartShardId: start = "", ShardFilter: filter } = request;

@@ -11,6 +11,7 @@ import {
   type StreamPoint,
 } from "../../records/stream-record.js";
 import { structure } from "../../validation/shape.js";
+import { streamNeed } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 import { recordsJson } from "./record-json.js";
 import { decodeShardIterator, encodeShardIterator } from "./shard-iterator.js";
@@ -34,6 +35,12 @@ export const getRecords: Operation<GetRecordsRequest> = {
     },
     { steps: "streams" },
   ),
+
+  needs(request, services) {
+    // Anyone can make up an iterator, so having one proves nothing.
+    const { arn } = decodeShardIterator(request.ShardIterator, services.clock.wallMs());
+    return [streamNeed("dynamodb:GetRecords", arn, services)];
+  },
 
   async run(request, { deadlineMs, session, trace }, services) {
     const { ShardIterator: text, Limit: limit = LIMIT_MAX } = request;

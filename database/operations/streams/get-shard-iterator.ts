@@ -6,6 +6,7 @@ import { comparePoints, pointAfter, STREAM_START, type StreamPoint } from "../..
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import type { RequestContext } from "../../database.js";
+import { streamNeed } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import { FIRST_SEQUENCE_NUMBER, LAST_SEQUENCE_NUMBER, pointOfSequenceNumber } from "./sequence-number.js";
 import { encodeShardIterator } from "./shard-iterator.js";
@@ -44,6 +45,7 @@ export const getShardIterator: Operation<GetShardIteratorRequest> = {
     },
     { steps: "streams" },
   ),
+  needs: (request, services) => [streamNeed("dynamodb:GetShardIterator", request.StreamArn, services)],
 
   async run(request, context, services) {
     const nowMs = services.clock.wallMs();

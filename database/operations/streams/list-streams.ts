@@ -2,6 +2,7 @@ import { validationError } from "../../../core/errors.js";
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import { streamLabel } from "../../tables/table-description.js";
 import { structure } from "../../validation/shape.js";
+import { onAllTables } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 import { partsOfStreamArn, streamsOf } from "./stream-lookup.js";
 
@@ -25,6 +26,7 @@ export const listStreams: Operation<ListStreamsRequest> = {
     },
     { steps: "streams" },
   ),
+  needs: onAllTables("dynamodb:ListStreams"),
 
   async run(request, _context, services) {
     const { TableName: tableName, Limit: limit = LIMIT_MAX, ExclusiveStartStreamArn: startArn } = request;

@@ -1,8 +1,8 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import { firstAttachments, type Attachments } from "../../tables/attachments.js";
-import { describeTable } from "../../tables/table-description.js";
-import type { BillingMode, NewTable, Tag } from "../../tables/table-definition.js";
+import { describeTable, tableArn } from "../../tables/table-description.js";
+import { TABLE_POLICY, type BillingMode, type NewTable, type Tag } from "../../tables/table-definition.js";
 import { checkBilling } from "../../validation/billing.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
@@ -11,7 +11,9 @@ import { checkedKeys, type TableKeys, type TableSpec } from "../../validation/ta
 import { checkTags, type TagInput } from "../../validation/tags.js";
 import { withFirstStream } from "../../validation/stream-specification.js";
 import { unsupported } from "../../validation/unsupported.js";
+import { tagMap } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
+import { checkPolicy, newPolicy } from "../policies/policy-members.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
 
 interface CreateTableRequest extends TableSpec, TableSettings {
@@ -21,6 +23,7 @@ interface CreateTableRequest extends TableSpec, TableSettings {
 
 /** Per cluster, as the service's default per account and region. Tables created at the same moment may exceed it. */
 const TABLES_MAX = 2_500;
+const VALID_NAME = /^[\w.-]{3,255}$/;
 
 export const createTable: Operation<CreateTableRequest> = {
   name: "CreateTable",
@@ -39,11 +42,20 @@ export const createTable: Operation<CreateTableRequest> = {
   }),
   checkFirst: refuseMissingName,
 
+  needs(request, services) {
+    const actions = ["dynamodb:CreateTable"];
+    if (request.Tags?.length) actions.push("dynamodb:TagResource");
+    if (request.ResourcePolicy !== undefined) actions.push("dynamodb:PutResourcePolicy");
+    // The new table's policy and tags cannot allow its own creation.
+    const resource = tableArn(services.config, request.TableName);
+    return actions.map((action) => ({ action, resource, requestTags: () => tagMap(request.Tags) }));
+  },
+
   async run(request, _context, services) {
     const mode = request.BillingMode ?? "PROVISIONED";
     checkBilling(mode, request.ProvisionedThroughput);
     const keys = checkedKeys(request, mode);
-    if (request.ResourcePolicy !== undefined) throw unsupported("Resource policies");
+    if (request.ResourcePolicy !== undefined) checkPolicy(request.ResourcePolicy);
     if (request.WarmThroughput !== undefined) throw unsupported("Warm throughput settings");
     const attachments = withFirstStream(
       firstAttachments(keys.globalIndexes),
@@ -53,6 +65,8 @@ export const createTable: Operation<CreateTableRequest> = {
     const tags = checkTags(request.Tags ?? []);
 
     const name = request.TableName;
+    // The shape lets any ARN through, and a name with a slash would pass for an index or a stream in policies.
+    if (!VALID_NAME.test(name)) throw validationError(`Invalid table name in ARN: ${name}`);
     if (services.tables.names().length >= TABLES_MAX) {
       throw new CoveyError(
         "LimitExceededException",
@@ -104,6 +118,9 @@ function definitionOf(
       writeUnits: throughput?.WriteCapacityUnits ?? 0,
     },
     tags: made.tags,
+    ...(request.ResourcePolicy !== undefined && {
+      policies: { [TABLE_POLICY]: newPolicy(request.ResourcePolicy, { createdAtMs, revision: 0 }) },
+    }),
     ...(mode === "PAY_PER_REQUEST" && { onDemandSinceMs: createdAtMs }),
     ...definedSettings(request, services.config),
   };

@@ -2,12 +2,14 @@ import { CoveyError } from "../../../core/errors.js";
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
+import { onTable } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
 /** There are no backups yet, and there is no way to ask for them: every table's answer is the same. */
 export const describeContinuousBackups: Operation<{ readonly TableName: string }> = {
   name: "DescribeContinuousBackups",
   shape: structure("DescribeContinuousBackupsInput", { TableName: members.TABLE_NAME }),
+  needs: onTable("dynamodb:DescribeContinuousBackups"),
 
   async run(request, _context, services) {
     const name = request.TableName;

@@ -1,5 +1,6 @@
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import { structure } from "../../validation/shape.js";
+import { onAllTables } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
 const CACHE_MINUTES = 1440;
@@ -8,6 +9,7 @@ const CACHE_MINUTES = 1440;
 export const describeEndpoints: Operation = {
   name: "DescribeEndpoints",
   shape: structure("DescribeEndpointsInput", {}),
+  needs: onAllTables("dynamodb:DescribeEndpoints"),
 
   async run(_request, _context, services) {
     return jsonAnswer({

@@ -1,5 +1,6 @@
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import { structure } from "../../validation/shape.js";
+import { onAllTables } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
 /** The service's default quotas. Covey enforces no throughput; its own limits are bounds on queues. */
@@ -13,6 +14,7 @@ const LIMITS = {
 export const describeLimits: Operation = {
   name: "DescribeLimits",
   shape: structure("DescribeLimitsInput", {}),
+  needs: onAllTables("dynamodb:DescribeLimits"),
 
   async run() {
     return jsonAnswer(LIMITS);

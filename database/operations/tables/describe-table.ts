@@ -3,12 +3,14 @@ import { describeTable as description } from "../../tables/table-description.js"
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { refuseMissingName } from "./create-table.js";
+import { onTable } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
 export const describeTable: Operation<{ readonly TableName: string }> = {
   name: "DescribeTable",
   shape: structure("DescribeTableInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
+  needs: onTable("dynamodb:DescribeTable"),
 
   async run(request, _context, services) {
     const entry = services.tables.described(request.TableName);

@@ -3,6 +3,7 @@ import { attachmentsOf, type AttachmentState } from "../../tables/attachments.js
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { refuseMissingName } from "./create-table.js";
+import { onTable } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
 const STATUS: Readonly<Record<AttachmentState, string>> = {
@@ -15,6 +16,7 @@ export const describeTimeToLive: Operation<{ readonly TableName: string }> = {
   name: "DescribeTimeToLive",
   shape: structure("DescribeTimeToLiveInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
+  needs: onTable("dynamodb:DescribeTimeToLive"),
 
   async run(request, _context, services) {
     const { expiry } = attachmentsOf(services.tables.described(request.TableName).table);

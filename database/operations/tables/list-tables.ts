@@ -1,6 +1,7 @@
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import { NAME_PATTERN } from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
+import { onAllTables } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
 interface ListTablesRequest {
@@ -16,6 +17,7 @@ export const listTables: Operation<ListTablesRequest> = {
     Limit: { kind: "integer", javaType: "Integer", min: 1, max: LIMIT_MAX },
     ExclusiveStartTableName: { kind: "string", pattern: NAME_PATTERN, lengthMin: 3, lengthMax: 255 },
   }),
+  needs: onAllTables("dynamodb:ListTables"),
 
   async run(request, _context, services) {
     const start = request.ExclusiveStartTableName;

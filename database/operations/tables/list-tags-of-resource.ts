@@ -1,6 +1,7 @@
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
+import { needOn, targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 import { tableNameOfArn, tableOfArn } from "./resource-arn.js";
 
@@ -13,6 +14,11 @@ interface ListTagsOfResourceRequest {
 export const listTagsOfResource: Operation<ListTagsOfResourceRequest> = {
   name: "ListTagsOfResource",
   shape: structure("ListTagsOfResourceInput", { ResourceArn: members.TEXT, NextToken: members.TEXT }),
+
+  needs(request, services) {
+    const { name } = tableNameOfArn(request.ResourceArn, "ListTagsOfResource", services);
+    return [needOn("dynamodb:ListTagsOfResource", targetOf(services, name))];
+  },
 
   async run(request, _context, services) {
     const { name, arn } = tableNameOfArn(request.ResourceArn, "ListTagsOfResource", services);

@@ -3,6 +3,7 @@ import { emptyAnswer } from "../../answers/json-bytes.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { checkTagCount, checkTags, type TagInput } from "../../validation/tags.js";
+import { needOn, tagMap, targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 import { tableNameOfArn, tableOfArn } from "./resource-arn.js";
 
@@ -17,6 +18,12 @@ export const tagResource: Operation<TagResourceRequest> = {
     ResourceArn: members.TEXT,
     Tags: members.TAGS,
   }),
+
+  needs(request, services) {
+    const { name } = tableNameOfArn(request.ResourceArn, "TagResource", services);
+    const need = needOn("dynamodb:TagResource", targetOf(services, name));
+    return [{ ...need, requestTags: () => tagMap(request.Tags) }];
+  },
 
   async run(request, _context, services) {
     const { name, arn } = tableNameOfArn(request.ResourceArn, "TagResource", services);

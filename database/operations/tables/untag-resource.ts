@@ -3,6 +3,7 @@ import { emptyAnswer } from "../../answers/json-bytes.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { checkTagKey } from "../../validation/tags.js";
+import { needOn, targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 import { tableNameOfArn, tableOfArn } from "./resource-arn.js";
 
@@ -17,6 +18,12 @@ export const untagResource: Operation<UntagResourceRequest> = {
     ResourceArn: members.TEXT,
     TagKeys: { kind: "list", of: members.TEXT },
   }),
+
+  needs(request, services) {
+    const { name } = tableNameOfArn(request.ResourceArn, "UntagResource", services);
+    const values = { "aws:tagkeys": () => request.TagKeys };
+    return [needOn("dynamodb:UntagResource", targetOf(services, name), values)];
+  },
 
   async run(request, _context, services) {
     const { name, arn } = tableNameOfArn(request.ResourceArn, "UntagResource", services);

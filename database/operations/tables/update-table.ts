@@ -11,6 +11,7 @@ import { changedStream, checkStreamChange } from "../../validation/stream-specif
 import { unsupported } from "../../validation/unsupported.js";
 import { refuseMissingName } from "./create-table.js";
 import { checkIndexUpdates, withIndexUpdates, type IndexUpdates } from "./index-updates.js";
+import { onTable } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
 
@@ -31,6 +32,7 @@ export const updateTable: Operation<UpdateTableRequest> = {
     ...tableMembers.SETTINGS,
   }),
   checkFirst: refuseMissingName,
+  needs: onTable("dynamodb:UpdateTable"),
 
   async run(request, _context, services) {
     refuseNothing(request);

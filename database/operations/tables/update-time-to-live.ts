@@ -10,6 +10,7 @@ import {
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { refuseMissingName } from "./create-table.js";
+import { onTable } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
 interface TimeToLiveSpecification {
@@ -36,6 +37,7 @@ export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
     ),
   }),
   checkFirst: refuseMissingName,
+  needs: onTable("dynamodb:UpdateTimeToLive"),
 
   async run(request, _context, services) {
     const { Enabled, AttributeName } = request.TimeToLiveSpecification;

@@ -21,6 +21,8 @@ import {
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
 import { PROJECTION_PARAMETERS } from "../items/read-members.js";
+import { itemNeed, reading } from "../needs/item-need.js";
+import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import { canceled, CONFLICT, NO_REASON, placeOrCancel } from "./cancellation.js";
 import {
@@ -70,6 +72,19 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
   }),
 
   tablesIn: ({ TransactItems: items }) => tablesOfActions(items),
+
+  needs(request, services) {
+    const envelope = { capacity: request.ReturnConsumedCapacity, transaction: "TransactGetItems" };
+    return request.TransactItems.map((item) => {
+      const get = requestOf(item.Get, GET);
+      return itemNeed(
+        "dynamodb:GetItem",
+        targetOf(services, get.TableName),
+        reading(get, [get.Key]),
+        envelope,
+      );
+    });
+  },
 
   async run(request, { deadlineMs, session, trace }, services) {
     const gets = placeOrCancel(request.TransactItems, ({ Get: get }) => place(requestOf(get, GET), services));

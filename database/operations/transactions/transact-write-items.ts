@@ -25,6 +25,8 @@ import { placeDelete } from "../items/delete-item.js";
 import { placePut } from "../items/put-item.js";
 import { placeUpdate } from "../items/update-item.js";
 import type { PlacedWrite, WriteRequest } from "../items/write-members.js";
+import { itemNeed, writing } from "../needs/item-need.js";
+import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import { canceled, placeOrCancel, reasonOf } from "./cancellation.js";
 import {
@@ -85,6 +87,12 @@ const PUT = structure("Put", {
 });
 const DELETE = structure("Delete", KEYED);
 const UPDATE = structure("Update", { ...KEYED, UpdateExpression: REQUIRED_TEXT });
+const KINDS = [
+  ["ConditionCheck", CHECK, "dynamodb:ConditionCheckItem"],
+  ["Put", PUT, "dynamodb:PutItem"],
+  ["Delete", DELETE, "dynamodb:DeleteItem"],
+  ["Update", UPDATE, "dynamodb:UpdateItem"],
+] as const;
 
 export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
   name: "TransactWriteItems",
@@ -102,6 +110,19 @@ export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
   }),
 
   tablesIn: ({ TransactItems: items }) => tablesOfActions(items),
+
+  needs(request, services) {
+    const envelope = { capacity: request.ReturnConsumedCapacity, transaction: "TransactWriteItems" };
+    return request.TransactItems.flatMap((item) =>
+      KINDS.flatMap(([member, shape, action]) => {
+        const given = item[member];
+        if (given === undefined) return [];
+        const write = requestOf(given, shape);
+        const use = writing(write, ["Item" in write ? write.Item : write.Key]);
+        return itemNeed(action, targetOf(services, write.TableName), use, envelope);
+      }),
+    );
+  },
 
   async run(request, context, services) {
     const writes = placeOrCancel(request.TransactItems, (item) => placeAction(item, context, services));

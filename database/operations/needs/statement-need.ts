@@ -1,0 +1,113 @@
+/** What a PartiQL statement needs, whether it runs alone, in a batch or in a transaction. */
+import { CoveyError } from "../../../core/errors.js";
+import { keyRangesOf } from "../../partiql/key-ranges.js";
+import { parseStatement } from "../../partiql/parser.js";
+import type {
+  ExistsStatement,
+  ParsedStatement,
+  SelectStatement,
+  Statement,
+  WriteStatement,
+} from "../../partiql/statement.js";
+import { writeActionOf } from "../../partiql/write-action.js";
+import type { TableDefinition } from "../../tables/table-definition.js";
+import type { OperationNeed, Services } from "../operation.js";
+import { checkedSelect } from "../statements/select.js";
+import { canonicalParameters } from "../statements/statement-members.js";
+import {
+  itemNeed,
+  returnsOf,
+  selectOf,
+  writing,
+  type Envelope,
+  type ItemUse,
+  type PartitionKeys,
+} from "./item-need.js";
+import { targetOf, type Action, type Target } from "./table-need.js";
+
+interface StatementRequest {
+  readonly Statement: string;
+  readonly Parameters?: readonly unknown[];
+  readonly ReturnValuesOnConditionCheckFailure?: string;
+}
+
+const ACTIONS: Readonly<Record<Statement["kind"], Action>> = {
+  select: "dynamodb:PartiQLSelect",
+  exists: "dynamodb:PartiQLSelect",
+  insert: "dynamodb:PartiQLInsert",
+  update: "dynamodb:PartiQLUpdate",
+  delete: "dynamodb:PartiQLDelete",
+};
+
+export function statementNeeds(
+  requests: readonly StatementRequest[],
+  envelope: Envelope,
+  services: Services,
+): readonly OperationNeed[] {
+  return requests.flatMap((request) => {
+    let parsed: ParsedStatement;
+    try {
+      parsed = parseStatement(request.Statement);
+    } catch (error) {
+      // It cannot run either, and the operation says why.
+      if (error instanceof CoveyError) return [];
+      throw error;
+    }
+    const { statement } = parsed;
+    const target = targetOf(
+      services,
+      statement.table,
+      statement.kind === "select" ? statement.index : undefined,
+    );
+    const use =
+      statement.kind === "select"
+        ? selecting({ ...parsed, statement }, request, target)
+        : acting({ ...parsed, statement }, request);
+    return itemNeed(ACTIONS[statement.kind], target, use, envelope);
+  });
+}
+
+/** Unlike Scan, a SELECT that scans has no action of its own to withhold. So its keys are unknown, not absent (P4). */
+function selecting(
+  parsed: ParsedStatement<SelectStatement>,
+  request: StatementRequest,
+  { index }: Target,
+): ItemUse {
+  const { paths, order, index: indexName } = parsed.statement;
+  const checked = (): ReturnType<typeof checkedSelect> =>
+    checkedSelect(parsed, canonicalParameters(request.Parameters));
+  const partitionKeys = (table: TableDefinition): PartitionKeys =>
+    keyRangesOf(table, index, checked().conditions)?.partitionKeys ?? null;
+  return {
+    partitionKeys,
+    isFullScan: (table) => partitionKeys(table) === null,
+    select: selectOf(paths !== undefined, indexName),
+    attributes() {
+      const listed = [...(paths ?? []), ...order.map(({ path }) => path)].map(({ elements }) => elements);
+      return [...listed, ...checked().conditionPaths].map(([name]) => name as string);
+    },
+  };
+}
+
+function acting(
+  parsed: ParsedStatement<WriteStatement | ExistsStatement>,
+  request: StatementRequest,
+): ItemUse {
+  const { statement } = parsed;
+  const { ReturnValuesOnConditionCheckFailure: onFailure } = request;
+  const asWrite = (table: TableDefinition): ItemUse => {
+    const action = writeActionOf(parsed, table, { parameters: canonicalParameters(request.Parameters) });
+    if ("Put" in action) return writing(action.Put, [action.Put.Item]);
+    const keyed = Object.values(action)[0]!;
+    return writing(keyed, [keyed.Key]);
+  };
+  const isCheck = statement.kind === "exists";
+  return {
+    partitionKeys: (table) => asWrite(table).partitionKeys!(table),
+    attributes: (table) => asWrite(table).attributes(table),
+    returns: returnsOf("returns" in statement ? statement.returns : undefined, onFailure),
+    // EXISTS is allowed as a SELECT, and can return the whole item when it fails.
+    select: isCheck ? selectOf(onFailure !== "ALL_OLD", undefined) : undefined,
+    isFullScan: () => false,
+  };
+}

@@ -1,0 +1,20 @@
+import { jsonAnswer } from "../../answers/json-bytes.js";
+import { structure } from "../../validation/shape.js";
+import type { Operation } from "../operation.js";
+import { policyNeed, policyNotFound, policyPlace, RESOURCE_ARN } from "./policy-members.js";
+
+const NAME = "GetResourcePolicy";
+
+/** Eventually consistent, as in DynamoDB: it shows the policy that this node enforces. */
+export const getResourcePolicy: Operation<{ readonly ResourceArn: string }> = {
+  name: NAME,
+  shape: structure("GetResourcePolicyInput", { ResourceArn: RESOURCE_ARN }),
+  needs: (request, services) => [policyNeed(NAME, request.ResourceArn, services)],
+
+  async run({ ResourceArn: arn }, _context, services) {
+    const { table, key } = policyPlace(NAME, arn, services);
+    const policy = table.policies?.[key];
+    if (policy === undefined) throw policyNotFound(arn);
+    return jsonAnswer({ Policy: policy.json, RevisionId: policy.revisionId });
+  },
+};

@@ -1,0 +1,116 @@
+/** What the operations on the resource policies of tables and streams have in common. */
+import { policyProblem } from "../../../access/policies/policy.js";
+import { CoveyError } from "../../../core/errors.js";
+import { attachmentsOf } from "../../tables/attachments.js";
+import {
+  TABLE_POLICY,
+  type NewTable,
+  type ResourcePolicy,
+  type TableDefinition,
+} from "../../tables/table-definition.js";
+import { streamLabel } from "../../tables/table-description.js";
+import { invalid } from "../../validation/problems.js";
+import type { Shape } from "../../validation/shape.js";
+import { needOn, streamNeed, targetOf } from "../needs/table-need.js";
+import type { OperationNeed, Services } from "../operation.js";
+import { notFound, streamOfArn } from "../streams/stream-lookup.js";
+import { tableNameOfArn } from "../tables/resource-arn.js";
+
+export const RESOURCE_ARN: Shape = { kind: "string", required: true, lengthMin: 1, lengthMax: 1283 };
+export const REVISION_ID: Shape = { kind: "string", lengthMin: 1, lengthMax: 255 };
+
+/** White space counts. */
+const POLICY_BYTES_MAX = 20 * 1024;
+/** Of a table and its streams, which share one record of the catalog. */
+const POLICIES_MAX = 8;
+
+export interface PolicyChange {
+  readonly ResourceArn: string;
+  readonly ExpectedRevisionId?: string;
+}
+
+/** Throws ValidationException for what is neither a table's ARN nor a stream's. */
+export function policyNeed(operation: string, arn: string, services: Services): OperationNeed {
+  const action = `dynamodb:${operation}` as const;
+  if (isStreamArn(arn)) return streamNeed(action, arn, services);
+  return needOn(action, targetOf(services, tableNameOfArn(arn, operation, services).name));
+}
+
+/** The table that keeps the resource's policy, and the key in its `policies`. Throws CoveyError. */
+export function policyPlace(
+  operation: string,
+  arn: string,
+  services: Services,
+): { readonly table: TableDefinition; readonly key: string } {
+  if (!isStreamArn(arn)) {
+    const { table } = services.tables.described(tableNameOfArn(arn, operation, services).name);
+    return { table, key: TABLE_POLICY };
+  }
+  const found = streamOfArn(arn, services);
+  if (found === undefined) throw notFound("Stream");
+  return { table: found.table, key: streamLabel(found.stream) };
+}
+
+/** Throws ValidationException. */
+export function checkPolicy(json: string): void {
+  if (Buffer.byteLength(json) > POLICY_BYTES_MAX)
+    throw invalid(`Maximum policy size of ${POLICY_BYTES_MAX} bytes exceeded`);
+  const problem = policyProblem(json, "resource");
+  if (problem !== undefined) throw invalid(`Invalid policy document: ${problem}`);
+}
+
+/** Its revision looks like DynamoDB's, a time, but does not depend on the clock to differ from earlier ones. */
+export function newPolicy(
+  json: string,
+  { createdAtMs, revision }: Pick<NewTable, "createdAtMs" | "revision">,
+): ResourcePolicy {
+  return { json, revisionId: String(createdAtMs + revision) };
+}
+
+/** Sets the policy, or deletes it if `json` is undefined. Resolves to the revision of that policy. Throws CoveyError. */
+export async function changePolicy(
+  operation: string,
+  { ResourceArn: arn, ExpectedRevisionId: expected }: PolicyChange,
+  json: string | undefined,
+  services: Services,
+): Promise<string | undefined> {
+  // An old copy of the table could make the change look needless, or its expected revision wrong.
+  await services.tables.refresh();
+  let revisionId: string | undefined;
+  await services.tables.change(policyPlace(operation, arn, services).table.name, ({ table }) => {
+    const { key } = policyPlace(operation, arn, services);
+    const old = table.policies?.[key];
+    revisionId = old?.revisionId;
+    if (expected !== undefined && expected !== (revisionId ?? "NO_POLICY")) throw policyNotFound(arn);
+    if (old?.json === json) return table;
+
+    const live = new Set([TABLE_POLICY, ...attachmentsOf(table).streams.map(streamLabel)]);
+    const policies = Object.entries(table.policies ?? {}).filter(
+      ([other]) => other !== key && live.has(other),
+    );
+    if (json !== undefined) {
+      const policy = newPolicy(json, table);
+      policies.push([key, policy]);
+      revisionId = policy.revisionId;
+    }
+    if (policies.length > POLICIES_MAX) {
+      throw new CoveyError(
+        "LimitExceededException",
+        `A table and its streams can have ${POLICIES_MAX} policies`,
+      );
+    }
+    return { ...table, policies: Object.fromEntries(policies) };
+  });
+  return revisionId;
+}
+
+export function policyNotFound(arn: string): CoveyError {
+  return new CoveyError(
+    "PolicyNotFoundException",
+    `Resource-based policy not found for the provided ResourceArn: ${arn}`,
+  );
+}
+
+function isStreamArn(arn: string): boolean {
+  return arn.split("/")[2] === "stream";
+}

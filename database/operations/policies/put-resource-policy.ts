@@ -1,0 +1,44 @@
+import { jsonAnswer } from "../../answers/json-bytes.js";
+import { structure } from "../../validation/shape.js";
+import type { Operation } from "../operation.js";
+import {
+  changePolicy,
+  checkPolicy,
+  policyNeed,
+  RESOURCE_ARN,
+  REVISION_ID,
+  type PolicyChange,
+} from "./policy-members.js";
+
+interface PutResourcePolicyRequest extends PolicyChange {
+  readonly Policy: string;
+  readonly ConfirmRemoveSelfResourceAccess?: boolean;
+}
+
+const NAME = "PutResourcePolicy";
+const LOCKS_OUT =
+  "The new resource policy will not allow you to update the resource policy in the future. " +
+  "Set ConfirmRemoveSelfResourceAccess to attach it anyway.";
+
+export const putResourcePolicy: Operation<PutResourcePolicyRequest> = {
+  name: NAME,
+  shape: structure("PutResourcePolicyInput", {
+    ResourceArn: RESOURCE_ARN,
+    Policy: { kind: "string", required: true },
+    ExpectedRevisionId: REVISION_ID,
+    ConfirmRemoveSelfResourceAccess: { kind: "boolean" },
+  }),
+
+  needs(request, services) {
+    const need = policyNeed(NAME, request.ResourceArn, services);
+    if (request.ConfirmRemoveSelfResourceAccess === true) return [need];
+    // A malformed policy would be reported as one that locks its author out.
+    checkPolicy(request.Policy);
+    return [need, { ...need, resourcePolicy: request.Policy, refusal: LOCKS_OUT }];
+  },
+
+  async run(request, _context, services) {
+    checkPolicy(request.Policy);
+    return jsonAnswer({ RevisionId: await changePolicy(NAME, request, request.Policy, services) });
+  },
+};
