@@ -2,12 +2,12 @@
 import type { Command } from "commander";
 import { AdminError } from "./admin/admin-client.js";
 import { addAutoscaleCommand } from "./autoscale/command.js";
-import { printAuthorities } from "./ca.js";
-import { withConnectionOptions, type ConnectionOptions } from "./connection.js";
+import { withConnectionOptions } from "./connection.js";
 import { drain, undrain, type DrainOptions } from "./drain.js";
 import { parseDuration } from "./duration.js";
 import { addIdentityCommands } from "./identities/commands.js";
 import { changeMembers, type ChangeOptions } from "./member-change.js";
+import { addSecretCommands } from "./secret.js";
 import { showStatus } from "./status.js";
 import { CommandError, EXIT_FAILED, type Surroundings } from "./surroundings.js";
 
@@ -19,11 +19,7 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
       .description(description)
       .option("--admin <host:port>", "admin port of the node", surroundings.adminAddress);
 
-  program
-    .command("ca")
-    .description("print the certificates that clients must trust, as PEM")
-    .option("--cluster-secret-file <file>", "file with the cluster secret (COVEY_CLUSTER_SECRET_FILE)")
-    .action((options: ConnectionOptions) => report(printAuthorities(options, surroundings)));
+  addSecretCommands(program, surroundings, report);
 
   add("drain", "prepare a node for its stop: other nodes take over as proposers, and it is not ready")
     .option("--timeout <duration>", "how long to wait for that", parseDuration, 60_000)

@@ -201,6 +201,7 @@ export class Endpoints {
       // A page that may read and write data is not thereby one that may remove nodes.
       pageGuard: new PageGuard({ hosts: hostsOf(config), origins: [] }),
       gate,
+      secretKeeper: this.#options.secretKeeper,
       illness,
       readiness: () => {
         const reason = status.waitingFor;

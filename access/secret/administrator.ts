@@ -11,3 +11,9 @@ export function administratorKey(secret: ClusterSecret): {
     secretAccessKey: secret.key("administrator").toString("base64", 0, 30),
   };
 }
+
+/** The text of a credentials file of the AWS SDKs, whose default profile is the administrator. */
+export function administratorProfile(secret: ClusterSecret): string {
+  const { accessKeyId, secretAccessKey } = administratorKey(secret);
+  return `[default]\naws_access_key_id = ${accessKeyId}\naws_secret_access_key = ${secretAccessKey}\n`;
+}

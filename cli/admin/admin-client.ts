@@ -7,12 +7,14 @@ import {
   failureSchema,
   loadSchema,
   planSchema,
+  secretSchema,
   statusSchema,
   topologySchema,
   type DrainState,
   type NodeLoad,
   type NodeStatus,
   type Plan,
+  type SecretView,
   type TopologyView,
 } from "./admin-views.js";
 import { CommandError } from "../surroundings.js";
@@ -26,6 +28,8 @@ export type MemberChange =
 const TIMEOUT_MS = 10_000;
 /** A commit waits for a majority of the system group. */
 const COMMIT_TIMEOUT_MS = 60_000;
+/** One commit for each table and user. */
+const REWRAP_TIMEOUT_MS = 600_000;
 
 /** The node refused a request, replied something else than expected, or did not reply. */
 export class AdminError extends Error {
@@ -60,6 +64,16 @@ export class AdminClient {
 
   topology(): Promise<TopologyView> {
     return this.#ask(topologySchema, "/topology");
+  }
+
+  secret(): Promise<SecretView> {
+    return this.#ask(secretSchema, "/secret");
+  }
+
+  /** Resolves to how many keys were wrapped anew. */
+  async rewrap(): Promise<number> {
+    const options = { body: {}, timeoutMs: REWRAP_TIMEOUT_MS };
+    return (await this.#ask(z.object({ rewrapped: z.int() }), "/secret/rewrap", options)).rewrapped;
   }
 
   plan(change: MemberChange): Promise<Plan> {

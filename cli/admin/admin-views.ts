@@ -9,6 +9,9 @@ export const acceptedSchema = z.object({ epoch: z.int() });
 
 export const drainSchema = z.object({ draining: z.boolean(), handedOver: z.boolean(), leading: count });
 
+/** Fingerprints of the node's secrets, and of those that stored keys need. */
+export const secretSchema = z.object({ fingerprints: z.array(z.string()), inUse: z.array(z.string()) });
+
 export const statusSchema = z.object({
   node: z.object({ nodeId: z.string(), name: z.string() }),
   ready: z.boolean(),
@@ -85,5 +88,6 @@ export const planSchema = z.object({
 export type DrainState = z.infer<typeof drainSchema>;
 export type NodeStatus = z.infer<typeof statusSchema>;
 export type NodeLoad = z.infer<typeof loadSchema>;
+export type SecretView = z.infer<typeof secretSchema>;
 export type TopologyView = z.infer<typeof topologySchema>;
 export type Plan = z.infer<typeof planSchema>;

@@ -8,6 +8,7 @@
  *     /status   what the node knows about itself and its cluster, as JSON
  *     /load     CPU, disk and refused requests, as JSON, for `covey autoscale`
  *     /topology who owns what, and how that is changed (topology-pages.ts)
+ *     /secret   the rotation of the cluster secret (secret-pages.ts)
  *     /drain    prepares the node for its stop (drain-pages.ts)
  *
  * Web pages have no access (page-guard.ts). `/livez` and `/readyz` are for everyone: probes may use any host name, a refused
@@ -24,6 +25,8 @@ import type { Drain } from "../composition/drain.js";
 import type { Gate } from "../security/gate.js";
 import { throughGate } from "./admin-gate.js";
 import { answerDrain } from "./drain-pages.js";
+import type { SecretKeeper } from "../security/secret-keeper.js";
+import { answerSecret } from "./secret-pages.js";
 import { answerTopology } from "./topology-pages.js";
 import type { NodeTls } from "../tls/node-tls.js";
 import { TlsAcceptor } from "../tls/tls-acceptor.js";
@@ -43,6 +46,8 @@ export interface AdminServerOptions {
   readonly pageGuard: PageGuard;
   /** Absent: no page needs a signature. */
   readonly gate?: Gate | undefined;
+  /** Absent: the node has no cluster secret. */
+  readonly secretKeeper?: SecretKeeper | undefined;
   /** Why the process should be started anew, in one line; empty while it should not. Must not wait. */
   readonly illness: () => string;
   /** Asked at each request; must not wait. */
@@ -109,13 +114,18 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
 
   const admittedPage = async (path: string, request: IncomingMessage): Promise<Page> => {
     const answered =
-      (await answerDrain(path, request, drain)) ?? (await answerTopology(path, request, topology()));
+      (await answerDrain(path, request, drain)) ??
+      (await answerSecret(path, request, {
+        keeper: options.secretKeeper,
+        hasCatalog: topology() !== undefined,
+      })) ??
+      (await answerTopology(path, request, topology()));
     if (answered) return { ...json(answered.status, answered.body), allow: answered.allow };
     const render = Object.hasOwn(pages, path) ? pages[path] : undefined;
     if (!render)
       return text(
         404,
-        `unknown path; pages:\n${[...Object.keys(pages), "/topology", "/drain"].join("\n")}\n`,
+        `unknown path; pages:\n${[...Object.keys(pages), "/topology", "/drain", "/secret"].join("\n")}\n`,
       );
     if (request.method !== "GET" && request.method !== "HEAD")
       return { ...text(405, "use GET\n"), allow: "GET, HEAD" };

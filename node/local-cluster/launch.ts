@@ -10,6 +10,7 @@ import { untilGrown } from "./growth.js";
 import { LocalCluster, type LauncherOutput } from "./local-cluster.js";
 import type { LocalClusterOptions } from "./options.js";
 import { LOCAL_HOST, planNodes, type NodePlan } from "./plan.js";
+import { prepareSecurity } from "./security.js";
 
 /** One Ctrl-C may arrive twice, from the terminal and from `npm`; a person is not that fast. */
 const SAME_SIGNAL_MS = 500;
@@ -30,9 +31,12 @@ export async function launch(
 ): Promise<number> {
   // Nothing is written before all that can be checked has been.
   const size = sizeOfDirectory(options.data, options.nodes);
-  const plans = planNodes(options, size.nodes, size.founders);
-  await requireFreePorts(plans);
+  const placed = planNodes(options, size.nodes, size.founders);
+  await requireFreePorts(placed);
   claimDirectory(options.data, size);
+  const { secretFile, lines } = await prepareSecurity(options);
+  const plans = placed.map((plan) => ({ ...plan, secretFile, isSecure: options.secure }));
+  const origin = `${options.secure === true ? "https" : "http"}://${LOCAL_HOST}`;
   const isNew = (_plan: NodePlan, i: number): boolean => size.nodesBefore > 0 && i >= size.nodesBefore;
   const newcomers = plans.filter(isNew).map(({ name }) => name);
   if (newcomers.length > 0)
@@ -60,15 +64,16 @@ export async function launch(
     if (exitCode) return exitCode;
     throw error;
   }
-  for (const line of addressTable(plans)) host.line(line);
+  for (const line of [...addressTable(plans, origin), ...lines]) host.line(line);
+  const credentials = options.secure === true ? "the credentials above" : "any credentials";
   host.line(
-    `covey ready: point an AWS SDK at http://${LOCAL_HOST}:${plans[0]!.httpPort} (any region, any credentials); Ctrl-C stops all nodes`,
+    `covey ready: point an AWS SDK at ${origin}:${plans[0]!.httpPort} (any region, ${credentials}); Ctrl-C stops all nodes`,
   );
 
   const watch = new AbortController();
   if (newcomers.length > 0) {
     host.line(
-      `${newcomers.join(", ")} joined; partitions are moving to them, see http://${LOCAL_HOST}:${plans[0]!.adminPort}/topology for progress`,
+      `${newcomers.join(", ")} joined; partitions are moving to them, see ${origin}:${plans[0]!.adminPort}/topology for progress`,
     );
     void untilGrown(plans, watch.signal).then((line) => line !== "" && host.line(line));
   }
@@ -78,14 +83,14 @@ export async function launch(
   return exitCode ?? EXIT_CANNOT_START;
 }
 
-function addressTable(plans: readonly NodePlan[]): string[] {
+function addressTable(plans: readonly NodePlan[], origin: string): string[] {
   const rows = [
     ["node", "DynamoDB", "gRPC", "admin", "gossip", "log"],
     ...plans.map((plan) => [
       plan.name,
-      `http://${LOCAL_HOST}:${plan.httpPort}`,
+      `${origin}:${plan.httpPort}`,
       `${LOCAL_HOST}:${plan.grpcPort}`,
-      `http://${LOCAL_HOST}:${plan.adminPort}`,
+      `${origin}:${plan.adminPort}`,
       `${LOCAL_HOST}:${plan.gossipPort}`,
       plan.logFile,
     ]),

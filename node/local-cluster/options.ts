@@ -11,6 +11,8 @@ export interface LocalClusterOptions {
   readonly adminPort: number;
   readonly gossipPort: number;
   readonly readyTimeoutMs: number;
+  /** With TLS, verified signatures and policies. */
+  readonly secure?: boolean;
   /** Whether to print the nodes' logs. */
   readonly verbose: boolean;
 }
@@ -41,6 +43,7 @@ export function createLauncherProgram(run: (options: LocalClusterOptions) => Pro
       wholeNumber(100, 3_600_000),
       120_000,
     )
+    .option("--secure", "use TLS, verify signatures and enforce policies, as beyond loopback")
     .option("--verbose", "print the nodes' logs", false)
     .allowExcessArguments(false)
     .configureOutput({

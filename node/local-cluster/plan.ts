@@ -19,6 +19,8 @@ export interface NodePlan {
   readonly secretFile?: string | undefined;
   /** With TLS and verified signatures, as beyond loopback (D2). */
   readonly isSecure?: boolean | undefined;
+  /** More flags, which override the others. */
+  readonly flags?: readonly string[];
 }
 
 /** What listens on a port, for people, and the flag that moves it. */
@@ -65,6 +67,7 @@ export function startArguments(plan: NodePlan, plans: readonly NodePlan[]): stri
     ...PORTS.flatMap(({ key, flag }) => [flag, String(plan[key])]),
     ...(plan.secretFile === undefined ? [] : ["--cluster-secret-file", plan.secretFile]),
     ...(plan.isSecure === true ? ["--tls", "true", "--auth", "verify"] : []),
+    ...(plan.flags ?? []),
   ];
 }
 

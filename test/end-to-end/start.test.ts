@@ -92,6 +92,20 @@ describe("npm start", () => {
     await expectOneLine(third, /^covey: .* contains a cluster of 3 nodes and cannot be started with 2/);
   });
 
+  it("writes what a client needs with --secure (D2)", async () => {
+    const placement = await freePlacement(join(directory, "data"), 1);
+    const endpoint = `https://${HOST}:${placement.httpPort}`;
+    const cluster = startCluster(placement, "--secure", "--nodes", "1");
+    await cluster.shown(new RegExp(`^covey ready.*${endpoint}`));
+    const exported = [...cluster.output.matchAll(/export (\w+)="(.*)"/g)].map(
+      ([, name, value]) => [name!, value!] as const,
+    );
+    const script = `new (require("@aws-sdk/client-dynamodb").DynamoDB)({ endpoint: "${endpoint}", region: "local" })
+      .listTables().then(({ TableNames }) => console.log(TableNames))`;
+    const options = { env: Object.fromEntries(exported), encoding: "utf8", stdio: "pipe" } as const;
+    expect(execFileSync(process.execPath, ["-e", script], options)).toBe("[]\n");
+  });
+
   it("grows with --nodes: new nodes join over the data that are there, and stay when it is left out", async () => {
     const placement = await freePlacement(join(directory, "data"), 4);
     const first = startCluster(placement);

@@ -1,0 +1,125 @@
+/** The commands around the cluster secret: what is derived from it (C4, I2), and its rotation (K2). */
+import type { Command } from "commander";
+import { administratorProfile } from "../access/secret/administrator.js";
+import { ClusterSecret } from "../access/secret/cluster-secret.js";
+import { readSecrets } from "../access/secret/secret-source.js";
+import { authorityCertificates } from "../access/tls/authority.js";
+import { AdminClient, AdminError } from "./admin/admin-client.js";
+import type { SecretView } from "./admin/admin-views.js";
+import { Connection, secretSourceOf, withConnectionOptions, type ConnectionOptions } from "./connection.js";
+import { counted, table } from "./figures.js";
+import { CommandError, type Surroundings } from "./surroundings.js";
+
+interface ClusterOptions extends ConnectionOptions {
+  readonly admin: string;
+}
+
+interface MemberSecrets {
+  readonly name: string;
+  /** Or why the node did not say. */
+  readonly view: SecretView | string;
+}
+
+export function addSecretCommands(
+  program: Command,
+  surroundings: Surroundings,
+  report: (done: Promise<void>) => Promise<void>,
+): void {
+  const { print, adminAddress } = surroundings;
+  const addDerived = (
+    name: string,
+    description: string,
+    derive: (secrets: ClusterSecret[]) => string,
+  ): Command =>
+    program
+      .command(name)
+      .description(description)
+      .option("--cluster-secret-file <file>", "file with the cluster secret (COVEY_CLUSTER_SECRET_FILE)")
+      .action((options: ConnectionOptions) => report(secretsOf(options).then(derive).then(print)));
+  addDerived("ca", "print the certificates that clients must trust, as PEM", authorityCertificates);
+  addDerived(
+    "admin-credentials",
+    "print the administrator's access key, as an AWS credentials file",
+    ([first]) => administratorProfile(first!),
+  );
+
+  const secret = program.command("secret").description("create and rotate the cluster secret");
+  secret
+    .command("new")
+    .description("print a new random secret")
+    .action(() => print(new ClusterSecret().toLine()));
+  const add = (name: string, description: string, run: typeof showSecrets): Command =>
+    withConnectionOptions(secret.command(name))
+      .description(description)
+      .option("--admin <host:port>", "admin port of any node", adminAddress)
+      .action((options: ClusterOptions) => report(run(options, surroundings)));
+  add(
+    "status",
+    "show the fingerprints of each node's secrets; fails unless all nodes have the same",
+    showSecrets,
+  );
+  add("rewrap", "encrypt all stored keys with the first secret, so that the others can be dropped", rewrap);
+}
+
+async function secretsOf(options: ConnectionOptions): Promise<ClusterSecret[]> {
+  const secrets = await readSecrets(secretSourceOf(options, process.env)).catch((error: Error) => {
+    throw new CommandError(error.message);
+  });
+  if (secrets !== undefined) return secrets;
+  throw new CommandError(
+    "the cluster secret is needed: use --cluster-secret-file or COVEY_CLUSTER_SECRET_FILE",
+  );
+}
+
+async function showSecrets(options: ClusterOptions, { print }: Surroundings): Promise<void> {
+  const members = await askMembers(options);
+  const rows = members.map(({ name, view }) =>
+    typeof view === "string" ? [name, "?", "?"] : [name, view.fingerprints.join(" "), view.inUse.join(" ")],
+  );
+  print(table([["node", "secrets", "needed by stored keys"], ...rows]));
+  await agreedFingerprints(members, options);
+}
+
+/** A node without the first secret could not read the keys afterwards, and one with another first would wrap new ones with it. */
+async function rewrap(options: ClusterOptions, { print }: Surroundings): Promise<void> {
+  const [first] = await agreedFingerprints(await askMembers(options), options);
+  const count = await new AdminClient(options.admin, Connection.of(options)).rewrap();
+  print(`${counted(count, "key")} rewrapped; all stored keys now use the secret ${first}\n`);
+}
+
+async function askMembers(options: ClusterOptions): Promise<MemberSecrets[]> {
+  const connection = Connection.of(options);
+  const node = new AdminClient(options.admin, connection);
+  const [topology, status] = await Promise.all([node.topology(), node.status()]);
+  const viewOf = async (nodeId: string): Promise<SecretView | string> => {
+    const address = status.members.find((member) => member.nodeId === nodeId)?.adminAddress;
+    try {
+      return address === undefined
+        ? "it is not running"
+        : await new AdminClient(address, connection).secret();
+    } catch (error) {
+      if (!(error instanceof AdminError)) throw error;
+      return error.message;
+    }
+  };
+  const members = topology.members.toSorted((a, b) => a.name.localeCompare(b.name));
+  return await Promise.all(members.map(async ({ name, nodeId }) => ({ name, view: await viewOf(nodeId) })));
+}
+
+/** Throws CommandError unless all members, and this command if it has secrets, have the same ones in the same order. */
+async function agreedFingerprints(
+  members: readonly MemberSecrets[],
+  options: ConnectionOptions,
+): Promise<string[]> {
+  const own = await readSecrets(secretSourceOf(options, process.env));
+  let agreed = own?.map(({ fingerprint }) => fingerprint);
+  for (const { name, view } of members) {
+    if (typeof view === "string") throw new CommandError(`the secrets of ${name} are unknown: ${view}`);
+    agreed ??= view.fingerprints;
+    if (view.fingerprints.join() !== agreed.join())
+      throw new CommandError(
+        `${name} has the secrets [${view.fingerprints.join(" ")}], not [${agreed.join(" ")}]: wait until it has read them, or see its log`,
+      );
+  }
+  return agreed!;
+}

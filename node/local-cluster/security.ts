@@ -1,0 +1,43 @@
+/** The secret of a local cluster (K4, K5), and with `--secure` the files that its clients need (D2). */
+import { writeFile } from "node:fs/promises";
+import { resolve } from "node:path";
+import { administratorProfile } from "../../access/secret/administrator.js";
+import { readSecrets } from "../../access/secret/secret-source.js";
+import { authorityCertificates } from "../../access/tls/authority.js";
+import { secretSourceOf } from "../../cli/connection.js";
+import { ensureSecretFile, SECRET_FILE_NAME } from "../security/secret-file.js";
+import type { LocalClusterOptions } from "./options.js";
+
+export interface LocalSecurity {
+  /** Absent: a command prints the secret. */
+  readonly secretFile: string | undefined;
+  /** For the person at the terminal. */
+  readonly lines: readonly string[];
+}
+
+/** Creates a secret unless there is one, or the environment names one. Rejects with StartError if it cannot be used. */
+export async function prepareSecurity({ data, secure }: LocalClusterOptions): Promise<LocalSecurity> {
+  const lines: string[] = [];
+  let source = secretSourceOf({}, process.env);
+  if ((source.clusterSecretFile ?? source.clusterSecretCommand) === undefined) {
+    const clusterSecretFile = resolve(data, SECRET_FILE_NAME);
+    await ensureSecretFile(clusterSecretFile);
+    source = { clusterSecretFile };
+    lines.push(`the cluster secret is in ${clusterSecretFile}; encrypted data cannot be read without it`);
+  }
+  if (secure === true) {
+    const secrets = (await readSecrets(source))!;
+    const [credentials, ca] = [resolve(data, "credentials"), resolve(data, "ca.pem")];
+    await writeFile(credentials, administratorProfile(secrets[0]!), { mode: 0o600 });
+    await writeFile(ca, authorityCertificates(secrets));
+    const variables = {
+      AWS_SHARED_CREDENTIALS_FILE: credentials,
+      AWS_CA_BUNDLE: ca,
+      NODE_EXTRA_CA_CERTS: ca,
+      COVEY_CLUSTER_SECRET_FILE: source.clusterSecretFile,
+    };
+    lines.push("to use the cluster as its administrator:");
+    for (const [name, path] of Object.entries(variables)) if (path) lines.push(`  export ${name}="${path}"`);
+  }
+  return { secretFile: source.clusterSecretFile, lines };
+}
