@@ -9,12 +9,8 @@ import { text } from "node:stream/consumers";
 import type { Command } from "commander";
 import { administratorKey } from "../access/secret/administrator.js";
 import { readSecrets, type SecretSource } from "../access/secret/secret-source.js";
-import {
-  ANY_NODE_NAME,
-  authorityCertificates,
-  isClusterBundle,
-  NODE_SIGNATURE_ALGORITHM,
-} from "../access/tls/authority.js";
+import { ANY_NODE_NAME, authorityCertificates, isClusterBundle } from "../access/tls/authority.js";
+import type { CoveyClientOptions } from "../client/index.js";
 import type { Clock } from "../core/clock.js";
 import { signRequest, type Credentials } from "../core/signature.js";
 import { SystemClock } from "../core/system.js";
@@ -22,7 +18,7 @@ import { CommandError } from "./surroundings.js";
 
 const TIMEOUT_MS = 60_000;
 /** As often as nodes read theirs. */
-export const FILE_RELOAD_MS = 2_000;
+const FILE_RELOAD_MS = 2_000;
 const COMMAND_RELOAD_MS = 60_000;
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\]):\d+$/;
 
@@ -60,6 +56,11 @@ export interface ConnectionSettings {
   readonly serverName: string | undefined;
   /** Absent: requests are not signed. */
   readonly credentials: Credentials | undefined;
+}
+
+export interface FollowedOptions {
+  readonly options: Pick<CoveyClientOptions, "tls" | "credentials">;
+  readonly stop: () => void;
 }
 
 export function withConnectionOptions(command: Command): Command {
@@ -112,6 +113,31 @@ export class Connection {
     return this.#cached.settings;
   }
 
+  /**
+   * Options for a CoveyClient that keeps running: they follow a rotation until `stop` is called. If the files cannot be read
+   * later, `onError` is told once, and the last settings stay. Rejects as `settings` does.
+   */
+  async follow(onError: (error: Error) => void): Promise<FollowedOptions> {
+    let settings = await this.settings();
+    let problem = "";
+    const reload = async (): Promise<void> => {
+      try {
+        settings = await this.settings();
+        problem = "";
+      } catch (error) {
+        if ((error as Error).message !== problem) onError(error as Error);
+        problem = (error as Error).message;
+      }
+    };
+    return {
+      options: {
+        tls: settings.usesTls && { ca: () => settings.ca, serverName: settings.serverName },
+        credentials: settings.credentials && (() => settings.credentials!),
+      },
+      stop: this.#clock.every(FILE_RELOAD_MS, () => void reload()),
+    };
+  }
+
   /** One request, signed if there are credentials. Rejects as `settings` does, or with the error of the socket. */
   async send(request: HttpRequest): Promise<HttpReply> {
     const settings = await this.settings();
@@ -157,7 +183,7 @@ export class Connection {
         : signRequest({ method, path, headers: unsigned, body }, { ...scope, credentials });
     const trust = {
       ca,
-      ...(serverName !== undefined && { servername: serverName, sigalgs: NODE_SIGNATURE_ALGORITHM }),
+      ...(serverName !== undefined && { servername: serverName }),
     };
     // No agent: the node may close an idle connection just as the next request is sent on it.
     const options = { method, path, headers, agent: false, signal: AbortSignal.timeout(timeoutMs) };

@@ -9,7 +9,7 @@ export interface TlsOptions {
    * The authorities to trust, as PEM: what `covey ca` prints. A function is called for each new connection, so that it can
    * follow a rotation. Default: those that Node.js trusts, including `NODE_EXTRA_CA_CERTS`.
    */
-  readonly ca?: string | Buffer | (() => string | Buffer | undefined) | undefined;
+  readonly ca?: string | (() => string | undefined) | undefined;
   /** The name that every node's certificate must have. Default: the host of the node's address. */
   readonly serverName?: string | undefined;
 }
@@ -19,7 +19,7 @@ export function channelCredentialsOf(tls: boolean | TlsOptions = false): Channel
   return new TlsCredentials(tls === true ? {} : tls);
 }
 
-/** gRPC's own fix the authorities for the life of a channel, and send IP addresses as server names, which TLS forbids. */
+/** gRPC's own credentials fix the authorities for the life of a channel, and send IP addresses as server names, which TLS forbids. */
 class TlsCredentials extends ChannelCredentials {
   readonly #options: TlsOptions;
 

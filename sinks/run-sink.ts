@@ -1,9 +1,10 @@
-import { CoveyClient } from "../client/index.js";
+import { CoveyClient, type CoveyClientOptions } from "../client/index.js";
 import { CoveyError } from "../core/errors.js";
 import { StartError } from "../core/start-error.js";
 import { SinkWorker, type SinkFigures, type SinkWorkerOptions } from "./sink-worker.js";
 
-interface RunOptions extends Omit<SinkWorkerOptions, "client"> {
+interface RunOptions
+  extends Omit<SinkWorkerOptions, "client">, Pick<CoveyClientOptions, "tls" | "credentials"> {
   /** gRPC addresses of some nodes. */
   readonly endpoints: readonly string[];
 }
@@ -17,8 +18,8 @@ export interface RunningSink {
 }
 
 /** A worker with a client of its own. Rejects with StartError for what an operator can put right. */
-export async function runSink({ endpoints, ...options }: RunOptions): Promise<RunningSink> {
-  const client = new CoveyClient({ endpoints });
+export async function runSink({ endpoints, tls, credentials, ...options }: RunOptions): Promise<RunningSink> {
+  const client = new CoveyClient({ endpoints, tls, credentials });
   try {
     const worker = await SinkWorker.start({ ...options, client });
     return {

@@ -11,8 +11,6 @@ import { rootCertificate, type Party } from "./certificate.js";
  * verifies "a node of this cluster" at any address. No public authority issues names under `.invalid`.
  */
 export const ANY_NODE_NAME = "node.covey.invalid";
-/** To be offered alone with that name: a node would otherwise be free to answer with the operator's RSA certificate. */
-export const NODE_SIGNATURE_ALGORITHM = "ecdsa_secp256r1_sha256";
 
 const NAME_PREFIX = "Covey authority ";
 const P256_ORDER = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n;

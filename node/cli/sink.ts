@@ -3,6 +3,13 @@
  * the machine can read a command line.
  */
 import { type Command, InvalidArgumentError, Option } from "commander";
+import {
+  Connection,
+  withConnectionOptions,
+  type ConnectionOptions,
+  type FollowedOptions,
+} from "../../cli/connection.js";
+import { CommandError } from "../../cli/surroundings.js";
 import type { Clock } from "../../core/clock.js";
 import { StartError } from "../../core/start-error.js";
 import { SystemClock } from "../../core/system.js";
@@ -26,7 +33,7 @@ import { makeDirectories } from "../../storage/directory/make-directories.js";
 
 const BUCKET_SCHEME = "s3://";
 
-interface SinkOptions {
+interface SinkOptions extends ConnectionOptions {
   readonly table: string;
   readonly nodes: string;
   readonly name?: string;
@@ -82,8 +89,7 @@ export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv 
 }
 
 function subcommand(parent: Command, usage: string, description: string): Command {
-  return parent
-    .command(usage)
+  return withConnectionOptions(parent.command(usage))
     .description(description)
     .requiredOption("--table <name>", "the table, which needs a stream (required)")
     .addOption(
@@ -112,10 +118,13 @@ async function run(kind: string, options: SinkOptions, createSink: CreateSink): 
   const report = new SinkReport(clock, logger);
   let sink: RunningSink | undefined;
   const figures = (): SinkFigures => sink?.figures() ?? { delivered: 0, refused: 0, behindMs: 0 };
+  let connection: FollowedOptions | undefined;
   let metrics: { close(): void } | undefined;
   try {
     if (port !== undefined) metrics = await serveSinkMetrics({ host, port }, figures);
+    connection = await Connection.of(options).follow((error) => report.onError(error));
     sink = await runSink({
+      ...connection.options,
       endpoints: nodes.split(","),
       clock,
       tableName,
@@ -128,7 +137,8 @@ async function run(kind: string, options: SinkOptions, createSink: CreateSink): 
     });
   } catch (error) {
     metrics?.close();
-    if (!(error instanceof StartError)) throw error;
+    connection?.stop();
+    if (!(error instanceof StartError || error instanceof CommandError)) throw error;
     process.stderr.write(`covey: ${error.message}\n`);
     process.exitCode = EXIT_CANNOT_START;
     return;
@@ -138,6 +148,7 @@ async function run(kind: string, options: SinkOptions, createSink: CreateSink): 
   const endProgress = report.logProgress(figures);
   const end = async (exitCode: number): Promise<void> => {
     endProgress();
+    connection.stop();
     metrics?.close();
     await stop();
     logger.info("stopped");

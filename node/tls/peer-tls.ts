@@ -2,7 +2,7 @@
 import { Client, credentials, type ChannelOptions } from "@grpc/grpc-js";
 import { X509Certificate } from "node:crypto";
 import { createSecureContext, type PeerCertificate } from "node:tls";
-import { ANY_NODE_NAME, NODE_SIGNATURE_ALGORITHM } from "../../access/tls/authority.js";
+import { ANY_NODE_NAME } from "../../access/tls/authority.js";
 import type { ExpectedNode, NodeCertificates } from "../../access/tls/node-certificates.js";
 
 /** A gRPC call, at either end. */
@@ -18,7 +18,7 @@ export function dialPeer(
 ): Client {
   if (certificates === undefined) return new Client(peer.address, credentials.createInsecure(), options);
   const { pem } = certificates.current;
-  const context = createSecureContext({ ...pem, minVersion: "TLSv1.3", sigalgs: NODE_SIGNATURE_ALGORITHM });
+  const context = createSecureContext({ ...pem, minVersion: "TLSv1.3" });
   const mutual = credentials.createFromSecureContext(context, {
     checkServerIdentity: (_host, { raw }) => {
       const problem = certificates.problemWith(new X509Certificate(raw), peer);
