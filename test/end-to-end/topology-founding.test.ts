@@ -4,7 +4,7 @@
  * processes, started in any order, with one late, with disks emptied at every stage, and with seeds that name only the
  * first. Every cluster id that any node ever tells is collected.
  */
-import { rmSync } from "node:fs";
+import { copyFileSync, rmSync } from "node:fs";
 import { afterEach, describe, expect, it } from "vitest";
 import { LocalNodes, type LocalNodesOptions } from "../support/local-nodes.js";
 import { until } from "./patience.js";
@@ -25,6 +25,13 @@ afterEach(async ({ task }) => {
 async function prepare(options: LocalNodesOptions = {}): Promise<LocalNodes> {
   const nodes = await LocalNodes.prepare({ environment: ENVIRONMENT, ...options });
   fixtures.push(nodes);
+  return nodes;
+}
+
+/** With the secret of `cluster`, which would not hear them otherwise. */
+async function prepareBeside(cluster: LocalNodes, options: LocalNodesOptions): Promise<LocalNodes> {
+  const nodes = await prepare(options);
+  copyFileSync(cluster.secretFile, nodes.secretFile);
   return nodes;
 }
 
@@ -109,7 +116,7 @@ describe("a stranger", () => {
     const cluster = await start();
     const before = await clusterIdsNow(cluster, [0, 1, 2]);
     let flags = ["--name", "stranger"];
-    const stranger = await prepare({ count: 1, wrapper: () => withArguments(...flags) });
+    const stranger = await prepareBeside(cluster, { count: 1, wrapper: () => withArguments(...flags) });
     await stranger.restart(0);
     const [own] = await clusterIdsNow(stranger, [0]);
     expect(before).not.toContain(own);
@@ -129,7 +136,7 @@ describe("a stranger", () => {
   it("whose name is taken says whose it is, and does not disturb its holder", async () => {
     const cluster = await start();
     const seed = `127.0.0.1:${cluster.gossipPort(0)}`;
-    const stranger = await prepare({
+    const stranger = await prepareBeside(cluster, {
       count: 1,
       wrapper: () => withArguments("--name", "node-2", "--seeds", seed, "--expect", "0"),
     });
@@ -141,7 +148,7 @@ describe("a stranger", () => {
   it("that means a cluster of another name is told so, and founds none", async () => {
     const cluster = await start();
     const seed = `127.0.0.1:${cluster.gossipPort(0)}`;
-    const stranger = await prepare({
+    const stranger = await prepareBeside(cluster, {
       count: 1,
       wrapper: () => withArguments("--name", "stranger", "--seeds", seed, "--cluster-name", "other"),
     });

@@ -116,6 +116,7 @@ it("serves a replaced certificate on every port without failing a request", asyn
 
 it("lets commands in with the secret, or with an access key and what `covey ca` prints", async () => {
   const status = ["status", "--admin", new URL(nodes.admin[0]!).host];
+  const sink = ["sink", "files", nodes.directory, "--table", "missing", "--nodes", nodes.grpc[0]!];
   const caFile = join(nodes.directory, "ca.pem");
   writeFileSync(caFile, await covey(["ca", "--cluster-secret-file", nodes.secretFile]));
   const { accessKeyId, secretAccessKey } = nodes.credentials;
@@ -123,6 +124,8 @@ it("lets commands in with the secret, or with an access key and what `covey ca` 
   await Promise.all([
     expect(covey(status, { COVEY_CLUSTER_SECRET_FILE: nodes.secretFile })).resolves.toContain("node-3"),
     expect(covey(status, { ...key, AWS_CA_BUNDLE: caFile })).resolves.toContain("node-3"),
+    // Only a node that has let the sink in says this.
+    expect(covey([...sink, "--ca-file", caFile], key)).rejects.toThrow("there is no table missing"),
     expect(covey(status)).rejects.toThrow("This port uses TLS"),
   ]);
 });

@@ -5,12 +5,16 @@ import { vi } from "vitest";
 import { SeededRandom } from "../../../core/random.js";
 import { SystemClock } from "../../../core/system.js";
 import type { NodeId } from "../../../core/ids.js";
-import type { GrpcIntake } from "../../../node/grpc/grpc-intake.js";
+import { http2ServersOf, type GrpcIntake } from "../../../node/grpc/grpc-intake.js";
 import { DEFAULT_PEER_LIMITS, type PeerLimits } from "../../../node/peer/peer-limits.js";
 import type { LinkStatistics } from "../../../node/peer/peer-link.js";
 import { peerChannelOptions } from "../../../node/peer/peer-service.js";
 import { PeerTransport } from "../../../node/peer/peer-transport.js";
 import type { ControlMessage, PeerMessage } from "../../../replication/messages.js";
+import type { NodeCertificates } from "../../../access/tls/node-certificates.js";
+import type { NodeTls } from "../../../node/tls/node-tls.js";
+import type { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
+import { TlsAcceptor } from "../../../node/tls/tls-acceptor.js";
 
 export const CLUSTER = "c1";
 
@@ -31,6 +35,9 @@ export class BeatClock extends SystemClock {
 export interface PeerNodeOptions {
   readonly storeId?: string;
   readonly bootCount?: number;
+  /** With them, the node uses TLS. */
+  readonly certificates?: NodeCertificates;
+  readonly operator?: OperatorCertificate;
   readonly clusterId?: string;
   readonly limits?: Partial<PeerLimits>;
   /** What watches over the node's server. */
@@ -48,6 +55,7 @@ export class PeerNode {
   readonly linkChanges: { peer: NodeId; up: boolean }[] = [];
   address = "";
   readonly #intake: GrpcIntake | undefined;
+  readonly #tls: NodeTls | undefined;
   #server = new Server();
 
   static async start(nodeId: NodeId, options: PeerNodeOptions = {}): Promise<PeerNode> {
@@ -60,6 +68,15 @@ export class PeerNode {
   private constructor(nodeId: NodeId, options: PeerNodeOptions) {
     this.nodeId = nodeId;
     this.storeId = options.storeId ?? `store-of-${nodeId}`;
+    const logger = pino({ level: "warn" }, { write: (line) => this.logged.push(JSON.parse(line)) });
+    const { certificates, operator } = options;
+    this.#tls = certificates && {
+      certificates,
+      operator,
+      clock: this.clock,
+      logger,
+      handshakeTimeoutMs: 60_000,
+    };
     this.transport = new PeerTransport({
       self: {
         nodeId,
@@ -70,7 +87,8 @@ export class PeerNode {
       },
       clock: this.clock,
       random: new SeededRandom(1),
-      logger: pino({ level: "warn" }, { write: (line) => this.logged.push(JSON.parse(line)) }),
+      logger,
+      certificates,
       limits: { backoffMinMs: 1, backoffMaxMs: 4, ...options.limits },
       listener: {
         onMessage: (from, message) => this.received.push({ from, message }),
@@ -92,6 +110,7 @@ export class PeerNode {
         else resolve(bound);
       });
     });
+    if (this.#tls !== undefined) new TlsAcceptor(http2ServersOf(this.#server)[0]!, this.#tls, "h2");
     this.#intake?.start(this.#server);
     this.address = `127.0.0.1:${port}`;
   }

@@ -1,0 +1,60 @@
+/** Certificates and files for the tests of TLS. */
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pino } from "pino";
+import { onTestFinished } from "vitest";
+import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
+import { NodeCertificates, type NodeCertificatesOptions } from "../../../access/tls/node-certificates.js";
+import { SystemClock } from "../../../core/system.js";
+import type { NodeTls } from "../../../node/tls/node-tls.js";
+import { requireProgram } from "../../support/debian-packages.js";
+
+export const DAY_MS = 24 * 3_600_000;
+export const SILENT = pino({ level: "silent" });
+
+/** For the store that a PeerNode with this id has. */
+export function certificatesOf(
+  nodeId: string,
+  secrets: ClusterSecrets,
+  more: Partial<NodeCertificatesOptions> = {},
+): NodeCertificates {
+  return new NodeCertificates({
+    secrets,
+    clock: new SystemClock(),
+    nodeId,
+    storeId: `store-of-${nodeId}`,
+    hosts: [],
+    ...more,
+  });
+}
+
+/** Of the node "b". Its handshakes have longer than any test. */
+export function tlsOf(secrets: ClusterSecrets, more: Partial<NodeTls> = {}): NodeTls {
+  return {
+    certificates: certificatesOf("b", secrets),
+    clock: new SystemClock(),
+    logger: SILENT,
+    handshakeTimeoutMs: DAY_MS,
+    ...more,
+  };
+}
+
+/** A path in a directory that is removed after the test. */
+export function temporaryFile(name: string): string {
+  const directory = mkdtempSync(join(tmpdir(), "covey-tls-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  return join(directory, name);
+}
+
+/** A self-signed RSA certificate for 127.0.0.1, made by OpenSSL. */
+export function operatorFiles(): { tlsCertFile: string; tlsKeyFile: string } {
+  requireProgram("openssl", "openssl");
+  const files = { tlsCertFile: temporaryFile("cert.pem"), tlsKeyFile: temporaryFile("key.pem") };
+  const request = "req -x509 -newkey rsa:2048 -nodes -subj /CN=operator -addext subjectAltName=IP:127.0.0.1";
+  execFileSync("openssl", [...request.split(" "), "-out", files.tlsCertFile, "-keyout", files.tlsKeyFile], {
+    stdio: "pipe",
+  });
+  return files;
+}

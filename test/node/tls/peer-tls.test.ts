@@ -1,0 +1,200 @@
+/** Mutual TLS between nodes, over real connections (C2, C5). */
+import { Client } from "@grpc/grpc-js";
+import { once } from "node:events";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
+import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
+import type { NodeCertificates } from "../../../access/tls/node-certificates.js";
+import { channelCredentialsOf } from "../../../client/tls.js";
+import { SystemClock } from "../../../core/system.js";
+import { createGrpcServer } from "../../../node/grpc/grpc-server.js";
+import { readFrame } from "../../../node/peer/frame-reader.js";
+import { PEER_SERVICE } from "../../../node/peer/peer-service.js";
+import { RememberedStrings } from "../../../node/peer/remembered-strings.js";
+import { createStoresService, StoreQuestions } from "../../../node/peer/store-questions.js";
+import { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
+import { PeerIdentity } from "../../../node/tls/peer-tls.js";
+import { storesService } from "../../../proto/services.js";
+import { linked, PeerNode, until, type PeerNodeOptions } from "../peer/peer-node.js";
+import { certificatesOf, DAY_MS, operatorFiles, SILENT, tlsOf } from "./fixture.js";
+
+const [OLD, NEW] = [new ClusterSecret(), new ClusterSecret()];
+const ours = (): ClusterSecrets => new ClusterSecrets([OLD]);
+
+/** "a" opens the streams. Certificates that are not given are the right ones. */
+async function pair(
+  options: Partial<Record<string, PeerNodeOptions>> = {},
+): Promise<Record<"a" | "b", PeerNode>> {
+  const start = async (id: string): Promise<PeerNode> => {
+    const node = await PeerNode.start(id, { certificates: certificatesOf(id, ours()), ...options[id] });
+    onTestFinished(() => node.stop());
+    return node;
+  };
+  const [a, b] = [await start("a"), await start("b")];
+  b.setPeers([a]);
+  a.setPeers([b]);
+  return { a, b };
+}
+
+/** One heartbeat of each, and a message behind it. */
+async function beat(a: PeerNode, b: PeerNode): Promise<void> {
+  for (const [from, to] of [
+    [a, b],
+    [b, a],
+  ] as const) {
+    const count = to.received.length;
+    from.clock.beat();
+    expect(from.isLinked(to)).toBe(true);
+    from.sendNumber(to, count);
+    await until(() => to.received.length > count);
+  }
+}
+
+function logs(node: PeerNode, pattern: RegExp): Promise<void> {
+  return expect.poll(() => JSON.stringify(node.logged)).toMatch(pattern);
+}
+
+function anonymousClient(address: string): Client {
+  const client = new Client(
+    address,
+    channelCredentialsOf({ ca: certificatesOf("x", ours()).current.pem.ca }),
+  );
+  onTestFinished(() => client.close());
+  return client;
+}
+
+describe.each([
+  ["opener", "a", "b"],
+  ["acceptor", "b", "a"],
+] as const)("the %s of a stream", (_role, suspect, judge) => {
+  it.each([
+    ["node", { nodeId: "c" }],
+    ["store", { storeId: "other" }],
+  ])("is refused with the certificate of another %s", async (what, wrong) => {
+    const nodes = await pair({ [suspect]: { certificates: certificatesOf(suspect, ours(), wrong) } });
+    await logs(nodes[judge], new RegExp(`is not for ${what}`));
+    expect(nodes[judge].linkChanges).toEqual([]);
+  });
+
+  it("is refused with a certificate of a foreign authority", async () => {
+    const certificates = certificatesOf(suspect, new ClusterSecrets([NEW, OLD]));
+    const nodes = await pair({ [suspect]: { certificates } });
+    await logs(
+      nodes[judge],
+      judge === "b" ? new RegExp(`Covey node a.*${NEW.fingerprint}`) : /"peer":"b".*certificate/,
+    );
+    expect(nodes[judge].linkChanges).toEqual([]);
+  });
+
+  it("loses it when its authority is dropped", async () => {
+    const secrets = ours();
+    const nodes = await pair({ [judge]: { certificates: certificatesOf(judge, secrets) } });
+    await linked(nodes.a, nodes.b);
+    secrets.replace([NEW]);
+    nodes[judge].clock.beat();
+    expect(nodes[judge].linkTo(nodes[suspect])).toMatchObject({
+      up: false,
+      exchange: { lastGoodbye: "certificate" },
+    });
+  });
+});
+
+it("keeps one stream through a rotation and beyond the end of its certificates", async () => {
+  let aheadMs = 0;
+  const clock = { wallMs: () => Date.now() + aheadMs };
+  const [ofA, ofB] = [ours(), ours()];
+  const { a, b } = await pair({
+    a: { certificates: certificatesOf("a", ofA, { clock }) },
+    b: { certificates: certificatesOf("b", ofB, { clock }) },
+  });
+  await linked(a, b);
+  for (const step of [[OLD, NEW], [NEW, OLD], [NEW]]) {
+    for (const secrets of [ofA, ofB]) {
+      secrets.replace(step);
+      await beat(a, b);
+    }
+  }
+  for (; aheadMs < 200 * DAY_MS; aheadMs += 20 * DAY_MS) await beat(a, b);
+  expect([...a.linkChanges, ...b.linkChanges].map(({ up }) => up)).toEqual([true, true]);
+});
+
+it("does not let a thief of the old secret stay by showing the real node's new certificate", () => {
+  const secrets = new ClusterSecrets([NEW]);
+  const sslPeerCertificate = certificatesOf("a", ours()).current.certificate.toLegacyObject();
+  const thief = new PeerIdentity(
+    { getAuthContext: () => ({ sslPeerCertificate }) },
+    certificatesOf("b", secrets),
+  );
+  expect(thief.offer(certificatesOf("a", secrets).current.certificate.raw)).toBe(false);
+  expect(thief.offer(Buffer.from("no certificate"))).toBe(false);
+  expect(thief.problem({ nodeId: "a" })).toMatch(/not from an authority/);
+});
+
+it("links nodes that show clients an RSA certificate of the operator", async () => {
+  const { a, b } = await pair({ b: { operator: await OperatorCertificate.open(operatorFiles(), SILENT) } });
+  await linked(a, b);
+  await beat(a, b);
+});
+
+it.each(["exchange", "bulk"] as const)(
+  "closes the %s stream of a client before it says anything",
+  async (kind) => {
+    const { b } = await pair();
+    const { path, requestSerialize, responseDeserialize } = PEER_SERVICE[kind];
+    const call = anonymousClient(b.address).makeBidiStreamRequest(
+      path,
+      requestSerialize,
+      responseDeserialize,
+    );
+    const [frame] = await once(call, "data");
+    call.on("error", () => undefined).end();
+    expect(readFrame(frame, new RememberedStrings())).toMatchObject({ goodbye: { reason: "certificate" } });
+  },
+);
+
+describe("questions about stores", () => {
+  const own = { storeId: "store-of-b", edition: 1, bootCount: 1, startId: "s", startEdition: 1 };
+  const clock = new SystemClock();
+
+  async function serve(certificates: NodeCertificates): Promise<string> {
+    const services = [createStoresService("b", () => ({ own, yours: undefined }), certificates)];
+    const tls = tlsOf(ours(), { certificates });
+    const server = createGrpcServer({ host: "127.0.0.1", port: 0, services, tls, clock, shutdownGraceMs: 0 });
+    onTestFinished(() => server.stop());
+    return `127.0.0.1:${(await server.start()).port}`;
+  }
+
+  function asker(address: string, certificates: NodeCertificates): () => Promise<unknown> {
+    const questions = new StoreQuestions("store-of-a", clock, certificates);
+    onTestFinished(() => questions.close());
+    return () => questions.ask({ nodeId: "b", storeId: "store-of-b", address });
+  }
+
+  it("are answered only while the asker's authority is trusted", async () => {
+    const [ofA, ofB] = [ours(), ours()];
+    const ask = asker(await serve(certificatesOf("b", ofB)), certificatesOf("a", ofA));
+    await expect.poll(ask).toMatchObject({ own });
+    ofB.replace([NEW]);
+    await expect.poll(ask).toBe("unreachable");
+    ofA.replace([NEW]);
+    await expect.poll(ask).toMatchObject({ own });
+  });
+
+  it.each([
+    ["c", "b"],
+    ["a", "c"],
+  ])("from a to b fail with the certificates of %s and %s", async (from, to) => {
+    await expect
+      .poll(asker(await serve(certificatesOf(to, ours())), certificatesOf(from, ours())))
+      .toBe("unreachable");
+  });
+
+  it("are refused without a certificate", async () => {
+    const client = anonymousClient(await serve(certificatesOf("b", ours())));
+    const { path, requestSerialize, responseDeserialize } = storesService.Compare;
+    const error = await new Promise((resolve) =>
+      client.makeUnaryRequest(path, requestSerialize, responseDeserialize, { targetNodeId: "b" }, resolve),
+    );
+    expect(String(error)).toMatch(/UNAUTHENTICATED.*no certificate/);
+  });
+});
