@@ -163,7 +163,7 @@ export class LocalNodes {
   /** For a CoveyClient that speaks as administrator, and follows the secret file. */
   clientOptions(): CoveyClientOptions {
     if (this.#options.security !== "full") return { endpoints: this.grpc };
-    return { endpoints: this.grpc, tls: { ca: () => this.ca } };
+    return { endpoints: this.grpc, tls: { ca: () => this.ca }, credentials: () => this.credentials };
   }
 
   /** Status and body of a page of node `i`, asked for as administrator. */
