@@ -80,6 +80,8 @@ export class GrpcIntake {
   }
 
   #watch(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void {
+    // The library has refused it, as it does an unknown method. Left open, it would hold a place and memory.
+    if (stream.headersSent && stream.writableEnded) return stream.resume().close();
     const { ":path": path = "" } = headers;
     const attempt = attemptOf(path, headers);
     const from = path.startsWith(PEER_PATHS) ? "peers" : "clients";

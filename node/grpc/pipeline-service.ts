@@ -13,7 +13,7 @@ import { errorOfAttempt, type Attempt } from "../attempt.js";
 import { parseInput } from "../http/input.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
-import { passOf } from "../security/grpc-gate.js";
+import { onPassEnd, passOf } from "../security/grpc-gate.js";
 import { passEnded, type Pass } from "../security/pass.js";
 import { CallSession } from "./call-session.js";
 import type { ClusterView } from "./cluster-view.js";
@@ -84,6 +84,8 @@ class PipelineStream {
   constructor(stream: Stream, options: PipelineOptions, onClosed: () => void) {
     this.#stream = stream;
     this.#pass = passOf(stream);
+    // A write that lost its reply would be repeated in the next session, which may be another principal (A5).
+    onPassEnd(stream, () => this.drain(passEnded()));
     this.#options = options;
     this.#onClosed = onClosed;
     stream.on("data", (frame: Frame) => this.#onFrame(frame));
@@ -97,8 +99,8 @@ class PipelineStream {
     stream.on("error", () => this.#close());
   }
 
-  drain(): void {
-    this.#refusal = new CoveyError("ServiceUnavailable", "the node is stopping");
+  drain(refusal = new CoveyError("ServiceUnavailable", "the node is stopping")): void {
+    this.#refusal = refusal;
     this.#closeWhenDone();
   }
 

@@ -60,12 +60,20 @@ const SERVICES = [SIGNING_SERVICE];
 const NO_BODY = new Uint8Array(0);
 /** How often an idle stream's credentials are looked up. */
 const RENEWAL_MS = 1_000;
+/** How long it then has to answer what is in progress. */
+const ENDING_MS = 60_000;
 
 const passes = new WeakMap<Metadata, Pass>();
+const endings = new WeakMap<Metadata, () => void>();
 
 /** Undefined if the server has no gate. */
 export function passOf(call: { readonly metadata: Metadata }): Pass | undefined {
   return passes.get(call.metadata);
+}
+
+/** Lets a stream end itself when its credentials end. Otherwise it is cut off. */
+export function onPassEnd(call: { readonly metadata: Metadata }, end: () => void): void {
+  endings.set(call.metadata, end);
 }
 
 export interface GrpcGateOptions {
@@ -115,7 +123,7 @@ class GatedCall {
                 if (this.#stream.closed || this.#stream.destroyed || this.#stream.headersSent) return;
                 this.#pass = pass;
                 passes.set(metadata, pass);
-                if (isStream) this.#endWith(pass);
+                if (isStream) this.#endWith(pass, metadata);
                 next(metadata);
               },
               (error: unknown) => this.#refuse(error, metadata),
@@ -178,14 +186,17 @@ class GatedCall {
     if (session?.destroyed === false && gate.mustClose(connectionOf(session.socket))) session.close();
   }
 
-  #endWith(pass: Pass): void {
-    let hasEnded = false;
-    const stop = this.#options.clock.every(RENEWAL_MS, () => {
-      if (hasEnded) return void this.#stream.destroy();
-      hasEnded = !pass.renew();
-      if (hasEnded) this.#call.sendStatus(serviceError(passEnded()));
+  #endWith(pass: Pass, metadata: Metadata): void {
+    const { clock } = this.#options;
+    let stop = clock.every(RENEWAL_MS, () => {
+      if (pass.renew()) return;
+      stop();
+      stop = clock.after(ENDING_MS, () => this.#stream.destroy());
+      const end = endings.get(metadata);
+      if (end !== undefined) end();
+      else this.#call.sendStatus(serviceError(passEnded()));
     });
-    this.#stream.once("close", stop);
+    this.#stream.once("close", () => stop());
   }
 
   #record(errorCode: string | undefined): void {
