@@ -7,7 +7,7 @@ import { createDatabaseService } from "../../../node/grpc/database-service.js";
 import type { TopologyAdmin } from "../../../cluster/topology/topology-admin.js";
 import { GrpcIntake, type IntakeOptions } from "../../../node/grpc/grpc-intake.js";
 import { MemoryAccount } from "../../../node/memory/memory-account.js";
-import { createGrpcServer, type GrpcServer } from "../../../node/grpc/grpc-server.js";
+import { createGrpcServer, type GrpcServer, type GrpcServerOptions } from "../../../node/grpc/grpc-server.js";
 import type { OperationRunnerOptions } from "../../../node/grpc/operation-runner.js";
 import { PipelineHandler } from "../../../node/grpc/pipeline-service.js";
 import type { covey } from "../../../proto/generated/covey.js";
@@ -78,6 +78,9 @@ export async function startFixture(
     operations?: string[];
     /** Default: none, as of a node without a cluster. */
     topology?: TopologyAdmin;
+    gate?: GrpcServerOptions["gate"];
+    /** Beside those of a node. */
+    services?: GrpcServerOptions["services"];
   } = {},
 ): Promise<Fixture> {
   const clock = new SystemClock();
@@ -93,7 +96,9 @@ export async function startFixture(
     services: [
       createDatabaseService({ runner, pipeline, clock, answers: memory.answers }),
       createClusterService(cluster, () => options.topology),
+      ...(options.services ?? []),
     ],
+    gate: options.gate,
     intake: new GrpcIntake({
       clock,
       memory: memory.messages,

@@ -1,0 +1,198 @@
+import { Metadata, type ServiceError } from "@grpc/grpc-js";
+import { once } from "node:events";
+import { connect } from "node:http2";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { errorFromStatus } from "../../../../client/errors.js";
+import { CoveyClient, type CredentialsSource } from "../../../../client/index.js";
+import type { SigningOptions } from "../../../../core/signature.js";
+import { gateInterceptor } from "../../../../node/security/grpc-gate.js";
+import { clusterService, databaseService } from "../../../../proto/services.js";
+import { nodeView, startFixture, type Fixture } from "../../grpc/grpc-fixture.js";
+import { TestGate } from "./test-gate.js";
+
+const UNLISTED = { ...clusterService.GetStatus, path: "/covey.v1.New/Method" };
+let world: TestGate;
+let fixture: Fixture;
+
+beforeEach(async () => {
+  world = new TestGate();
+  world.clock.nowMs = Date.now();
+  const unlisted = { definition: { Method: UNLISTED }, implementation: {} };
+  fixture = await startFixture({
+    nodeId: "n",
+    gate: gateInterceptor(world),
+    services: [unlisted],
+    shutdownGraceMs: 10,
+  });
+  fixture.cluster.topologyView = {
+    clusterId: "c",
+    epoch: fixture.cluster.epoch,
+    nodes: [nodeView("n", fixture.address)],
+    partitions: [{ replicas: ["n"], proposer: "n" }],
+  };
+  fixture.database.answer = ({ operation, context }) => {
+    context.authorize!({ action: `dynamodb:${operation}`, resource: "*" });
+    // Enough to keep a follower going.
+    return {
+      StreamDescription: { Shards: [{ ShardId: "s" }] },
+      ShardIterator: "i",
+      Records: [],
+      NextShardIterator: "i",
+    };
+  };
+});
+afterEach(() => fixture.stop());
+
+function signed(path: string, options: Partial<SigningOptions> = {}): Metadata {
+  const headers = world.sign(
+    { method: "POST", path, headers: { host: fixture.address } },
+    { service: "covey-grpc", ...options },
+  );
+  delete headers.host;
+  return Metadata.fromHttp2Headers(headers);
+}
+
+/** Calls a method of any kind with an empty message, and resolves to "OK" or the error's code. */
+function call(path: string, metadata = new Metadata(), staysOpen = false): Promise<string> {
+  const same = (bytes: Buffer): Buffer => bytes;
+  const stream = fixture.client.makeBidiStreamRequest(path, same, same, metadata).resume();
+  if (!staysOpen) stream.end(Buffer.alloc(0));
+  return once(stream, "status").then(
+    () => "OK",
+    (error: ServiceError) => errorFromStatus(error, true).code,
+  );
+}
+
+function clientWith(credentials: CredentialsSource | undefined): CoveyClient {
+  const client = new CoveyClient({ endpoints: [fixture.address], credentials });
+  onTestFinished(() => client.close());
+  return client;
+}
+
+it("refuses every method without a signature, or with one for another method or port", async () => {
+  for (const { path } of Object.values({ ...databaseService, ...clusterService })) {
+    world.clock.nowMs += 1_000;
+    expect(await call(path), path).toBe("MissingAuthenticationTokenException");
+    for (const metadata of [
+      signed(UNLISTED.path),
+      signed(path, { service: "covey" }),
+      signed(path, { service: "dynamodb" }),
+    ])
+      expect(await call(path, metadata), path).toBe("InvalidSignatureException");
+  }
+  expect(fixture.database.executions).toEqual([]);
+});
+
+it("gives a principal without rights only the routes and an empty pipeline", async () => {
+  const credentials = world.user("nobody", "s3:*");
+  const allowed = [];
+  for (const [name, { path }] of Object.entries({ ...databaseService, ...clusterService }))
+    if ((await call(path, signed(path, { credentials }))) !== "AccessDeniedException") allowed.push(name);
+  expect(allowed).toEqual(["Pipeline", "GetTopology"]);
+});
+
+it("lets covey:Read read, covey:ChangeTopology do the rest, and records changes", async () => {
+  for (const action of ["Read", "ChangeTopology"]) {
+    const credentials = world.user("operator", `covey:${action}`);
+    for (const [name, { path }] of Object.entries(clusterService)) {
+      const isAllowed = (await call(path, signed(path, { credentials }))) !== "AccessDeniedException";
+      expect(isAllowed, name).toBe(name === "GetTopology" || name.startsWith("Get") === (action === "Read"));
+    }
+  }
+  const changes = world.events.filter(({ errorCode }) => errorCode !== "AccessDeniedException");
+  expect(changes.map(({ eventName }) => eventName)).toEqual([
+    "CommitTopology",
+    "CancelTopology",
+    "CommitUnsafeRecovery",
+  ]);
+});
+
+it("refuses a method that it has no rule for", async () => {
+  expect(await call(UNLISTED.path, signed(UNLISTED.path))).toBe("AccessDeniedException");
+});
+
+it.each(["key", "session"])("ends idle streams with their %s", async (what) => {
+  const credentials = world.user("bob", "*", { expiresAtMs: world.clock.nowMs + 1 });
+  const timers = world.clock.regular;
+  const ends = [databaseService.Pipeline, databaseService.FollowStream].map(({ path, requestStream }) =>
+    call(path, signed(path, { credentials }), requestStream),
+  );
+  await vi.waitFor(() => expect(world.clock.regular).toBe(timers + 2), 10_000);
+  if (what === "key") world.known.clear();
+  else world.clock.nowMs++;
+  world.clock.pass(1_000);
+  expect(await Promise.all(ends)).toEqual(["OK", "ServiceUnavailable"]);
+  await vi.waitFor(() => expect(world.clock.regular).toBe(timers), 10_000);
+});
+
+it("answers a write that is in progress when its key ends", async () => {
+  fixture.database.answer = () => {
+    world.known.clear();
+    world.clock.pass(1_000);
+    return {};
+  };
+  await expect(clientWith(world.alice).raw("PutItem", {})).resolves.toEqual({});
+});
+
+it("closes calls that a stranger leaves open, and the connection of a flood", async () => {
+  const session = connect(`http://${fixture.address}`);
+  const closed = once(session, "close");
+  for (const path of ["/unknown/Method", ...Array<string>(21).fill(databaseService.Pipeline.path)]) {
+    const stream = session.request({ ":method": "POST", ":path": path, "content-type": "application/grpc" });
+    await once(stream.resume(), "close");
+    expect(stream.rstCode).toBe(0);
+  }
+  await closed;
+  expect(world.gate.counts.connectionsClosed).toBe(1);
+});
+
+it("applies a changed policy or a deleted key to the next call on an open pipeline", async () => {
+  const client = clientWith(world.alice);
+  await client.raw("ListTables", {});
+  world.user("alice", "s3:*");
+  await expect(client.raw("ListTables", {})).rejects.toMatchObject({ code: "AccessDeniedException" });
+  world.known.clear();
+  await expect(client.raw("ListTables", {})).rejects.toMatchObject({
+    code: "UnrecognizedClientException",
+    outcome: "none",
+  });
+});
+
+it("lets a client with a provider outlive its session", async () => {
+  let credentials = world.user("first", "*", { sessionToken: "t", expiresAtMs: world.clock.nowMs + 1 });
+  const client = clientWith(() => Promise.resolve(credentials));
+  await client.raw("ListTables", {});
+  credentials = world.alice;
+  world.clock.nowMs++;
+  await client.raw("DeleteTable", { TableName: "things" });
+  expect(world.events).toMatchObject([{ eventName: "DeleteTable", userIdentity: { principalId: "alice" } }]);
+});
+
+it("tells a client what is wrong with its credentials", async () => {
+  const cause = new Error("the vault is sealed");
+  await expect(clientWith(undefined).listTables()).rejects.toMatchObject({
+    code: "MissingAuthenticationTokenException",
+  });
+  await expect(clientWith(() => Promise.reject(cause)).listTables()).rejects.toMatchObject({ cause });
+  await expect(clientWith({ ...world.alice, secretAccessKey: "x" }).listTables()).rejects.toMatchObject({
+    code: "InvalidSignatureException",
+  });
+});
+
+it("is asked for a table's key only once by a client that may not describe it", async () => {
+  const client = clientWith(world.user("reader", "dynamodb:GetItem"));
+  for (const id of ["a", "b"]) await client.raw("GetItem", { TableName: "things", Key: { id: { S: id } } });
+  expect(fixture.database.executions.map(({ operation }) => operation)).toEqual([
+    "DescribeTable",
+    "GetItem",
+    "GetItem",
+  ]);
+});
+
+it("leaves a write in doubt if its retry is not let in", async () => {
+  fixture.database.answer = () => {
+    world.known.clear();
+    throw new Error("the outcome is lost");
+  };
+  await expect(clientWith(world.alice).raw("PutItem", {})).rejects.toMatchObject({ outcome: "unknown" });
+});

@@ -1,0 +1,141 @@
+/**
+ * Requests of four AWS SDKs. `sdk-requests.json` has the bytes that a bare TCP listener received, as Latin-1 and split at
+ * CRLF, when each SDK (with default settings, the listener as its endpoint, and the made-up credentials below) sent a PutItem
+ * with an access key and a GetItem with a session token.
+ *
+ * `EVERY_VALUE=1` tries all 255 other values of each byte instead of three.
+ */
+import { readFileSync } from "node:fs";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { Claim } from "../../../../access/signatures/verifier.js";
+import { CoveyError } from "../../../../core/errors.js";
+import { readHead } from "../../../../node/http/fast-path/request-head.js";
+import { PageGuard } from "../../../../node/page-guard.js";
+import { Endpoint } from "../../http/endpoint.js";
+import { RawClient } from "../../http/raw-client.js";
+import { TestGate } from "./test-gate.js";
+
+const RECORDED = JSON.parse(readFileSync(new URL("sdk-requests.json", import.meta.url), "utf8")) as {
+  sdk: string;
+  operation: string;
+  lines: string[];
+}[];
+const MASKS = process.env.EVERY_VALUE ? Array.from({ length: 255 }, (_, i) => i + 1) : [0x02, 0x0c, 0x20];
+const REFUSAL =
+  /(MissingAuthenticationToken|IncompleteSignature|InvalidSignature|UnrecognizedClient)Exception/;
+
+const world = new TestGate();
+const { gate } = world;
+const secretAccessKey = "example-secret";
+world.user("key", "*", { accessKeyId: "AKIDEXAMPLE", secretAccessKey });
+world.user("session", "*", {
+  accessKeyId: "ASIDEXAMPLE",
+  secretAccessKey,
+  sessionToken: "example/session+token==",
+});
+const endpoint = new Endpoint({
+  authentication: "verify",
+  gate,
+  pageGuard: new PageGuard({ hosts: ["*"], origins: [] }),
+});
+beforeAll(async () => void (await endpoint.start()));
+afterAll(() => endpoint.stop());
+
+/** `frame`: a change makes it another HTTP request, or none. `name` and `value`: of what the signature covers. */
+type Part = "unsigned" | "frame" | "name" | "value";
+
+function partsOf(lines: readonly string[]): Part[] {
+  const signed = ["authorization", .../SignedHeaders=([^,]+)/.exec(lines.join())![1]!.split(";")];
+  const run = (part: Part, { length }: string): Part[] => Array<Part>(length).fill(part);
+  const headers = lines.slice(1, -2).flatMap((line) => {
+    const [name, value] = line.toLowerCase().split(/:(.*)/) as [string, string];
+    if (!signed.includes(name)) return run("unsigned", `${line}\r\n`);
+    const valuePart = name === "content-length" ? "frame" : "value";
+    return [...run("name", name), ...run("frame", ":"), ...run(valuePart, value), ...run("frame", "\r\n")];
+  });
+  const requestLine = [...run("frame", "POST / "), ...run("unsigned", "HTTP/1.1"), ...run("frame", "\r\n")];
+  return [...requestLine, ...headers, ...run("frame", "\r\n"), ...run("value", lines.at(-1)!)];
+}
+
+function changed(bytes: Buffer, at: number, mask: number): Buffer {
+  const copy = Buffer.from(bytes);
+  copy[at]! ^= mask;
+  return copy;
+}
+
+/** Undefined if the fast path does not take the bytes for a request. */
+function verdictOn(bytes: Buffer): string | undefined {
+  const head = readHead(bytes);
+  if (typeof head === "symbol") return undefined;
+  const request = {
+    method: "POST",
+    url: "/",
+    rawHeaders: head.headers.raw,
+    services: ["dynamodb"],
+    connection: {},
+    name: "",
+  };
+  try {
+    gate.admit(
+      request,
+      gate.check(request) as Claim,
+      bytes.subarray(head.bodyStart, head.bodyStart + head.bodyBytes),
+    );
+    return "accepted";
+  } catch (error) {
+    if (error instanceof CoveyError) return error.code;
+    throw error;
+  }
+}
+
+describe.each(RECORDED)("$operation of $sdk", ({ lines, operation }) => {
+  const bytes = Buffer.from(lines.join("\r\n"), "latin1");
+  const parts = partsOf(lines);
+
+  it("is accepted on the fast path, and by node:http", async () => {
+    const before = await endpoint.handedOver();
+    const client = await RawClient.connect(endpoint.port);
+    for (const [i, request] of [bytes, "GET / HTTP/1.1\r\nHost: a\r\n\r\n", bytes].entries()) {
+      client.write(request);
+      expect((await client.answer()).status).toBe(200);
+      expect(await endpoint.handedOver()).toBe(before + Math.min(i, 1));
+    }
+    const call = { operation, input: JSON.parse(Buffer.from(lines.at(-1)!, "latin1").toString()) };
+    expect(endpoint.database.calls.slice(-2)).toMatchObject([call, call]);
+    client.socket.destroy();
+  });
+
+  it("is refused by the endpoint with any signed byte changed", async () => {
+    expect(parts).toHaveLength(bytes.length);
+    const served = endpoint.database.calls.length;
+    const client = await RawClient.connect(endpoint.port);
+    client.write(bytes);
+    await client.answer();
+    for (const [at, part] of parts.entries()) {
+      if (part === "value") {
+        client.write(changed(bytes, at, 1));
+        const { status, text } = await client.answer();
+        if (status !== 400 || !REFUSAL.test(text)) expect.fail(`byte ${at}: ${status} ${text}`);
+      } else if (part !== "unsigned") {
+        // The server may wait for the rest of what it takes this for.
+        const other = await RawClient.connect(endpoint.port);
+        other.socket.end(changed(bytes, at, 1));
+        await other.closed;
+      }
+    }
+    expect(endpoint.database.calls).toHaveLength(served + 1);
+    client.socket.destroy();
+  }, 60_000);
+
+  it("passes the gate with no other value of a signed byte, except for the case of header names", () => {
+    for (const [at, part] of parts.entries()) {
+      if (part === "unsigned") continue;
+      for (const mask of MASKS) {
+        const verdict = verdictOn(changed(bytes, at, mask));
+        const expected: RegExp = part === "name" && mask === 0x20 ? /accepted/ : REFUSAL;
+        if (verdict !== undefined && !expected.test(verdict)) expect.fail(`byte ${at} ^ ${mask}: ${verdict}`);
+      }
+    }
+    expect(verdictOn(bytes)).toBe("accepted");
+  }, 120_000);
+});
