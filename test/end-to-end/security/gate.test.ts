@@ -134,7 +134,10 @@ it("answers no method of any .proto file without credentials", async () => {
     const client = new Client(nodes.grpc[1]!, channelCredentialsOf({ ca: nodes.ca }));
     onTestFinished(() => client.close());
     const call = client.makeBidiStreamRequest(path, same, same).end(Buffer.alloc(0));
-    await expect(once(call, "data"), path).rejects.toMatchObject({ code: status.UNAUTHENTICATED });
+    // Peer streams give their reason in a message.
+    if (path.includes(".Peer/"))
+      expect(String(await call.toArray())).toMatch(/^.{0,8}the peer has no certificate of this cluster$/s);
+    else await expect(once(call, "data"), path).rejects.toMatchObject({ code: status.UNAUTHENTICATED });
   }
 });
 
