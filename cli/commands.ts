@@ -8,6 +8,7 @@ import { parseDuration } from "./duration.js";
 import { addIdentityCommands } from "./identities/commands.js";
 import { changeMembers, type ChangeOptions } from "./member-change.js";
 import { addSecretCommands } from "./secret.js";
+import { addPolicyCommand } from "./policy-check.js";
 import { showStatus } from "./status.js";
 import { CommandError, EXIT_FAILED, type Surroundings } from "./surroundings.js";
 
@@ -52,6 +53,7 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
   );
 
   addIdentityCommands(program, surroundings, report);
+  addPolicyCommand(program, surroundings, report);
   addAutoscaleCommand(program, surroundings, report);
 }
 

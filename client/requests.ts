@@ -84,6 +84,8 @@ export interface CreateTableInput {
   readonly streamSpecification?: StreamSpecification;
   readonly deletionProtectionEnabled?: boolean;
   readonly tags?: readonly { readonly key: string; readonly value: string }[];
+  /** In the IAM policy language: JSON of up to 20 KB. */
+  readonly resourcePolicy?: string;
   /** Default "PAY_PER_REQUEST". */
   readonly billingMode?: "PROVISIONED" | "PAY_PER_REQUEST";
   readonly provisionedThroughput?: Throughput;

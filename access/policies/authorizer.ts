@@ -15,7 +15,7 @@ const POLICY_NAMES: Readonly<Record<Source, string>> = {
 /** The message of the AccessDeniedException; undefined if the request is allowed. `nowMs` is since the epoch. */
 export function refusalOf(caller: Caller, need: Need, nowMs: number): string | undefined {
   if (caller.principal.kind === "administrator") return undefined;
-  const reason = reasonToRefuse({ caller, need, nowMs });
+  const reason = reasonToRefuse({ caller, need, nowMs, steps: 0 });
   if (reason === undefined) return undefined;
   return (
     need.refusal ??

@@ -5,7 +5,7 @@ import type { AttributeValue } from "../../core/items/attribute-value.js";
 import { canonicalValue } from "../../core/items/item-codec.js";
 import { compareValues } from "../../core/items/value-comparison.js";
 import { MalformedPolicy } from "./grammar.js";
-import { arnMatcher, wildcardMatcher, type Matcher, type Piece } from "./wildcard.js";
+import { arnMatcher, wildcardMatcher, withPasses, type Matcher, type Piece } from "./wildcard.js";
 
 export interface Operator {
   /** For one value of the policy. Throws MalformedPolicy, unless the operator takes variables. */
@@ -105,7 +105,7 @@ function textOf(pieces: readonly Piece[]): string {
 
 function equalTo(pieces: readonly Piece[]): Matcher {
   const wanted = textOf(pieces);
-  return (text) => text === wanted;
+  return withPasses(0, (text) => text === wanted);
 }
 
 function equalIgnoringCase(pieces: readonly Piece[]): Matcher {

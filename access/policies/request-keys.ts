@@ -6,6 +6,8 @@ export interface PolicyRequest {
   readonly caller: Caller;
   readonly need: Need;
   readonly nowMs: number;
+  /** Spent on matching so far. */
+  steps: number;
 }
 
 export type KeyReader = (request: PolicyRequest) => ConditionValue;

@@ -1,6 +1,14 @@
 /** Patterns with `*` and `?`. Matching never backtracks: what lies between two stars is taken where it first fits. */
 
-export type Matcher = (text: string) => boolean;
+export interface Matcher {
+  (text: string): boolean;
+  /** How often it may look at each character of a text. Default 1; 0 if its work does not grow with the text. */
+  readonly passes?: number;
+}
+
+export function withPasses(passes: number, matches: (text: string) => boolean): Matcher {
+  return Object.assign(matches, { passes });
+}
 
 /** Part of a pattern. In a literal one, such as the value of a variable, `*` and `?` stand for themselves. */
 export interface Piece {
@@ -18,9 +26,15 @@ export function wildcardMatcher(pieces: readonly Piece[]): Matcher {
   const [first = [], ...middle] = runsOf(pieces);
   const last = middle.pop();
   const firstLength = lengthOf(first);
-  if (last === undefined) return (text) => text.length === firstLength && fitsAt(first, text, 0);
+  if (last === undefined) {
+    return withPasses(
+      first.length > 1 ? 1 : 0,
+      (text) => text.length === firstLength && fitsAt(first, text, 0),
+    );
+  }
   const lastLength = lengthOf(last);
-  return (text) => {
+  const passes = middle.reduce((sum, run) => sum + lengthOf(run) + 1, first.length + last.length > 2 ? 1 : 0);
+  return withPasses(passes, (text) => {
     const end = text.length - lastLength;
     if (end < firstLength || !fitsAt(first, text, 0) || !fitsAt(last, text, end)) return false;
     let at = firstLength;
@@ -31,7 +45,7 @@ export function wildcardMatcher(pieces: readonly Piece[]): Matcher {
       if (at > end) return false;
     }
     return true;
-  };
+  });
 }
 
 /** Matches field by field, so a star for the region cannot reach into the resource. The pattern's last field takes the rest. */
@@ -44,8 +58,9 @@ export function arnMatcher(pieces: readonly Piece[]): Matcher {
     }
   }
   const leading = fields.map(wildcardMatcher);
+  const passes = leading.reduce((sum, field) => sum + field.passes!, 1);
   const matchesRest = leading.pop()!;
-  return (arn) => {
+  return withPasses(passes, (arn) => {
     let at = 0;
     for (const matches of leading) {
       const end = arn.indexOf(":", at);
@@ -53,7 +68,7 @@ export function arnMatcher(pieces: readonly Piece[]): Matcher {
       at = end + 1;
     }
     return matchesRest(arn.slice(at));
-  };
+  });
 }
 
 function runsOf(pieces: readonly Piece[]): Run[] {

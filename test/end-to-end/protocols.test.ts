@@ -12,6 +12,7 @@ import { conversions } from "../../node/grpc/conversions.js";
 import { databaseMethods, type Method, type UnaryOperation } from "../../proto/services.js";
 import { callUnary, collectFrames, openPipeline, type PipelineClient } from "../node/grpc/grpc-fixture.js";
 import { signedRequest } from "../node/http/endpoint.js";
+import { allow, policy, TABLES } from "../support/policies.js";
 import { tableRequest } from "../support/tables.js";
 import { useNodes } from "./use-nodes.js";
 
@@ -166,6 +167,17 @@ const REQUESTS: readonly (readonly [operation: UnaryOperation, input: Json])[] =
   ],
   ["ListTagsOfResource", { ResourceArn: `arn:aws:dynamodb:us-east-1:000000000000:table/${T}` }],
   ["ListTagsOfResource", { ResourceArn: "arn:aws:dynamodb:us-east-1:111111111111:table/Other" }],
+  [
+    "PutResourcePolicy",
+    {
+      ResourceArn: TABLES + T,
+      Policy: policy({ ...allow("Scan"), Principal: "*" }),
+      ExpectedRevisionId: "NO_POLICY",
+    },
+  ],
+  ["GetResourcePolicy", { ResourceArn: TABLES + T }],
+  ["DeleteResourcePolicy", { ResourceArn: TABLES + T, ExpectedRevisionId: "1" }],
+  ["DeleteResourcePolicy", { ResourceArn: TABLES + T }],
   ["CreateTable", tableRequest(T, "pk:S") as Json],
   ["CreateTable", { ...tableRequest(`${T}2`, "pk:S"), BillingMode: "PROVISIONED" }],
 ];
@@ -255,6 +267,7 @@ function failure(code: string, message: unknown, details: object = {}): object {
 
 const OWN = new Set([
   "TableId",
+  "RevisionId",
   "CreationDateTime",
   "LastUpdateToPayPerRequestDateTime",
   // The typed messages have no place for it: it is 0, as nothing limits decreases.

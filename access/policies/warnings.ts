@@ -1,0 +1,77 @@
+/** Finds what is valid in a policy, but probably not what its author meant (P4). */
+import { ACCOUNT_ID } from "../principal.js";
+import type { Condition } from "./condition.js";
+import type { Statement } from "./policy.js";
+import { globalKeyReader } from "./request-keys.js";
+
+const PARTITION_KEYS = /^dynamodb:(leadingkeys|(first|second|third|fourth)partitionkeyvalues)$/;
+const OTHER_SETS = ["dynamodb:attributes", "aws:tagkeys"];
+const OTHER_KEYS =
+  /^(dynamodb:(select|returnvalues|returnconsumedcapacity|enclosingoperation|fulltablescan)$|iam:|sts:)/;
+const READS = ["GetItem", "BatchGetItem", "Query", "Scan", "PartiQLSelect"];
+const UPDATES = ["UpdateItem", "PartiQLUpdate", "ConditionCheckItem"];
+const WHOLE_ITEMS = ["PutItem", "DeleteItem", "BatchWriteItem", "PartiQLDelete", "GetRecords"];
+/** That of every table's ARN. */
+const REGION = "us-east-1";
+
+/** Sentences about `json`, whose statements are given. Each statement is judged by itself. */
+export function policyWarnings(json: string, statements: readonly Statement[]): readonly string[] {
+  const ofStatements = statements.flatMap((statement, i) =>
+    [...statement.conditions.flatMap(conditionWarnings), ...gaps(statement)].map(
+      (text) => `statement ${i + 1}: ${text}`,
+    ),
+  );
+  return [...new Set([...documentWarnings(json), ...ofStatements])];
+}
+
+function* documentWarnings(json: string): Generator<string> {
+  const { Version: version } = JSON.parse(json) as { readonly Version?: string };
+  for (const [, key] of json.matchAll(/\$\{([^{},"]{2,})/g)) {
+    if (version !== "2012-10-17") yield 'variables are plain text unless Version is "2012-10-17"';
+    else if (!isKnown(key!.trim().toLowerCase())) yield `the variable ${key} never has a value in Covey`;
+  }
+  for (const [prefix, region, account] of json.matchAll(/arn:aws:dynamodb:([\w*?-]*):([\d*?]*):/g)) {
+    if (differs(region!, REGION) || differs(account!, ACCOUNT_ID)) {
+      yield `${prefix} matches nothing: tables are in arn:aws:dynamodb:${REGION}:${ACCOUNT_ID}:`;
+    }
+  }
+}
+
+function differs(pattern: string, text: string): boolean {
+  return pattern !== text && !/[*?]/.test(pattern);
+}
+
+function conditionWarnings({ key, operator }: Condition): readonly string[] {
+  if (!isKnown(key)) return [`${key} never has a value in Covey`];
+  if (!isSet(key) || operator === "Null" || operator.includes(":")) return [];
+  return [`${key} has several values: write ForAllValues:${operator} or ForAnyValue:${operator}`];
+}
+
+/** Requests that get around a restriction of keys or attributes. */
+function* gaps({ isDeny, conditions, coversAction }: Statement): Generator<string> {
+  const covered = (names: readonly string[]): string =>
+    names.filter((name) => coversAction(`dynamodb:${name}`)).join(", ");
+  const restricts = (key: string): boolean => conditions.some((condition) => condition.key === key);
+
+  const onKeys = conditions.filter(({ key }) => PARTITION_KEYS.test(key));
+  const keyless = covered(["Scan", "GetRecords"]);
+  if (keyless !== "" && onKeys.length > 0 && onKeys.every((one) => one.holdsWhenAbsent) !== isDeny) {
+    yield `the condition on partition keys does not restrict ${keyless}, which can read every item`;
+  }
+  if (!restricts("dynamodb:attributes")) return;
+  if (covered(READS) !== "" && !restricts("dynamodb:select")) {
+    yield `without a condition on dynamodb:Select, ${covered(READS)} can return all attributes`;
+  }
+  if (covered(UPDATES) !== "" && !restricts("dynamodb:returnvalues")) {
+    yield `without a condition on dynamodb:ReturnValues, ${covered(UPDATES)} can return all attributes`;
+  }
+  if (covered(WHOLE_ITEMS) !== "") yield `${covered(WHOLE_ITEMS)} can reach attributes without naming them`;
+}
+
+function isSet(key: string): boolean {
+  return PARTITION_KEYS.test(key) || OTHER_SETS.includes(key);
+}
+
+function isKnown(key: string): boolean {
+  return isSet(key) || OTHER_KEYS.test(key) || globalKeyReader(key) !== undefined;
+}

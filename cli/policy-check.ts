@@ -1,0 +1,46 @@
+/** `covey policy check`: judges a policy document without a cluster. */
+import { readFile } from "node:fs/promises";
+import { Option, type Command } from "commander";
+import { compilePolicy, type PolicyKind } from "../access/policies/policy.js";
+import { policyWarnings } from "../access/policies/warnings.js";
+import { CommandError, type Surroundings } from "./surroundings.js";
+
+interface CheckOptions {
+  readonly kind: PolicyKind;
+  readonly strict?: true;
+}
+
+export function addPolicyCommand(
+  program: Command,
+  { print }: Pick<Surroundings, "print">,
+  report: (done: Promise<void>) => Promise<void>,
+): void {
+  program
+    .command("policy")
+    .description("work with policy documents")
+    .command("check <file>")
+    .description("validate a policy, and warn of conditions that restrict less than they seem to")
+    .addOption(
+      new Option("--kind <kind>", "where the policy is attached")
+        .choices(["identity", "resource", "trust"])
+        .default("identity"),
+    )
+    .option("--strict", "fail on warnings, too")
+    .action((file: string, options: CheckOptions) => report(check(file, options, print)));
+}
+
+async function check(
+  file: string,
+  { kind, strict }: CheckOptions,
+  print: Surroundings["print"],
+): Promise<void> {
+  const json = await readFile(file, "utf8").catch((error: Error) => {
+    throw new CommandError(`cannot read ${file}: ${error.message}`);
+  });
+  const policy = compilePolicy(json, kind);
+  if (typeof policy === "string") throw new CommandError(`${file} is not a valid ${kind} policy: ${policy}`);
+  const warnings = policyWarnings(json, policy);
+  for (const warning of warnings) print(`warning: ${warning}\n`);
+  if (strict && warnings.length > 0) throw new CommandError(`${file} has warnings`);
+  print(`${file} is a valid ${kind} policy\n`);
+}

@@ -1,0 +1,51 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Command } from "commander";
+import { afterAll, describe, expect, it } from "vitest";
+import { addPolicyCommand } from "../../cli/policy-check.js";
+import { allow, deny, policy } from "../support/policies.js";
+
+const directory = mkdtempSync(join(tmpdir(), "covey-policy-"));
+const file = join(directory, "policy.json");
+afterAll(() => rmSync(directory, { recursive: true }));
+
+async function check(json: string, ...flags: string[]): Promise<string> {
+  writeFileSync(file, json);
+  const printed: string[] = [];
+  const program = new Command();
+  addPolicyCommand(program, { print: (text) => printed.push(text) }, (done) => done);
+  await program.parseAsync(["policy", "check", file, ...flags], { from: "user" });
+  return printed.join("");
+}
+
+describe("covey policy check", () => {
+  const own = { "dynamodb:LeadingKeys": "${aws:username}" };
+  const keys = { "ForAllValues:StringEquals": own };
+  const attributes = { "ForAllValues:StringEquals": { "dynamodb:Attributes": "a" } };
+
+  it("passes a sound policy of the right kind", async () => {
+    const json = policy(
+      allow("Query", "T", keys),
+      allow("*", "T", { ...keys, Null: { "dynamodb:LeadingKeys": false } }),
+    );
+    expect(await check(json, "--strict")).toBe(`${file} is a valid identity policy\n`);
+    await expect(check(json, "--kind", "resource")).rejects.toThrow("not a valid resource policy");
+  });
+
+  it.each([
+    ["does not restrict Scan, GetRecords", policy(allow("*", "T", keys))],
+    ["does not restrict Scan", policy(deny("Scan", "T", { "ForAnyValue:StringNotEquals": own }))],
+    ["write ForAllValues:StringEquals", policy(allow("Query", "T", { StringEquals: own }))],
+    ["dynamodb:Select, GetItem", policy(allow("GetItem", "T", attributes))],
+    ["dynamodb:ReturnValues, UpdateItem", policy(allow("UpdateItem", "T", attributes))],
+    ["PutItem can reach", policy(allow("PutItem", "T", attributes))],
+    ["dynamodb:leadingkey never", policy(allow("*", "T", { StringLike: { "dynamodb:LeadingKey": "a" } }))],
+    ["variable aws:name never", policy(allow("*", "${aws:name}"))],
+    ["plain text", JSON.stringify({ Statement: allow("Query", "T", keys) })],
+    ["matches nothing", policy(deny("*")).replace("us-east-1", "us-west-2")],
+  ])("warns: %s", async (warning, json) => {
+    expect(await check(json)).toContain(warning);
+    await expect(check(json, "--strict")).rejects.toThrow("has warnings");
+  });
+});

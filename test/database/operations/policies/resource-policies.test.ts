@@ -1,0 +1,126 @@
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { ALICE, allow, asAlice, deny, policy, TABLES } from "../../../support/policies.js";
+import { createTable, tableRequest } from "../../../support/tables.js";
+import { Game, keyed, scan, sql, sqlTransaction, TableName, type Call } from "./game.js";
+
+const ResourceArn = TABLES + TableName;
+const GRANT = policy({ ...allow("*"), Principal: { AWS: ALICE } });
+const BAN = policy({ ...deny("*"), Principal: "*" });
+const put = (Policy: string, more: object = {}): Call => [
+  "PutResourcePolicy",
+  { ResourceArn, Policy, ...more },
+];
+const create = (request: object): Call => ["CreateTable", tableRequest("Other", "pk:S", { request })];
+
+let game: Game;
+beforeEach(async () => {
+  game = await Game.start();
+});
+
+describe("resource policies", () => {
+  it("change by revision", async () => {
+    const isNotFound = async (...call: Call) =>
+      expect((await game.error(...call)).code).toBe("PolicyNotFoundException");
+    await isNotFound("GetResourcePolicy", { ResourceArn });
+    const first = await game.run(...put(GRANT, { ExpectedRevisionId: "NO_POLICY" }));
+    expect(await game.run(...put(GRANT))).toEqual(first);
+    expect(await game.run("GetResourcePolicy", { ResourceArn })).toEqual({ Policy: GRANT, ...first });
+    await isNotFound(...put(BAN, { ExpectedRevisionId: "NO_POLICY" }));
+    const second = await game.run(...put(BAN, { ExpectedRevisionId: first.RevisionId }));
+    await isNotFound("DeleteResourcePolicy", { ResourceArn, ExpectedRevisionId: first.RevisionId });
+    expect(await game.run("DeleteResourcePolicy", { ResourceArn })).toEqual(second);
+    expect(await game.run("DeleteResourcePolicy", { ResourceArn })).toEqual({});
+  });
+
+  it("must be valid, small, and for a table or stream", async () => {
+    for (const call of [
+      put("{}"),
+      put(GRANT.padEnd(20_481)),
+      create({ ResourcePolicy: "{}" }),
+      put(GRANT, { ResourceArn: `${ResourceArn}/index/ByGame` }),
+    ]) {
+      expect((await game.error(...call)).code).toBe("ValidationException");
+    }
+    for (const arn of [`${TABLES}None`, `${ResourceArn}/stream/table`]) {
+      expect((await game.error(...put(GRANT, { ResourceArn: arn }))).code).toBe("ResourceNotFoundException");
+    }
+  });
+
+  it("cover a table with its indexes, or a stream", async () => {
+    const context = asAlice();
+    const records: Call = ["GetRecords", { ShardIterator: game.iterator }];
+    await game.run(...put(GRANT));
+    await game.allows(context, keyed("GetItem"), scan({ IndexName: "ByGame" }));
+    await game.refuses(context, records);
+    await game.run(...put(GRANT, { ResourceArn: game.streamArn }));
+    await game.allows(context, ["DeleteResourcePolicy", { ResourceArn }], records);
+    await game.refuses(context, keyed("GetItem"));
+  });
+
+  it("lock their author out only on confirmation", async () => {
+    const context = asAlice(allow("*"));
+    await expect(game.run(...put(BAN), context)).rejects.toThrow("will not allow you to update");
+    await game.allows(context, put(BAN, { ConfirmRemoveSelfResourceAccess: true }));
+    await game.refuses(context, put(GRANT), keyed("GetItem"));
+  });
+
+  it("need their own permission in CreateTable, as tags do", async () => {
+    await game.refuses(
+      asAlice(allow("CreateTable")),
+      create({ ResourcePolicy: GRANT }),
+      create({ Tags: [{ Key: "a", Value: "b" }] }),
+    );
+    await game.allows(asAlice(allow("CreateTable PutResourcePolicy")), create({ ResourcePolicy: GRANT }));
+    await game.allows(asAlice(), scan({ TableName: "Other" }));
+  });
+});
+
+describe("tags", () => {
+  it("of the table and of the request decide, in any case of their keys", async () => {
+    const tag = (...Tags: object[]): Call => ["TagResource", { ResourceArn, Tags }];
+    const red = { Key: "Team", Value: "red" };
+    const tagger = asAlice(allow("*", "*", { StringEquals: { "aws:RequestTag/team": "red" } }));
+    await game.allows(tagger, tag(red));
+    await game.refuses(tagger, tag(red, { Key: "TEAM", Value: "blue" }));
+    const member = asAlice(allow("*", "*", { StringEquals: { "aws:ResourceTag/team": "red" } }));
+    await game.allows(member, scan({ IndexName: "ByGame" }), tag({ Key: "Team", Value: "blue" }));
+    await game.refuses(member, scan());
+  });
+});
+
+describe("a table that the node learns of late", () => {
+  const Statement = "SELECT * FROM Other WHERE pk = 'a'";
+  const calls: Call[] = [
+    scan({ TableName: "Other" }),
+    ["DeleteTable", { TableName: "Other" }],
+    sql(Statement),
+    sqlTransaction(Statement),
+  ];
+  function appearOnRefresh(count: number, ResourcePolicy: string): void {
+    let refreshes = 0;
+    vi.spyOn(game.group, "refresh").mockImplementation(async () => {
+      if (++refreshes === count) await createTable(game, "Other", "pk:S", { request: { ResourcePolicy } });
+    });
+  }
+
+  it.each(calls)("grants %s by its policy", async (...call) => {
+    appearOnRefresh(1, GRANT);
+    await game.allows(asAlice(), call);
+  });
+
+  it.each(calls)("denies %s that was admitted without it", async (...call) => {
+    appearOnRefresh(2, BAN);
+    await expect(game.run(...call, asAlice(allow("*")))).rejects.toThrow("explicit deny");
+  });
+
+  it("denies a change that loses the race with a new policy", async () => {
+    const banned = game.tables.change(TableName, ({ table }) => ({
+      ...table,
+      policies: { table: { json: BAN, revisionId: "1" } },
+    }));
+    await expect(game.run("DeleteTable", { TableName }, asAlice(allow("*")))).rejects.toThrow(
+      "explicit deny",
+    );
+    await banned;
+  });
+});
