@@ -260,22 +260,22 @@ const broken = fc
 const request = fc.record({
   way: fc.constantFrom(...WAYS),
   body: fc.oneof({ weight: 8, arbitrary: body }, { weight: 1, arbitrary: broken }),
-  bytes: fc.option(fc.uint8Array({ maxLength: 200 }), { freq: 20 }),
+  bytes: rarely(fc.uint8Array({ maxLength: 200 }), 20),
   gzip: often("no", "yes", "cut", "claimed"),
   method: often("POST", "GET", "PUT", "OPTIONS"),
   path: often("/", "/x?X-Amz-Algorithm=a", "/?a=%zz", "//", "/localnodes"),
-  target: fc.option(
+  target: rarely(
     fc.constantFrom(
       "DynamoDB_20120810.",
       "DynamoDB_20120810.getitem",
       "__proto__",
       "DynamoDBStreams_20120810.Scan",
     ),
-    { freq: 12 },
+    12,
   ),
-  contentType: fc.option(
+  contentType: rarely(
     fc.constantFrom("application/json", "text/xml", "application/x-amz-json-1.1;charset=x"),
-    { freq: 8 },
+    8,
   ),
   headers: fc.dictionary(
     fc.constantFrom(
@@ -419,6 +419,11 @@ async function send(endpoint: Endpoint, one: Request): Promise<Reply> {
   } finally {
     clearTimeout(timer);
   }
+}
+
+/** Null, but for one time in `times`. */
+function rarely<T>(arbitrary: fc.Arbitrary<T>, times: number): fc.Arbitrary<T | null> {
+  return fc.oneof({ weight: times - 1, arbitrary: fc.constant(null) }, { weight: 1, arbitrary });
 }
 
 /** The first as often as three times the others. */
