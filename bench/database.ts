@@ -3,10 +3,13 @@
  * machine, over a memory store and without replication, network or HTTP. The request is given as JSON text and parsed
  * within the measurement, as an endpoint does.
  *
- *     node dist/bench/database.js [--seconds 2]
+ *     node dist/bench/database.js [--seconds 2] [--plain]
  */
 import { randomUUID } from "node:crypto";
 import { parseArgs } from "node:util";
+import { randomTableKey } from "../access/sealing/table-keyring.js";
+import { ClusterSecret } from "../access/secret/cluster-secret.js";
+import { ClusterSecrets } from "../access/secret/cluster-secrets.js";
 import { SeededRandom } from "../core/random.js";
 import { SystemClock } from "../core/system.js";
 import { createDatabase } from "../database/create-database.js";
@@ -19,11 +22,17 @@ const ITEMS = 10_000;
 const ROWS_PER_QUERY = 10;
 const IN_FLIGHT = 32;
 
-const { values } = parseArgs({ options: { seconds: { type: "string", default: "2" } } });
+const { values } = parseArgs({
+  options: { seconds: { type: "string", default: "2" }, plain: { type: "boolean", default: false } },
+});
 const seconds = Number(values.seconds);
 
 const clock = new SystemClock();
-const tables = new TableCatalog(new LocalSystemGroup());
+const sealing = {
+  secrets: new ClusterSecrets([new ClusterSecret()]),
+  newKey: values.plain ? undefined : randomTableKey,
+};
+const tables = new TableCatalog(new LocalSystemGroup(), undefined, sealing);
 const store = new MemoryStore({ partitionCount: 128 });
 const partitions = new LocalPartitions(store, createMachine({ tables }), clock);
 const database = createDatabase({

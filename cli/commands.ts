@@ -6,6 +6,7 @@ import { withConnectionOptions } from "./connection.js";
 import { drain, undrain, type DrainOptions } from "./drain.js";
 import { parseDuration } from "./duration.js";
 import { addIdentityCommands } from "./identities/commands.js";
+import { addKeysCommands } from "./keys.js";
 import { changeMembers, type ChangeOptions } from "./member-change.js";
 import { addSecretCommands } from "./secret.js";
 import { addPolicyCommand } from "./policy-check.js";
@@ -54,6 +55,7 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
 
   addIdentityCommands(program, surroundings, report);
   addPolicyCommand(program, surroundings, report);
+  addKeysCommands(program, surroundings, report);
   addAutoscaleCommand(program, surroundings, report);
 }
 

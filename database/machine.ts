@@ -36,6 +36,7 @@ import { retainWrite } from "./replica/retain-write.js";
 import { readStreamPage, readStreamPlace } from "./replica/stream-read.js";
 import { OutboxBound, type OutboxPressure } from "./replica/outbox-bound.js";
 import { transactionWrite } from "./replica/transaction-write.js";
+import { resealWrite } from "./sealing/reseal-write.js";
 import type { TableLookup } from "./tables/table-catalog.js";
 
 const NOTHING_WRITTEN: Written = {
@@ -91,6 +92,8 @@ class DatabaseMachine implements PartitionMachine {
         return adoptWrite(command, this.#tables);
       case "fill":
         return fillWrite(command, this.#tables, this.#outboxBound);
+      case "reseal":
+        return resealWrite(command, this.#tables);
       case "transaction":
         return transactionWrite(command, { tables: this.#tables, outboxBound: this.#outboxBound });
       default:
@@ -102,9 +105,9 @@ class DatabaseMachine implements PartitionMachine {
     const request = decodeReadRequest(bytes);
     switch (request.kind) {
       case "get":
-        return await readItems(request, view);
+        return await readItems(request, view, this.#tables);
       case "page":
-        return encodePage(await readPage(request, view));
+        return encodePage(await readPage(request, view, this.#tables));
       case "statistics":
         return await readStatistics(request, view);
       case "keys":
@@ -116,7 +119,7 @@ class DatabaseMachine implements PartitionMachine {
       case "attachment":
         return await readAttachment(request, view);
       case "look":
-        return await lookAtItems(request, view);
+        return await lookAtItems(request, view, this.#tables);
       case "record":
       case "claim":
         return await readTransactionRow(request, view);

@@ -208,6 +208,7 @@ export class Endpoints {
         return { ready: reason === "", reasons: reason === "" ? [] : [reason] };
       },
       drain,
+      keys: () => participant()?.keys,
       status: () => status.report(),
       load: async () => ({ waitingFor: status.waitingFor, ...(await load.read()) }),
       topology,

@@ -72,6 +72,9 @@ export interface PartitionView {
 export interface PartitionMachine {
   /** Decodes a command made by this layer on any node. Throws only on bytes that no such layer makes: a bug. */
   decodeWrite(command: Uint8Array): WriteCommand;
-  /** Answers a read on a view that is as fresh as its caller asked for. */
+  /**
+   * Answers a read on a view that is as fresh as its caller asked for. A CoveyError that it throws goes to the caller, unless it
+   * `isPassing`: then the read is tried again, here or at another replica.
+   */
   read(request: Uint8Array, view: PartitionView): Promise<Uint8Array>;
 }

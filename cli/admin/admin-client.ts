@@ -5,16 +5,20 @@ import {
   acceptedSchema,
   drainSchema,
   failureSchema,
+  keyStateSchema,
   loadSchema,
   planSchema,
   secretSchema,
+  resealSchema,
   statusSchema,
   topologySchema,
   type DrainState,
+  type KeyState,
   type NodeLoad,
   type NodeStatus,
   type Plan,
   type SecretView,
+  type ResealStep,
   type TopologyView,
 } from "./admin-views.js";
 import { CommandError } from "../surroundings.js";
@@ -90,6 +94,15 @@ export class AdminClient {
       timeoutMs: COMMIT_TIMEOUT_MS,
     });
     return epoch;
+  }
+
+  rotateKey(table: string): Promise<KeyState> {
+    return this.#ask(keyStateSchema, "/keys/rotate", { body: { table }, timeoutMs: COMMIT_TIMEOUT_MS });
+  }
+
+  /** Reseals some rows of the table; `from` is `next` of the step before. */
+  reseal(table: string, from: ResealStep["next"]): Promise<ResealStep> {
+    return this.#ask(resealSchema, "/keys/reseal", { body: { table, from }, timeoutMs: COMMIT_TIMEOUT_MS });
   }
 
   /** Replies when other nodes lead what this one led, or after `timeoutMs`. */

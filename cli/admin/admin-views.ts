@@ -91,3 +91,14 @@ export type NodeLoad = z.infer<typeof loadSchema>;
 export type SecretView = z.infer<typeof secretSchema>;
 export type TopologyView = z.infer<typeof topologySchema>;
 export type Plan = z.infer<typeof planSchema>;
+
+export const keyStateSchema = z.object({ keyId: z.int(), otherKeys: z.int() });
+export type KeyState = z.infer<typeof keyStateSchema>;
+
+export const resealSchema = keyStateSchema.extend({
+  resealed: z.int(),
+  unreadable: z.int(),
+  /** Where to go on; absent at the end. */
+  next: z.looseObject({}).optional(),
+});
+export type ResealStep = z.infer<typeof resealSchema>;

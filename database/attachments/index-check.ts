@@ -2,7 +2,7 @@
 import { compareBytes } from "../../core/bytes.js";
 import { decodeItem } from "../../core/items/item-codec.js";
 import type { PartitionId } from "../../core/ids.js";
-import { partitionOfToken, tokenOf } from "../../core/token.js";
+import { partitionOfToken } from "../../core/token.js";
 import type { Partitions } from "../../replication/partitions.js";
 import { NO_CLAUSES } from "../commands/clauses.js";
 import { encodeReadRequest } from "../commands/read-request.js";
@@ -12,6 +12,7 @@ import { addressOfItemKey, itemKey } from "../records/record-key.js";
 import { jsonOfStored, storedItem } from "../records/stored-item.js";
 import { globalIndexRow } from "../replica/global-indexes.js";
 import type { IndexRow } from "../replica/index-row.js";
+import { plainPartitionKey, storedPartitionKey } from "../sealing/partition-key.js";
 import type { GlobalIndex } from "../tables/attachments.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 
@@ -66,7 +67,7 @@ export class IndexCheck {
   /** The item that a row is made of. */
   itemOf(rowKey: Uint8Array): { readonly source: PartitionId; readonly key: Uint8Array } {
     const { tableId, item } = addressOfGlobalIndexKey(rowKey, this.#index.sort.length);
-    const token = tokenOf(item.partitionKey);
+    const { token } = storedPartitionKey(this.#table, plainPartitionKey(this.#table, item.partitionKey));
     return {
       source: partitionOfToken(token, this.#partitions.partitionCount),
       key: itemKey({ tableId, token, ...item }),

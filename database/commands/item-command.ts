@@ -4,7 +4,12 @@
  *     put     1, key, returns, fails-with-item, clauses, size, item JSON
  *     update  2, key, returns, fails-with-item, clauses
  *     delete  3, key, returns, fails-with-item, clauses
+ *
+ * For a table with keys, 4 bytes follow that nobody reads: a keyed function of the rest. The log keeps a checksum of each command
+ * (R11), which without them would confirm a guess at the item (E3).
  */
+import { crc32 } from "node:zlib";
+import type { LookupKey } from "../../access/sealing/lookup-key.js";
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import { readClauses, writeClauses, type Clauses } from "./clauses.js";
 
@@ -39,16 +44,24 @@ export interface DeleteCommand extends ItemCommand {
 
 export type ItemWriteCommand = PutCommand | UpdateCommand | DeleteCommand;
 
+const MASK_BYTES = 4;
 const Code = { put: 1, update: 2, delete: 3 } as const;
 
 export function isItemCommand(code: number): boolean {
   return code >= Code.put && code <= Code.delete;
 }
 
-export function encodeItemCommand(command: ItemWriteCommand): Uint8Array {
-  if (command.kind !== "put") return itemWriter(command, 256).finish();
-  const writer = itemWriter(command, 64 + command.key.length + command.json.length);
-  return writer.varint(command.size).bytes(command.json).finish();
+export function encodeItemCommand(command: ItemWriteCommand, lookup?: LookupKey): Uint8Array {
+  const writer =
+    command.kind === "put"
+      ? itemWriter(command, 64 + command.key.length + command.json.length)
+          .varint(command.size)
+          .bytes(command.json)
+      : itemWriter(command, 256);
+  if (lookup === undefined) return writer.finish();
+  const bytes = writer.uint32(0).finish();
+  bytes.writeUInt32BE(lookup.mask(crc32(bytes)), bytes.length - MASK_BYTES);
+  return bytes;
 }
 
 /** Byte arrays of the command alias `bytes`. Throws MalformedRecordError on bytes that `encodeItemCommand` cannot make. */

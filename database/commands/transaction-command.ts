@@ -14,6 +14,7 @@
  *
  * An action is 0 and a write of one item, or 1 and a deletion that is only checked.
  */
+import type { LookupKey } from "../../access/sealing/lookup-key.js";
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import {
@@ -31,6 +32,8 @@ import { decodeItemCommand, encodeItemCommand, type ItemWriteCommand } from "./i
 export interface TransactionAction {
   readonly isCheck: boolean;
   readonly write: ItemWriteCommand;
+  /** For `encodeItemCommand`; it is not sent. */
+  readonly lookup?: LookupKey | undefined;
 }
 
 interface ForToken {
@@ -203,7 +206,8 @@ export function readTransaction(reader: ByteReader): TransactionCommand {
 
 function writeActions(writer: ByteWriter, actions: readonly TransactionAction[]): ByteWriter {
   writer.varint(actions.length);
-  for (const { isCheck, write } of actions) writer.byte(isCheck ? 1 : 0).bytes(encodeItemCommand(write));
+  for (const { isCheck, write, lookup } of actions)
+    writer.byte(isCheck ? 1 : 0).bytes(encodeItemCommand(write, lookup));
   return writer;
 }
 

@@ -8,6 +8,7 @@
  *     retain  see retain-command.ts
  *     feed, fence  see feed-command.ts
  *     adopt, fill  see attachment-commands.ts
+ *     reseal  see reseal-command.ts
  *     transactions  see transaction-command.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
@@ -22,6 +23,7 @@ import {
   type FillCommand,
 } from "./attachment-commands.js";
 import { encodeExpire, EXPIRE_CODE, readExpire, type ExpireCommand } from "./expire-command.js";
+import { encodeReseal, readReseal, RESEAL_CODE, type ResealCommand } from "./reseal-command.js";
 import { encodeRetain, readRetain, RETAIN_CODE, type RetainCommand } from "./retain-command.js";
 import {
   encodeFeed,
@@ -67,6 +69,7 @@ export type DatabaseCommand =
   | FenceCommand
   | AdoptCommand
   | FillCommand
+  | ResealCommand
   | TransactionCommand;
 
 const Code = { sweep: 4, close: 5 } as const;
@@ -96,6 +99,8 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
       return encodeAdopt(command);
     case "fill":
       return encodeFill(command);
+    case "reseal":
+      return encodeReseal(command);
     case "transaction":
       return encodeTransaction(command);
   }
@@ -125,6 +130,8 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
       return readAdopt(reader);
     case FILL_CODE:
       return readFill(reader);
+    case RESEAL_CODE:
+      return readReseal(reader);
     case TRANSACTION_CODE:
       return readTransaction(reader);
     default:

@@ -29,7 +29,16 @@ export const DEFAULT_CONFIG: DatabaseConfig = {
 /** What operations use of the catalog. */
 export type Tables = Pick<
   TableCatalog,
-  "generation" | "byName" | "usable" | "described" | "names" | "statusOf" | "refresh" | "create" | "change"
+  | "generation"
+  | "sealsNewTables"
+  | "byName"
+  | "usable"
+  | "described"
+  | "names"
+  | "statusOf"
+  | "refresh"
+  | "create"
+  | "change"
 >;
 
 export interface OperationNeed extends Need {

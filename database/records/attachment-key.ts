@@ -16,7 +16,6 @@
 import { RecordKind } from "../../core/record-kind.js";
 import { encodePosition, POSITION_BYTES, type Position } from "../../core/position.js";
 import { KeyReader, KeyWriter } from "../../core/items/key-encoding.js";
-import { tokenOf } from "../../core/token.js";
 import { prefixEnd } from "../../core/bytes.js";
 import {
   addressOfItemKey,
@@ -68,11 +67,9 @@ export function partsOfPartitionKey(key: Uint8Array, count: number): readonly Ui
 }
 
 /** What all rows of one partition key begin with, or those that also have the first of the sort keys. */
-export function globalIndexPrefix(
-  address: Pick<GlobalIndexAddress, "tableId" | "indexId" | "partitionKey" | "sortKeys">,
-): KeyWriter {
+export function globalIndexPrefix(address: Omit<GlobalIndexAddress, "item">): KeyWriter {
   const writer = attachmentWriter(RecordKind.globalIndex, address.tableId, address.indexId)
-    .uint32(tokenOf(address.partitionKey))
+    .uint32(address.token)
     .lengthPrefixed(address.partitionKey);
   for (const sortKey of address.sortKeys) writer.terminated(sortKey);
   return writer;
@@ -83,7 +80,7 @@ export function globalIndexRows(tableId: number, indexId: number): Uint8Array {
   return attachmentWriter(RecordKind.globalIndex, tableId, indexId).key();
 }
 
-export function globalIndexKey(address: Omit<GlobalIndexAddress, "token">): Uint8Array {
+export function globalIndexKey(address: GlobalIndexAddress): Uint8Array {
   return globalIndexPrefix(address).lengthPrefixed(address.item.partitionKey).raw(address.item.sortKey).key();
 }
 

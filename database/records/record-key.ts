@@ -16,6 +16,7 @@ import { prefixEnd } from "../../core/bytes.js";
 
 /** The place in a local index that holds the sizes of item collections; indexes are numbered from 1. */
 const COLLECTION_INDEX = 0;
+const INDEX_AT = 5;
 const STATISTICS_NAME = Buffer.from("statistics/", "latin1");
 
 /** The rows of a table, or of one of its indexes. */
@@ -25,7 +26,7 @@ export interface RowSource {
   readonly indexId?: number | undefined;
 }
 
-/** The rows of a source with one partition key, which is encoded. */
+/** The rows of a source with one partition key, as `storedPartitionKey` gives it. */
 export interface Collection extends RowSource {
   readonly token: number;
   readonly partitionKey: Uint8Array;
@@ -84,6 +85,10 @@ export function addressOfLocalIndexKey(key: Uint8Array): LocalIndexAddress {
 /** The record that holds the bytes of all items and local index entries with one partition key. */
 export function collectionKey(address: Collection): Uint8Array {
   return collectionWriter(address, COLLECTION_INDEX).key();
+}
+
+export function isCollectionKey(key: Uint8Array): boolean {
+  return key[0] === RecordKind.localIndex && key[INDEX_AT] === COLLECTION_INDEX;
 }
 
 /** The record that holds a table's figures in this partition; see table-statistics-record.ts. */

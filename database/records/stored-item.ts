@@ -1,10 +1,11 @@
 /**
  * The value of an item record and of a local index entry: the DynamoDB size (4 bytes, big-endian), then the canonical
  * DynamoDB JSON. The size stands in front so that capacity, page limits and table figures never need the JSON parsed; and
- * the JSON is what the client will be sent, so that reading an item is copying bytes.
+ * the JSON is what the client will be sent, so that reading an item is copying bytes. In a table with keys, the JSON is
+ * sealed: see sealing/sealed-item.ts.
  */
 
-const SIZE_BYTES = 4;
+export const SIZE_BYTES = 4;
 
 export function storedItem(size: number, json: Uint8Array): Uint8Array {
   const stored = Buffer.allocUnsafe(SIZE_BYTES + json.length);

@@ -14,6 +14,7 @@ import { decodeFillProgress, encodeFillProgress } from "../records/fill-record.j
 import { addressOfItemKey, statisticsKey } from "../records/record-key.js";
 import { jsonOfStored } from "../records/stored-item.js";
 import { isClosedTable } from "../records/table-statistics-record.js";
+import { openItem, sealItem, unlessUnreadable } from "../sealing/sealed-item.js";
 import type { FedAttachments } from "../tables/attachments.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
@@ -27,7 +28,7 @@ const ENTRY_BYTES_MAX = 256 * 1024;
 const NO_BYTES = new Uint8Array(0);
 
 /** The row that an item has in the attachment. */
-type RowOf = (itemKey: Uint8Array, item: IndexedItem) => IndexRow | undefined;
+type RowOf = (itemKey: Uint8Array, stored: Uint8Array) => IndexRow | undefined;
 
 export function fillWrite(
   command: FillCommand,
@@ -47,7 +48,7 @@ export function fillWrite(
       if (table === undefined || attachments === "outdated") return { kind: "tooEarly" };
       const rowOf = attachments?.adopts === undefined && rowMaker(table, attachmentId, attachments?.fed);
       if (!rowOf) return answer({ kind: "notAdopted" });
-      return fill(command, context, rowOf, outboxBound);
+      return unlessUnreadable(() => fill(command, context, rowOf, outboxBound)) ?? { kind: "tooEarly" };
     },
   };
 }
@@ -70,7 +71,7 @@ function fill(
     const { key, seen } = items[count]!;
     if (!isRepair && lastKey !== undefined && compareBytes(key, lastKey) <= 0) continue;
     const stored = values[2 + count];
-    const row = stored && rowOf(key, { item: decodeItem(jsonOfStored(stored)), stored });
+    const row = stored && rowOf(key, stored);
     const rows: Effect[] = row === undefined ? [] : [row];
     if (seen !== undefined && (row === undefined || compareBytes(row.key, seen) !== 0))
       rows.push({ key: seen });
@@ -101,13 +102,22 @@ function rowMaker(
 ): RowOf | undefined {
   const index = fed?.globalIndexes.find(({ id }) => id === attachmentId);
   if (index !== undefined)
-    return (itemKey, item) => globalIndexRow(table, index, addressOfItemKey(itemKey), item);
+    return (itemKey, stored) => {
+      const row = globalIndexRow(table, index, addressOfItemKey(itemKey), opened(table, itemKey, stored));
+      return row && { key: row.key, value: sealItem(table, row.key, row.value) };
+    };
   const expiry = fed?.expiry;
   if (expiry?.id !== attachmentId) return undefined;
-  return (itemKey, { item }) => {
+  return (itemKey, stored) => {
+    const { item } = opened(table, itemKey, stored);
     const second = expirySecond(item, expiry.attribute);
     return second === undefined ? undefined : { key: expiryKey(expiry.id, second, itemKey), value: NO_BYTES };
   };
+}
+
+function opened(table: TableDefinition, itemKey: Uint8Array, row: Uint8Array): IndexedItem {
+  const stored = openItem(table, itemKey, row);
+  return { item: decodeItem(jsonOfStored(stored)), stored };
 }
 
 /** Rows of a global index wait in the outbox; those of the expiry index are in the item's own partition. */

@@ -10,6 +10,7 @@ import type { IndexUnits } from "../commands/write-result.js";
 import { compositePartitionKey, globalIndexKey, outboxKey } from "../records/attachment-key.js";
 import type { ItemAddress } from "../records/record-key.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
+import { storedPartitionKey } from "../sealing/partition-key.js";
 import type { GlobalIndex } from "../tables/attachments.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { PARTITION_KEY_BYTES_MAX, SORT_KEY_BYTES_MAX } from "../tables/table-key.js";
@@ -60,7 +61,7 @@ export function globalIndexRow(
   const key = globalIndexKey({
     tableId: table.id,
     indexId: index.id,
-    partitionKey: compositePartitionKey(partitionKeys!),
+    ...storedPartitionKey(table, compositePartitionKey(partitionKeys!)),
     sortKeys,
     item: address,
   });

@@ -2,13 +2,13 @@
 import { bytesToMapKey } from "../../core/bytes.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import type { PartitionView } from "../../replication/machine.js";
-import { bindTrusted, type Clauses } from "../commands/clauses.js";
+import { bindTrusted } from "../commands/clauses.js";
 import type { GetRequest } from "../commands/read-request.js";
 import { encodeFoundItems, type FoundItem } from "../commands/read-result.js";
 import { encodeSeenItems, type LookRequest, type RecordRequest } from "../commands/transaction-read.js";
 import { project } from "../expressions/expressions.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
-import { jsonOfStored, sizeOfStored } from "../records/stored-item.js";
+import { sizeOfStored } from "../records/stored-item.js";
 import { readLastDeletion } from "../records/table-statistics-record.js";
 import {
   claimKey,
@@ -17,33 +17,43 @@ import {
   encodePrepared,
   recordKey,
 } from "../records/transaction-record.js";
+import { jsonOfRow } from "../sealing/sealed-item.js";
+import type { TableLookup } from "../tables/table-catalog.js";
 import { distinctKeys } from "./draft.js";
 
 const NO_BYTES = new Uint8Array(0);
 
-export async function readItems(request: GetRequest, view: PartitionView): Promise<Uint8Array> {
+export async function readItems(
+  request: GetRequest,
+  view: PartitionView,
+  tables: TableLookup,
+): Promise<Uint8Array> {
   // Before the items (T14).
   const isHeld = request.asksForLocks === true && request.keys.some((key) => view.lockOf(key) !== undefined);
   const stored =
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
-  return encodeFoundItems(shown(stored, request.clauses), isHeld);
+  return encodeFoundItems(shown(stored, request, tables), isHeld);
 }
 
 /** The order matters: locks first (T14), and last what versions those have that are not there (T16). */
-export async function lookAtItems(request: LookRequest, view: PartitionView): Promise<Uint8Array> {
-  const { keys, clauses, showsItems } = request;
+export async function lookAtItems(
+  request: LookRequest,
+  view: PartitionView,
+  tables: TableLookup,
+): Promise<Uint8Array> {
+  const { keys, showsItems } = request;
   const locks = keys.map((key) => view.lockOf(key));
   const stored = await view.getVersions(keys);
   const values = stored.map((row) => row?.value);
   const items = showsItems
-    ? shown(values, clauses)
+    ? shown(values, request, tables)
     : values.map((value) => value && { size: sizeOfStored(value), json: NO_BYTES });
   const absent = keys
     .filter((_, i) => stored[i] === undefined)
     .map((key) => statisticsKey(tableIdOfItemKey(key)));
-  const tables = distinctKeys(absent);
-  const records = tables.length === 0 ? [] : await view.getMany(tables);
-  const deletions = new Map(tables.map((key, i) => [bytesToMapKey(key), readLastDeletion(records[i])]));
+  const statistics = distinctKeys(absent);
+  const records = statistics.length === 0 ? [] : await view.getMany(statistics);
+  const deletions = new Map(statistics.map((key, i) => [bytesToMapKey(key), readLastDeletion(records[i])]));
   return encodeSeenItems(
     keys.map((key, i) => ({
       lock: locks[i],
@@ -68,12 +78,13 @@ export async function readTransactionRow(
 
 function shown(
   stored: readonly (Uint8Array | undefined)[],
-  clauses: Clauses,
+  { keys, clauses }: GetRequest | LookRequest,
+  tables: TableLookup,
 ): readonly (FoundItem | undefined)[] {
   const { projection } = bindTrusted(clauses, "FilterExpression");
-  return stored.map((value) => {
+  return stored.map((value, i) => {
     if (value === undefined) return undefined;
-    const json = jsonOfStored(value);
+    const json = jsonOfRow(tables, keys[i]!, value);
     return {
       size: sizeOfStored(value),
       json: projection === undefined ? json : encodeItem(project(projection, decodeItem(json))),

@@ -28,6 +28,8 @@ import {
   withAttachmentList,
   type FigureChange,
 } from "../records/table-statistics-record.js";
+import { openItem, sealItemWrite } from "../sealing/sealed-item.js";
+import { sealShown } from "../sealing/sealed-result.js";
 import { attachmentsOf } from "../tables/attachments.js";
 import { keyNames, type TableDefinition } from "../tables/table-definition.js";
 import { checkIndexKeys, checkUpdatedIndexKeys } from "../tables/index-keys.js";
@@ -66,22 +68,30 @@ export function evaluateItemWrite(
   outboxBound: OutboxBound | undefined,
   part = WHOLE_ENTRY,
 ): Evaluation {
-  const [stored, statistics, collection] = context.values;
+  const [row, statistics, collection] = context.values;
   if (isClosedTable(statistics)) return refusal("ResourceNotFoundException", "Requested resource not found");
   const attachments = adoptedAttachments(statistics, table);
   if (attachments === "outdated") return { kind: "tooEarly" };
   const surroundings = { statistics, collection, attachments, context, outboxBound, part };
   try {
+    const stored = row && openItem(table, command.key, row);
     if (command.kind === "expire") {
-      return new ItemWrite(deletionOf(command), table, stored).expire(command, surroundings);
+      const expired = new ItemWrite(deletionOf(command), table, stored).expire(command, surroundings);
+      return sealItemWrite(table, expired, row);
     }
     const write = new ItemWrite(command, table, stored);
-    return part.isCheck ? write.check() : write.evaluate(surroundings);
+    return part.isCheck ? write.check() : sealItemWrite(table, write.evaluate(surroundings), row);
   } catch (error) {
+    if (!(error instanceof CoveyError)) throw error;
+    if (mustWait(error, part)) return { kind: "tooEarly" };
     // What a client's expression makes of the stored item can be wrong: operand types, sizes, paths.
-    if (error instanceof CoveyError) return refusal(error.code, error.message, error.details);
-    throw error;
+    return refusal(error.code, error.message, error.details);
   }
+}
+
+/** For a key that this node lacks, or for an intact row: to refuse a decided write would break its transaction (E8). */
+function mustWait({ code }: CoveyError, { isDecided }: PartOfEntry): boolean {
+  return code === "ServiceUnavailable" || (isDecided && code === "InternalServerError");
 }
 
 function deletionOf({ key }: ExpireCommand): ItemWriteCommand {
@@ -172,7 +182,7 @@ class ItemWrite {
           ? (followed.collectionBytes ?? readCollection(surroundings.collection))
           : undefined,
       indexUnits: followed.units,
-      attributes: this.#attributes(made),
+      attributes: sealShown(this.#table, this.#command.key, this.#attributes(made)),
     });
     return effects.length > 0 ? { kind: "write", effects, result } : { kind: "answer", result };
   }
@@ -252,7 +262,7 @@ class ItemWrite {
 
   #conditionFailed(): Evaluation {
     const shown = this.#command.failsWithItem && this.#stored ? jsonOfStored(this.#stored) : undefined;
-    return answer({ kind: "conditionFailed", item: shown });
+    return answer({ kind: "conditionFailed", item: sealShown(this.#table, this.#command.key, shown) });
   }
 
   /** `undefined`: there is none afterwards. */
@@ -334,7 +344,7 @@ class ItemWrite {
   }
 
   #keyItem(): Item {
-    return keyItemOf(this.#table.key, addressOfItemKey(this.#command.key));
+    return keyItemOf(this.#table, addressOfItemKey(this.#command.key));
   }
 }
 

@@ -11,7 +11,9 @@ import type { PageRequest } from "../commands/read-request.js";
 import type { Page } from "../commands/read-result.js";
 import { evaluateCondition, project } from "../expressions/expressions.js";
 import { addressOfLocalIndexKey, itemKey, keyAfter } from "../records/record-key.js";
-import { jsonOfStored, sizeOfStored } from "../records/stored-item.js";
+import { sizeOfStored } from "../records/stored-item.js";
+import { jsonOfRow } from "../sealing/sealed-item.js";
+import type { TableLookup } from "../tables/table-catalog.js";
 
 /** Rows of the first batch when nothing limits the page: a short Query is one small read. */
 const BATCH_ROWS_FIRST = 32;
@@ -23,13 +25,17 @@ interface Row {
   readonly value: Uint8Array;
 }
 
-export async function readPage(request: PageRequest, view: PartitionView): Promise<Page> {
-  const page = new PageUnderWay(request);
+export async function readPage(
+  request: PageRequest,
+  view: PartitionView,
+  tables: TableLookup,
+): Promise<Page> {
+  const page = new PageUnderWay(request, tables);
   let range = { gte: request.gte, lt: request.lt };
   while (compareBytes(range.gte, range.lt) < 0) {
     const limit = page.batchRows();
     const rows = await view.scan({ ...range, reverse: request.reverse, limit });
-    const items = request.fetchItems ? await fetchItems(rows, view) : rows.map((row) => row.value);
+    const items = request.fetchItems ? await fetchItems(rows, view) : rows;
     for (let i = 0; i < rows.length; i++) {
       if (page.add(rows[i]!, items[i])) return page;
     }
@@ -41,15 +47,14 @@ export async function readPage(request: PageRequest, view: PartitionView): Promi
 }
 
 /** The items that local index entries stand for; `undefined` for one that was deleted since its entry was read. */
-async function fetchItems(
-  rows: readonly Row[],
-  view: PartitionView,
-): Promise<readonly (Uint8Array | undefined)[]> {
-  return await view.getMany(rows.map((row) => itemKey(addressOfLocalIndexKey(row.key))));
+async function fetchItems(rows: readonly Row[], view: PartitionView): Promise<readonly (Row | undefined)[]> {
+  const keys = rows.map((row) => itemKey(addressOfLocalIndexKey(row.key)));
+  return (await view.getMany(keys)).map((value, i) => value && { key: keys[i]!, value });
 }
 
 class PageUnderWay implements Page {
   readonly #request: PageRequest;
+  readonly #tables: TableLookup;
   readonly #bound: BoundClauses;
   readonly items: Uint8Array[] = [];
   count = 0;
@@ -58,7 +63,8 @@ class PageUnderWay implements Page {
   fetchedBytes = 0;
   lastKey: Uint8Array | undefined;
 
-  constructor(request: PageRequest) {
+  constructor(request: PageRequest, tables: TableLookup) {
+    this.#tables = tables;
     this.#request = request;
     this.#bound = bindTrusted(request.clauses, "FilterExpression");
   }
@@ -75,12 +81,12 @@ class PageUnderWay implements Page {
   }
 
   /** Takes a row and its item into account; answers whether it was the last one allowed. */
-  add(row: Row, item: Uint8Array | undefined): boolean {
+  add(row: Row, item: Row | undefined): boolean {
     this.scannedCount++;
     this.bytes += sizeOfStored(row.value);
     if (item !== undefined) {
-      if (this.#request.fetchItems) this.fetchedBytes += sizeOfStored(item);
-      this.#evaluate(jsonOfStored(item));
+      if (this.#request.fetchItems) this.fetchedBytes += sizeOfStored(item.value);
+      this.#evaluate(jsonOfRow(this.#tables, item.key, item.value));
     }
     const { limit, bytesMax } = this.#request;
     const isLast = this.scannedCount === limit || this.bytes + this.fetchedBytes >= bytesMax;

@@ -5,7 +5,6 @@
 import { bytesToMapKey } from "../../core/bytes.js";
 import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
 import { lockKey } from "../../replication/log/locks.js";
-import { NO_CLAUSES } from "../commands/clauses.js";
 import type { ItemWriteCommand } from "../commands/item-command.js";
 import type {
   DecideCommand,
@@ -24,7 +23,6 @@ import {
 } from "../commands/transaction-result.js";
 import { decodeWriteResult, encodeWriteResult } from "../commands/write-result.js";
 import { tableIdOfItemKey } from "../records/record-key.js";
-import { jsonOfStored, sizeOfStored } from "../records/stored-item.js";
 import {
   claimKey,
   decodeDated,
@@ -48,6 +46,7 @@ import type { TableDefinition } from "../tables/table-definition.js";
 import { Draft, distinctKeys } from "./draft.js";
 import { evaluateItemWrite, keysOfItemWrite } from "./item-write.js";
 import type { OutboxBound } from "./outbox-bound.js";
+import { preparedWrite } from "./prepared-write.js";
 
 export interface TransactionSurroundings {
   readonly tables: TableLookup;
@@ -305,12 +304,8 @@ class TransactionWrite {
   #apply({ items }: PreparedRecord): boolean {
     for (const [number, { key, change }] of items.entries()) {
       if (change === undefined) continue;
-      const common = { key, returns: "NONE", failsWithItem: false, clauses: NO_CLAUSES } as const;
-      const { stored } = change;
-      const write: ItemWriteCommand =
-        stored === undefined
-          ? { kind: "delete", ...common }
-          : { kind: "put", ...common, size: sizeOfStored(stored), json: jsonOfStored(stored) };
+      const write = preparedWrite(key, change.stored, this.#surroundings.tables);
+      if (write === undefined) return false;
       const evaluation = this.#evaluateOne(write, { number, isCheck: false, isDecided: true });
       if (evaluation.kind === "tooEarly") return false;
       // A table that was dropped meanwhile takes nothing.

@@ -6,7 +6,6 @@
 import type { AttributeValue } from "../../core/items/attribute-value.js";
 import { prefixEnd } from "../../core/bytes.js";
 import { encodeKeyValue, KeyWriter } from "../../core/items/key-encoding.js";
-import { tokenOf } from "../../core/token.js";
 import type {
   CompositeKeySchema,
   KeyAttribute,
@@ -22,6 +21,7 @@ import {
   rowsPrefix,
   type KeyRange,
 } from "../records/record-key.js";
+import { storedPartitionKey } from "../sealing/partition-key.js";
 import { isGlobalIndex, type TableDefinition, type TableIndex } from "./table-definition.js";
 import {
   collectionOf,
@@ -98,9 +98,9 @@ function rowsOf(
   if (parts.reduce((sum, part) => sum + part.length, 0) > PARTITION_KEY_BYTES_MAX) {
     throw partitionKeysTooLong();
   }
-  const partitionKey = compositePartitionKey(parts);
-  const prefix = globalIndexPrefix({ tableId: table.id, indexId: index.id, partitionKey, sortKeys }).key();
-  return { prefix, token: tokenOf(partitionKey) };
+  const stored = storedPartitionKey(table, compositePartitionKey(parts));
+  const prefix = globalIndexPrefix({ tableId: table.id, indexId: index.id, ...stored, sortKeys }).key();
+  return { prefix, token: stored.token };
 }
 
 /** `terminated`: something follows the attribute in the keys of these rows. */

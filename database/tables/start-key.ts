@@ -5,7 +5,6 @@
 import { attributeOf, setAttribute, type Item, type MutableItem } from "../../core/items/attribute-value.js";
 import { CoveyError, validationError } from "../../core/errors.js";
 import { decodeKeyValue, encodeKeyValue } from "../../core/items/key-encoding.js";
-import { tokenOf } from "../../core/token.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import {
   addressOfGlobalIndexKey,
@@ -14,6 +13,7 @@ import {
   partsOfPartitionKey,
 } from "../records/attachment-key.js";
 import { addressOfItemKey, addressOfLocalIndexKey, itemKey, localIndexKey } from "../records/record-key.js";
+import { plainPartitionKey, storedPartitionKey } from "../sealing/partition-key.js";
 import type { GlobalIndex } from "./attachments.js";
 import { addressOfKey, keyItemOf, PARTITION_KEY_BYTES_MAX, SORT_KEY_BYTES_MAX } from "./table-key.js";
 import {
@@ -30,10 +30,10 @@ export function lastEvaluatedKey(
   index: TableIndex | undefined,
   storageKey: Uint8Array,
 ): Item {
-  if (index === undefined) return keyItemOf(table.key, addressOfItemKey(storageKey));
+  if (index === undefined) return keyItemOf(table, addressOfItemKey(storageKey));
   if (isGlobalIndex(index)) return globalIndexKeyItem(table, index, storageKey);
   const address = addressOfLocalIndexKey(storageKey);
-  const key: MutableItem = { ...keyItemOf(table.key, address) };
+  const key: MutableItem = { ...keyItemOf(table, address) };
   setAttribute(key, index.sort.name, decodeKeyValue(index.sort.type, address.indexSortKey));
   return key;
 }
@@ -43,8 +43,11 @@ function globalIndexKeyItem(table: TableDefinition, index: GlobalIndex, storageK
     storageKey,
     index.sort.length,
   );
-  const key: MutableItem = { ...keyItemOf(table.key, { tableId, token, ...item }) };
-  const values = [...partsOfPartitionKey(partitionKey, index.partition.length), ...sortKeys];
+  const key: MutableItem = { ...keyItemOf(table, { tableId, token, ...item }) };
+  const values = [
+    ...partsOfPartitionKey(plainPartitionKey(table, partitionKey), index.partition.length),
+    ...sortKeys,
+  ];
   indexKeys(index).forEach(({ name, type }, i) => {
     setAttribute(key, name, decodeKeyValue(type, values[i]!));
   });
@@ -73,8 +76,9 @@ export function startKeyOf(table: TableDefinition, index: TableIndex | undefined
       index.partition.map((attribute) => encodedKey(key, attribute, PARTITION_KEY_BYTES_MAX)),
     );
     const sortKeys = index.sort.map((attribute) => encodedKey(key, attribute, SORT_KEY_BYTES_MAX));
-    const row = { tableId: table.id, indexId: index.id, partitionKey, sortKeys, item: address };
-    return { storageKey: globalIndexKey(row), token: tokenOf(partitionKey) };
+    const stored = storedPartitionKey(table, partitionKey);
+    const row = { tableId: table.id, indexId: index.id, ...stored, sortKeys, item: address };
+    return { storageKey: globalIndexKey(row), token: stored.token };
   }
   const indexSortKey = encodedKey(key, index.sort, SORT_KEY_BYTES_MAX);
   return {
@@ -96,7 +100,8 @@ function invalidWhenRefused<T>(make: () => T): T {
   try {
     return make();
   } catch (error) {
-    if (error instanceof CoveyError) throw invalidStartKey(error.message);
+    if (error instanceof CoveyError && error.code === "ValidationException")
+      throw invalidStartKey(error.message);
     throw error;
   }
 }

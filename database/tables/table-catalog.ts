@@ -5,6 +5,8 @@
  * A table is ACTIVE once every reachable member is known to have its definition: a write must not reach a proposer that
  * would not know what its local indexes are.
  */
+import { TableKeyring } from "../../access/sealing/table-keyring.js";
+import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
 import {
@@ -37,6 +39,13 @@ export type TableStatus = "CREATING" | "UPDATING" | "ACTIVE" | "DELETING";
 export interface CatalogEntry {
   readonly table: TableDefinition;
   readonly version: number;
+}
+
+export interface Sealing {
+  /** They wrap the keys of tables. */
+  readonly secrets: ClusterSecrets;
+  /** Makes 32 random bytes. Undefined: new tables get no keys. */
+  readonly newKey: (() => Uint8Array) | undefined;
 }
 
 /** What the machine needs of the catalog. */
@@ -72,13 +81,15 @@ export class TableCatalog implements TableLookup {
   onOwnChange: ((table: TableDefinition) => void) | undefined;
   readonly #group: SystemGroup;
   readonly #lastRecovery: () => Epoch;
+  readonly #sealing: Sealing | undefined;
   readonly #byName = new Map<string, CatalogEntry>();
   readonly #byId = new Map<number, TableDefinition>();
   #lastId = 0;
   #generation = 0;
 
   /** Follows `group` for as long as the group lives. `lastRecovery`: see `repaired` of Attachments; 0: there was none. */
-  constructor(group: SystemGroup, lastRecovery: () => Epoch = () => 0) {
+  constructor(group: SystemGroup, lastRecovery: () => Epoch = () => 0, sealing?: Sealing) {
+    this.#sealing = sealing;
     this.#group = group;
     this.#lastRecovery = lastRecovery;
     for (const record of group.list(TABLE_PREFIX)) this.#load(record.key);
@@ -91,6 +102,10 @@ export class TableCatalog implements TableLookup {
   /** Grows whenever a table appears, changes or disappears in this copy. */
   get generation(): number {
     return this.#generation;
+  }
+
+  get sealsNewTables(): boolean {
+    return this.#sealing?.newKey !== undefined;
   }
 
   byId(id: number): TableDefinition | undefined {
@@ -174,7 +189,9 @@ export class TableCatalog implements TableLookup {
   /** Adds a table under a new id. */
   async create(table: NewTable): Promise<CatalogEntry> {
     const { name } = table;
-    const value = encodeTableDefinition(this.#withoutRepair(table));
+    const { secrets, newKey } = this.#sealing ?? {};
+    const keys = newKey && { keyring: TableKeyring.create({ table, secrets }, newKey) };
+    const value = encodeTableDefinition({ ...this.#withoutRepair(table), ...keys });
     await this.#attempt(name, async () => {
       if (this.#byName.has(name)) {
         throw new CoveyError("ResourceInUseException", `Table already exists: ${name}`);
@@ -206,6 +223,27 @@ export class TableCatalog implements TableLookup {
     const changed = this.described(name);
     this.onOwnChange?.(changed.table);
     return changed;
+  }
+
+  /**
+   * Like `change`, also while the table is being created. `change` is told the revision that it makes. Does nothing if the table
+   * has no keys or was deleted.
+   */
+  async changeKeys(
+    { name, id }: TableDefinition,
+    change: (keyring: TableKeyring, revision: number) => TableKeyring,
+  ): Promise<void> {
+    await this.#attempt(name, async () => {
+      const entry = this.#byName.get(name);
+      if (entry?.table.id !== id) return this.#group.version;
+      const { table, version } = entry;
+      if (table.keyring === undefined || table.deletedAtMs !== undefined) return version;
+      const revision = table.revision + 1;
+      const keyring = change(table.keyring, revision);
+      if (keyring === table.keyring) return version;
+      const value = encodeTableDefinition({ ...table, keyring, revision });
+      return await this.#group.compareAndSet([{ key: TABLE_PREFIX + name, expectedVersion: version, value }]);
+    });
   }
 
   /** Forgets a table whose rows are gone. Does nothing when another node did it first. */
@@ -265,7 +303,13 @@ export class TableCatalog implements TableLookup {
       this.#byId.delete(known.table.id);
     }
     if (record === undefined) return;
-    const table = decodeTableDefinition(record.value);
+    const { keyring, ...plain } = decodeTableDefinition(record.value);
+    const owner = {
+      table: plain,
+      secrets: this.#sealing?.secrets,
+      latest: () => this.byId(plain.id)?.keyring,
+    };
+    const table = keyring === undefined ? plain : { ...plain, keyring: new TableKeyring(keyring, owner) };
     this.#byName.set(name, { table, version: record.version });
     this.#byId.set(table.id, table);
   }

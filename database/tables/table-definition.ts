@@ -3,6 +3,7 @@
  * first time with the table's id in front of it. Everything else that
  * DescribeTable shows (status, counts, ARNs) is derived.
  */
+import type { StoredKeys, TableKeyring } from "../../access/sealing/table-keyring.js";
 import { NUMBER_BYTES } from "../../replication/system-group/system-group.js";
 import type { Attachments, GlobalIndex } from "./attachments.js";
 import type { KeyAttribute, KeySchema } from "../expressions/expressions.js";
@@ -63,8 +64,10 @@ export interface TableDefinition {
   /** Absent until the client names one. */
   readonly tableClass?: string;
   readonly deletionProtection: boolean;
-  /** Server-side encryption asked for with a KMS key: shown as asked. */
-  readonly encryptionKeyArn?: string | undefined;
+  /** Absent: the table is stored in plaintext, for its whole life. */
+  readonly keyring?: TableKeyring;
+  /** As in DynamoDB, encryption is described only if a client has asked for it. */
+  readonly showsEncryption?: boolean;
   readonly tags: readonly Tag[];
   /** The table's under TABLE_POLICY, and those of its streams under their labels. */
   readonly policies?: Readonly<Record<string, ResourcePolicy>>;
@@ -115,13 +118,16 @@ export function localIndexNamed(table: TableDefinition, name: string): LocalInde
 /** A table that has no id yet: the system group puts a new one in front of its first record. */
 export type NewTable = Omit<TableDefinition, "id">;
 
-export function encodeTableDefinition(table: TableDefinition | NewTable): Uint8Array {
+/** A definition as its JSON has it. */
+export type StoredTable = Omit<TableDefinition, "keyring"> & { readonly keyring?: StoredKeys };
+
+export function encodeTableDefinition(table: TableDefinition | NewTable | StoredTable): Uint8Array {
   return Buffer.from(JSON.stringify(table), "utf8");
 }
 
-export function decodeTableDefinition(bytes: Uint8Array): TableDefinition {
+export function decodeTableDefinition(bytes: Uint8Array): StoredTable {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  if (buffer[0] === OPENING_BRACE) return JSON.parse(buffer.toString("utf8")) as TableDefinition;
-  const table = JSON.parse(buffer.toString("utf8", NUMBER_BYTES)) as NewTable;
+  if (buffer[0] === OPENING_BRACE) return JSON.parse(buffer.toString("utf8")) as StoredTable;
+  const table = JSON.parse(buffer.toString("utf8", NUMBER_BYTES)) as Omit<StoredTable, "id">;
   return { ...table, id: buffer.readUIntBE(0, NUMBER_BYTES) };
 }

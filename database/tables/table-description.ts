@@ -63,8 +63,8 @@ export function describeTable(
       GlobalSecondaryIndexes: globalIndexes.map((index) => describeGlobalIndex(index, indexes)),
     }),
     ...describeStream(config, table),
-    ...(table.encryptionKeyArn !== undefined && {
-      SSEDescription: { Status: "ENABLED", SSEType: "KMS", KMSMasterKeyArn: table.encryptionKeyArn },
+    ...(table.showsEncryption === true && {
+      SSEDescription: { Status: "ENABLED", SSEType: "AES256" },
     }),
     ...(table.tableClass !== undefined && { TableClassSummary: { TableClass: table.tableClass } }),
     DeletionProtectionEnabled: table.deletionProtection,

@@ -13,9 +13,9 @@ import {
 } from "../../core/items/attribute-value.js";
 import { CoveyError, validationError } from "../../core/errors.js";
 import { decodeKeyValue, encodeKeyValue } from "../../core/items/key-encoding.js";
-import { tokenOf } from "../../core/token.js";
-import type { KeyAttribute, KeySchema } from "../expressions/expressions.js";
+import type { KeyAttribute } from "../expressions/expressions.js";
 import type { Collection, ItemAddress } from "../records/record-key.js";
+import { plainPartitionKey, storedPartitionKey } from "../sealing/partition-key.js";
 import type { TableDefinition } from "./table-definition.js";
 import { UnfitItemError } from "./unfit-item.js";
 
@@ -67,9 +67,11 @@ export function partitionKeyPart(attribute: KeyAttribute, value: AttributeValue)
 }
 
 /** The key attributes that a storage address stands for. */
-export function keyItemOf(schema: KeySchema, address: ItemAddress): Item {
+export function keyItemOf(table: TableDefinition, address: ItemAddress): Item {
+  const schema = table.key;
+  const partitionKey = plainPartitionKey(table, address.partitionKey);
   const key: MutableItem = {};
-  setAttribute(key, schema.partition.name, decodeKeyValue(schema.partition.type, address.partitionKey));
+  setAttribute(key, schema.partition.name, decodeKeyValue(schema.partition.type, partitionKey));
   if (schema.sort) setAttribute(key, schema.sort.name, decodeKeyValue(schema.sort.type, address.sortKey));
   return key;
 }
@@ -85,7 +87,13 @@ function addressOf(
   if (sortKey !== undefined && table.key.sort!.type !== "N" && sortKey.length > SORT_KEY_BYTES_MAX) {
     throw sortKeyTooLong();
   }
-  return { tableId: table.id, token: tokenOf(partitionKey), partitionKey, sortKey: sortKey ?? NO_BYTES };
+  const stored = storedPartitionKey(table, partitionKey);
+  return {
+    tableId: table.id,
+    token: stored.token,
+    partitionKey: stored.partitionKey,
+    sortKey: sortKey ?? NO_BYTES,
+  };
 }
 
 function keyValue(

@@ -10,12 +10,14 @@
  *     /topology who owns what, and how that is changed (topology-pages.ts)
  *     /secret   the rotation of the cluster secret (secret-pages.ts)
  *     /drain    prepares the node for its stop (drain-pages.ts)
+ *     /keys     rotates the keys of tables (key-pages.ts)
  *
  * Web pages have no access (page-guard.ts). `/livez` and `/readyz` are for everyone: probes may use any host name, a refused
  * one would end a healthy node, and they tell nothing of the data.
  */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Clock } from "../../core/clock.js";
+import type { KeyKeeper } from "../../database/sealing/key-keeper.js";
 import { closeServer, listen } from "../listener.js";
 import type { Logger } from "../logging.js";
 import type { Metrics } from "../metrics/metrics.js";
@@ -27,6 +29,7 @@ import { throughGate } from "./admin-gate.js";
 import { answerDrain } from "./drain-pages.js";
 import type { SecretKeeper } from "../security/secret-keeper.js";
 import { answerSecret } from "./secret-pages.js";
+import { answerKeys } from "./key-pages.js";
 import { answerTopology } from "./topology-pages.js";
 import type { NodeTls } from "../tls/node-tls.js";
 import { TlsAcceptor } from "../tls/tls-acceptor.js";
@@ -58,6 +61,7 @@ export interface AdminServerOptions {
   readonly load: () => Promise<unknown>;
   /** Absent until the node belongs to a cluster. */
   readonly topology: () => TopologyAdmin | undefined;
+  readonly keys?: () => KeyKeeper | undefined;
 }
 
 export interface AdminServer {
@@ -119,6 +123,7 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
         keeper: options.secretKeeper,
         hasCatalog: topology() !== undefined,
       })) ??
+      (await answerKeys(path, request, options.keys?.())) ??
       (await answerTopology(path, request, topology()));
     if (answered) return { ...json(answered.status, answered.body), allow: answered.allow };
     const render = Object.hasOwn(pages, path) ? pages[path] : undefined;

@@ -3,12 +3,14 @@
  * and the database on top of them.
  */
 import { randomUUID } from "node:crypto";
+import { randomTableKey } from "../../access/sealing/table-keyring.js";
 import type { NodeId, PartitionId } from "../../core/ids.js";
 import { createDatabase } from "../../database/create-database.js";
 import type { Database } from "../../database/database.js";
 import { Expirer } from "../../database/expiry/expirer.js";
 import { createMachine } from "../../database/machine.js";
 import { FeedDriver } from "../../database/feed/feed-driver.js";
+import { KeyKeeper } from "../../database/sealing/key-keeper.js";
 import { skipLostNumbers, TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
@@ -73,6 +75,8 @@ export class Participant {
   readonly recovery: Recovery;
   readonly feed: FeedDriver;
   readonly startupCatchUp: StartupCatchUp;
+  /** From `start` on. */
+  keys: KeyKeeper | undefined;
   readonly #options: ParticipantOptions;
   readonly #startedMs: number;
   readonly #systemGroup: SystemGroupFollower;
@@ -122,7 +126,7 @@ export class Participant {
     await this.#systemGroup.start();
     this.#options.identities?.attach(this.#systemGroup);
     await this.topology.start();
-    this.#tables = new TableCatalog(this.#systemGroup, () => lastRecoveryOf(this.topology.topology));
+    this.#openCatalog();
   }
 
   /** What answers requests. To be called once, after `start`. */
@@ -188,6 +192,27 @@ export class Participant {
     // Background work may wait for a majority that is gone, as when all nodes stop: replication ends that wait.
     await Promise.all([this.#database?.stop(), this.#expirer?.stop(), this.replication.stop()]);
     await this.topology.stop();
+  }
+
+  #openCatalog(): void {
+    const { config, clock, directory, secretKeeper } = this.#options;
+    const { replication } = this;
+    const secrets = secretKeeper?.secrets;
+    const sealing = secrets && { secrets, newKey: config.encryptAtRest ? randomTableKey : undefined };
+    this.#tables = new TableCatalog(this.#systemGroup, () => lastRecoveryOf(this.topology.topology), sealing);
+    this.keys = new KeyKeeper({
+      tables: this.#tables,
+      partitions: replication,
+      clock,
+      secrets,
+      newKey: randomTableKey,
+      membersBehind: (version) =>
+        this.topology.topology.members
+          .filter(({ nodeId }) => nodeId !== directory.nodeId)
+          .filter(({ nodeId }) => replication.appliedBy(nodeId, replication.systemPartition) < version)
+          .map(({ name }) => name),
+    });
+    secretKeeper?.protect(this.keys);
   }
 
   #createReplication(): ReplicationDriver {

@@ -61,6 +61,12 @@ export const securitySettings = {
     cost: "Each node records the requests that it received. Rotate the file by renaming it.",
   }),
 
+  encryptAtRest: toggle(true, {
+    summary:
+      "Whether tables that are created through this node are encrypted on disk, if there is a cluster secret",
+    cost: "Give all nodes the same value. A table stays as it was created. Encryption costs a few µs for each item that is read or written.",
+  }),
+
   gossipSeal: toggle(true, {
     summary: "Whether to encrypt outgoing gossip, if there is a cluster secret",
     cost: "Disable it only while you give a running cluster its first secret.",

@@ -2,6 +2,7 @@
  * What one replica has applied: committed effects, in order, written beside the log (R5), and what is read from them.
  * Eventual reads see nothing else, and strong ones only once what they must see is here.
  */
+import { CoveyError, isPassing } from "../../core/errors.js";
 import type { LogIndex } from "../../core/ids.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
@@ -74,7 +75,8 @@ export class AppliedState {
         else settle({ kind: "elsewhere", hint: undefined });
       },
       (error: unknown) => {
-        this.#options.readFailed(error);
+        if (error instanceof CoveyError && !isPassing(error)) return settle({ kind: "refused", error });
+        if (!(error instanceof CoveyError)) this.#options.readFailed(error);
         settle({ kind: "elsewhere", hint: undefined });
       },
     );

@@ -28,7 +28,9 @@ import { unlessMissing } from "./missing-file.js";
 import type { StoreKeeper } from "./store-keeper.js";
 import type { Durability } from "../store.js";
 
-export const DATA_FORMAT = 3;
+export const DATA_FORMAT = 4;
+/** The same without sealed tables. It becomes the current format when opened: older builds would misread what follows. */
+const UNSEALED_FORMAT = 3;
 
 const FILE_NAME = "covey.json";
 const STORE_NAME = "store";
@@ -38,7 +40,7 @@ const BYTES_MAX = 64 * 1024;
 const NOT_FOREIGN = new Set([LOCK_NAME, `${FILE_NAME}.new`, "lost+found"]);
 
 const identitySchema = z.object({
-  format: z.literal(DATA_FORMAT),
+  format: z.literal([UNSEALED_FORMAT, DATA_FORMAT]),
   nodeId: z.string().min(1),
   /** The secret key that the node id is made of; a copy of the directory has it too. Absent: the id is made of none. */
   key: z.string().optional(),
@@ -136,7 +138,7 @@ export class DataDirectory implements StoreKeeper {
               storeEdition: 0,
               run,
             }
-          : { ...before, bootCount: before.bootCount + 1, run };
+          : { ...before, format: DATA_FORMAT, bootCount: before.bootCount + 1, run };
       if (before === undefined && options.newKey !== undefined) setKey(identity, options.newKey());
       if (before !== undefined && mayHaveForgotten(before, run.machineBoot)) {
         identity.distrusted ??= "the machine stopped while the store ran with durability os";
@@ -313,7 +315,7 @@ async function readIdentity(path: string): Promise<Identity | undefined> {
   if (bytes === undefined) return undefined;
   try {
     const { format } = parseDocument(z.object({ format: z.int() }), bytes, BYTES_MAX);
-    if (format !== DATA_FORMAT) throw new UnknownFormatError(path, format);
+    if (format !== DATA_FORMAT && format !== UNSEALED_FORMAT) throw new UnknownFormatError(path, format);
     const identity = parseDocument(identitySchema, bytes, BYTES_MAX);
     if (identity.key !== undefined && !isKeyOf(identity.nodeId, identity.key))
       throw new FormatError("key", "does not match the node id");

@@ -3,6 +3,8 @@
  * partition a queue. Tests of the database run against it, and so does the differential test.
  */
 import { randomUUID } from "node:crypto";
+import { ClusterSecret } from "../../access/secret/cluster-secret.js";
+import { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import { bytesToMapKey } from "../../core/bytes.js";
 import type { Clock } from "../../core/clock.js";
 import { decodePosition, POSITION_NONE, type Position } from "../../core/position.js";
@@ -35,6 +37,7 @@ import type { SystemChange, SystemGroup, SystemRecord } from "../../replication/
 import { encodeChanges, readRecord, SystemMachine } from "../../replication/system-group/system-machine.js";
 import { MemoryStore } from "./memory-store.js";
 import type { Range, Row, Store } from "../../storage/store.js";
+import { seededKeys } from "./seeded-keys.js";
 
 /** Time that passes only when a test says so; timers never fire by themselves. */
 export class ManualClock implements Clock {
@@ -317,7 +320,8 @@ type Json = any;
 export class SingleNode {
   readonly clock = new ManualClock();
   readonly group = new LocalSystemGroup();
-  readonly tables = new TableCatalog(this.group);
+  readonly secrets = new ClusterSecrets([new ClusterSecret()]);
+  readonly tables: TableCatalog;
   readonly partitions: LocalPartitions;
   readonly database: Database;
   /** Started by tests that do not want to call `feed`. */
@@ -328,8 +332,12 @@ export class SingleNode {
       readonly partitionCount?: number;
       readonly config?: Partial<DatabaseConfig>;
       readonly meter?: TableMeter;
+      /** Default true. */
+      readonly encryptAtRest?: boolean;
     } = {},
   ) {
+    const newKey = options.encryptAtRest === false ? undefined : seededKeys(new SeededRandom(1));
+    this.tables = new TableCatalog(this.group, undefined, { secrets: this.secrets, newKey });
     const store = new MemoryStore({ partitionCount: options.partitionCount ?? 8 });
     const machine = createMachine({
       tables: this.tables,

@@ -168,7 +168,7 @@ async function run(
     write.put === undefined ? { kind: "delete", ...common } : { kind: "put", ...common, ...write.put };
   const operationId = context.operationId && partOfOperation(context.operationId, i);
   try {
-    return { written: await writeItem(command, write.address.token, { ...context, operationId }, services) };
+    return { written: await writeItem(command, write, { ...context, operationId }, services) };
   } catch (error) {
     if (isUnprocessed(error)) return { unprocessed: error };
     throw error instanceof CoveyError ? errorOfBatch(error, size) : error;

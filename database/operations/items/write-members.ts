@@ -7,6 +7,7 @@ import { encodeItemCommand, type ItemWriteCommand, type Returns } from "../../co
 import { expectWritten, type Written } from "../../commands/write-result.js";
 import type { RequestContext } from "../../database.js";
 import type { ItemAddress } from "../../records/record-key.js";
+import { openResult } from "../../sealing/sealed-result.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import {
   bindRequestClauses,
@@ -72,17 +73,22 @@ export async function runWrite(
   context: RequestContext,
   services: Services,
 ): Promise<Uint8Array> {
-  const written = await writeItem(command, address.token, context, services);
+  const written = await writeItem(command, { table, address }, context, services);
   return itemWriteAnswer(request, table, item, written, services.meter);
 }
 
-/** Runs the write in the partition that holds `token`. Throws CoveyError when it did not happen. */
+/** Runs the write in the partition of its item. Throws CoveyError when it did not happen. */
 export async function writeItem(
   command: ItemWriteCommand,
-  token: number,
+  { table, address }: Pick<PlacedWrite, "table" | "address">,
   context: RequestContext,
   { partitions }: Services,
 ): Promise<Written> {
-  const partition = partitionOfToken(token, partitions.partitionCount);
-  return expectWritten(await partitions.write(partition, encodeItemCommand(command), context));
+  const partition = partitionOfToken(address.token, partitions.partitionCount);
+  const result = await partitions.write(
+    partition,
+    encodeItemCommand(command, table.keyring?.lookup),
+    context,
+  );
+  return expectWritten(openResult(table, command, result));
 }

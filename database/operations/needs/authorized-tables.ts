@@ -31,6 +31,10 @@ export class AuthorizedTables implements Tables {
     return undefined;
   }
 
+  get sealsNewTables(): boolean {
+    return this.#tables.sealsNewTables;
+  }
+
   get generation(): number {
     return this.#tables.generation;
   }

@@ -6,6 +6,7 @@ import type { StreamPageRecord } from "../../commands/stream-request.js";
 import { addressOfItemKey } from "../../records/record-key.js";
 import { jsonOfStored, sizeOfStored } from "../../records/stored-item.js";
 import { decodeStreamRecordHead } from "../../records/stream-record.js";
+import { openItem } from "../../sealing/sealed-item.js";
 import { keyItemOf } from "../../tables/table-key.js";
 import type { DatabaseConfig } from "../operation.js";
 import { sequenceNumberOf } from "./sequence-number.js";
@@ -26,14 +27,17 @@ export function recordsJson(records: readonly StreamPageRecord[], shard: Shard):
   let text = "[";
   records.forEach((record, i) => {
     if (i > 0) text += ",";
+    const { itemKey, timeMs, hadOld, hasNew, byService, oldImage } = decodeStreamRecordHead(record.head);
     const add = (name: string, stored: Uint8Array | undefined): void => {
       if (stored === undefined) return;
-      pieces.push(Buffer.from(`${text},"${name}":`, "utf8"), jsonOfStored(stored));
+      pieces.push(
+        Buffer.from(`${text},"${name}":`, "utf8"),
+        jsonOfStored(openItem(shard.table, itemKey, stored)),
+      );
       text = "";
     };
     const { newImage } = record;
-    const { itemKey, timeMs, hadOld, hasNew, byService, oldImage } = decodeStreamRecordHead(record.head);
-    const keys = keyItemOf(shard.table.key, addressOfItemKey(itemKey));
+    const keys = keyItemOf(shard.table, addressOfItemKey(itemKey));
     const sequenceNumber = sequenceNumberOf(record.point);
     const name = hadOld ? (hasNew ? "MODIFY" : "REMOVE") : "INSERT";
     text +=

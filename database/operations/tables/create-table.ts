@@ -122,6 +122,6 @@ function definitionOf(
       policies: { [TABLE_POLICY]: newPolicy(request.ResourcePolicy, { createdAtMs, revision: 0 }) },
     }),
     ...(mode === "PAY_PER_REQUEST" && { onDemandSinceMs: createdAtMs }),
-    ...definedSettings(request, services.config),
+    ...definedSettings(request, services.tables.sealsNewTables),
   };
 }

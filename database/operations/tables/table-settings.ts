@@ -1,4 +1,5 @@
 /** The settings of a table that CreateTable and UpdateTable both take. */
+import { validationError } from "../../../core/errors.js";
 import type { BillingMode, TableDefinition } from "../../tables/table-definition.js";
 import {
   onDemandThroughputOf,
@@ -6,7 +7,10 @@ import {
   type ProvisionedThroughput,
 } from "../../validation/billing.js";
 import type { StreamSpecification } from "../../validation/stream-specification.js";
-import type { DatabaseConfig } from "../operation.js";
+import { unsupported } from "../../validation/unsupported.js";
+
+/** Means the same as naming no key. */
+const DEFAULT_KEY = "alias/aws/dynamodb";
 
 export interface TableSettings {
   readonly TableName: string;
@@ -26,12 +30,12 @@ interface SseSpecification {
   readonly KMSMasterKeyId?: string;
 }
 
-/** What the settings that need no check come to. `table` is the one that they change. */
+/** What the settings come to. `table` is the one that they change. */
 export function definedSettings(
   request: TableSettings,
-  config: DatabaseConfig,
+  isEncrypted: boolean,
   table?: TableDefinition,
-): Pick<TableDefinition, "deletionProtection" | "onDemandThroughput" | "tableClass" | "encryptionKeyArn"> {
+): Pick<TableDefinition, "deletionProtection" | "onDemandThroughput" | "tableClass" | "showsEncryption"> {
   const { OnDemandThroughput: onDemand, SSESpecification: encryption, TableClass: tableClass } = request;
   return {
     deletionProtection: request.DeletionProtectionEnabled ?? table?.deletionProtection ?? false,
@@ -39,19 +43,19 @@ export function definedSettings(
       onDemandThroughput: onDemandThroughputOf(onDemand, table?.onDemandThroughput),
     }),
     ...(tableClass !== undefined && { tableClass }),
-    ...(encryption && { encryptionKeyArn: encryptionKeyArn(encryption, config) }),
+    ...(encryption && { showsEncryption: showsEncryption(encryption, isEncrypted) }),
   };
 }
 
-/**
- * The ARN to describe; `undefined` when no key was asked for. Covey encrypts nothing itself: what was asked for is kept and
- * described, so that tools which compare the two find no difference; encryption at rest is a matter of the disks
- * (docs/compatibility.md says so).
- */
-function encryptionKeyArn(specification: SseSpecification, config: DatabaseConfig): string | undefined {
-  if (specification.Enabled !== true) return undefined;
-  const key = specification.KMSMasterKeyId ?? "alias/aws/dynamodb";
-  if (key.startsWith("arn:")) return key;
-  const resource = key.startsWith("alias/") ? key : `key/${key}`;
-  return `arn:aws:kms:${config.region}:${config.accountId}:${resource}`;
+/** Whether a table is encrypted does not depend on the request. Throws ValidationException if it asks for what is not so. */
+function showsEncryption(
+  { Enabled: isAsked, KMSMasterKeyId: key }: SseSpecification,
+  isEncrypted: boolean,
+): boolean {
+  if (isAsked !== true) return false;
+  if (key !== undefined && key !== DEFAULT_KEY) throw unsupported("KMS keys");
+  if (isEncrypted) return true;
+  throw validationError(
+    "The table cannot be encrypted: it must be created through a node that has a cluster secret and encryptAtRest",
+  );
 }

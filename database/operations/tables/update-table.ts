@@ -75,7 +75,7 @@ function changed(table: TableDefinition, request: UpdateTableRequest, services: 
     ...(stream ? withAttachments(table, changedStream(table, stream, nowMs)) : table),
     ...changedBilling(table, request, nowMs),
     replacedThroughput: { atRevision: table.revision + 1, ...table.throughput },
-    ...definedSettings(request, services.config, table),
+    ...definedSettings(request, table.keyring !== undefined, table),
   };
   return withIndexUpdates(table, changedTable, request, nowMs);
 }

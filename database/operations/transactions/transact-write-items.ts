@@ -18,6 +18,7 @@ import { writtenUnits } from "../../answers/item-write.js";
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import { decodeWriteResult, type Written } from "../../commands/write-result.js";
 import type { RequestContext } from "../../database.js";
+import { openResult } from "../../sealing/sealed-result.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure, type Shape } from "../../validation/shape.js";
@@ -141,12 +142,13 @@ export async function runTransaction(
   refuseRepeatedItems(writes.map(({ command }) => command.key));
   refuseTooLarge(writes);
   const names = { clientToken: request.ClientRequestToken, request: writes.map(identityOf) };
-  const actions = writes.map(({ address, isCheck, command }) => ({
+  const actions = writes.map(({ table, address, isCheck, command }) => ({
     partition: partitionOfToken(address.token, partitions.partitionCount),
-    action: { isCheck, write: command },
+    action: { isCheck, write: command, lookup: table.keyring?.lookup },
   }));
   const { isCommitted, results } = await transactions.write(actions, names, context);
-  if (!isCommitted) throw canceled(results!.map(reasonOf));
+  if (!isCommitted)
+    throw canceled(writes.map(({ table, command }, i) => reasonOf(openResult(table, command, results![i]!))));
   const written = results?.map(decodeWriteResult).filter((result) => result.kind === "written");
   return answer(request, writes, written, services);
 }
@@ -171,7 +173,16 @@ export function placeAction(
 
 /** What must be the same when a token is used again. */
 function identityOf({ table, isCheck, item, command }: TransactionWrite): unknown {
-  return sortedByName([table.name, command.kind, isCheck, command.failsWithItem, item, command.clauses]);
+  const identity = sortedByName([
+    table.name,
+    command.kind,
+    isCheck,
+    command.failsWithItem,
+    item,
+    command.clauses,
+  ]);
+  // Its hash is stored, and must not confirm a guess (E3).
+  return table.keyring?.lookup.digest(JSON.stringify(identity)) ?? identity;
 }
 
 /** A copy of JSON data. Some SDKs, such as Go's, send the members of a map in another order each time. */

@@ -7,7 +7,7 @@ import { quorumUnavailable } from "../../../core/errors.js";
 import { RecordKind } from "../../../core/record-kind.js";
 import { SeededRandom } from "../../../core/random.js";
 import { AttachmentKeeper } from "../../../database/attachments/keeper.js";
-import { jsonOfStored } from "../../../database/records/stored-item.js";
+import { jsonOfRow } from "../../../database/sealing/sealed-item.js";
 import { attachmentsOf, withAttachments } from "../../../database/tables/attachments.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -45,7 +45,9 @@ describe("the keeper of attachments", () => {
     });
   const indexState = () => attachmentsOf(node.tables.usable("Things")).globalIndexes[0]?.state;
   const shown = async (kind: number) =>
-    (await rowsOf(kind)).map(({ value }) => Buffer.from(jsonOfStored(value)).toString()).sort();
+    (await rowsOf(kind))
+      .map(({ key, value }) => Buffer.from(jsonOfRow(node.tables, key, value)).toString())
+      .sort();
 
   beforeEach(async () => {
     node = new SingleNode({ partitionCount: PARTITIONS });

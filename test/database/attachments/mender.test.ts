@@ -7,7 +7,7 @@ import { IndexMender } from "../../../database/attachments/mender.js";
 import { decodeReadRequest } from "../../../database/commands/read-request.js";
 import { decodeCommand, encodeCommand } from "../../../database/commands/write-command.js";
 import { statisticsKey } from "../../../database/records/record-key.js";
-import { jsonOfStored } from "../../../database/records/stored-item.js";
+import { jsonOfRow } from "../../../database/sealing/sealed-item.js";
 import { attachmentsOf } from "../../../database/tables/attachments.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -25,7 +25,9 @@ describe("the mender of indexes", () => {
     return all.flat().filter(({ key }) => key[0] === kind);
   };
   const shown = async (kind: number) =>
-    (await rowsOf(kind)).map(({ value }) => Buffer.from(jsonOfStored(value)).toString()).sort();
+    (await rowsOf(kind))
+      .map(({ key, value }) => Buffer.from(jsonOfRow(node.tables, key, value)).toString())
+      .sort();
   const table = () => node.tables.usable("Things");
   /** Loses every second row of a kind, in every partition, behind everybody's back. */
   const lose = async (kind: number): Promise<number> => {

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { quorumUnavailable } from "../../../core/errors.js";
 import { RecordKind } from "../../../core/record-kind.js";
-import { partitionOfToken } from "../../../core/token.js";
+import { partitionOfToken, tokenOf } from "../../../core/token.js";
 import { tokenOfGlobalIndexKey } from "../../../database/records/attachment-key.js";
 import { FIRST_ATTACHMENT } from "../../../database/tables/attachments.js";
 import { SingleNode } from "../../support/single-node.js";
@@ -78,9 +78,7 @@ describe("the feed of global indexes", () => {
     const ids: string[] = [];
     for (let i = 0; ids.length < 40; i++) {
       await put(`id${i}`, "green");
-      const rows = await node.partitions.rows(red);
-      if (!rows.some(({ key }) => key[0] === RecordKind.item && Buffer.from(key).includes(`id${i}`)))
-        ids.push(`id${i}`);
+      if (partitionOfToken(tokenOf(Buffer.from(`id${i}`)), PARTITIONS) !== red) ids.push(`id${i}`);
     }
     refuse((partition) => partition === red);
     let refusal: { code: string; details: unknown } | undefined;

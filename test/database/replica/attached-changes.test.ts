@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
 import { decodeStreamRecordHead } from "../../../database/records/stream-record.js";
-import { jsonOfStored } from "../../../database/records/stored-item.js";
+import { jsonOfRow } from "../../../database/sealing/sealed-item.js";
 import { FIRST_ATTACHMENT, type Attachments } from "../../../database/tables/attachments.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -49,9 +49,9 @@ describe("the attachments of a table", () => {
     await put(thing({ ...keys, more: { S: "x" } }));
     await node.feed();
     const rows = await rowsOf(RecordKind.globalIndex);
-    expect(rows.map(({ value }) => JSON.parse(Buffer.from(jsonOfStored(value)).toString()))).toEqual([
-      thing(keys),
-    ]);
+    expect(
+      rows.map(({ key, value }) => JSON.parse(Buffer.from(jsonOfRow(node.tables, key, value)).toString())),
+    ).toEqual([thing(keys)]);
     await put(thing({ color: { S: "red" }, day: { S: "monday" } }));
     await node.feed();
     expect(await rowsOf(RecordKind.globalIndex)).toEqual([]);

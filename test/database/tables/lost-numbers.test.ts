@@ -1,7 +1,7 @@
 /** The system group has lost the end of its log, and partitions have adopted what was in it. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
-import { jsonOfStored } from "../../../database/records/stored-item.js";
+import { jsonOfRow } from "../../../database/sealing/sealed-item.js";
 import { attachmentsOf } from "../../../database/tables/attachments.js";
 import { skipLostNumbers } from "../../../database/tables/table-catalog.js";
 import { SingleNode } from "../../support/single-node.js";
@@ -74,7 +74,8 @@ describe("a catalog that has lost its newest entries", () => {
     );
     const rows = all.flat().filter(({ key }) => key[0] === RecordKind.globalIndex && key[6] === id);
     expect(rows).toHaveLength(10);
-    for (const { value } of rows) expect(Buffer.from(jsonOfStored(value)).toString()).toContain("size");
+    for (const { key, value } of rows)
+      expect(Buffer.from(jsonOfRow(node.tables, key, value)).toString()).toContain("size");
   });
 
   it("gives a new table an id that no lost one had", async () => {

@@ -20,7 +20,13 @@ const LONG = Number(process.env["DISK_ROUNDS"] ?? 1) > 1;
 
 describe("a flipped bit", () => {
   const nodes = useNodes({
-    environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_BYTES: "0", COVEY_SCRUB_INTERVAL_MS: "1000" },
+    environment: {
+      COVEY_PARTITIONS: "8",
+      COVEY_BALLAST_BYTES: "0",
+      COVEY_SCRUB_INTERVAL_MS: "1000",
+      // Items are found in the files by their text.
+      COVEY_ENCRYPT_AT_REST: "false",
+    },
   });
   const acknowledged: string[] = [];
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));

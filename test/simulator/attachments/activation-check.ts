@@ -4,7 +4,9 @@ import { RecordKind } from "../../../core/record-kind.js";
 import { encodeReadRequest } from "../../../database/commands/read-request.js";
 import { decodeKeys } from "../../../database/commands/read-result.js";
 import { addressOfGlobalIndexKey, rangeOfAttachment } from "../../../database/records/attachment-key.js";
+import { plainPartitionKey } from "../../../database/sealing/partition-key.js";
 import { attachmentsOf, FIRST_ATTACHMENT, type GlobalIndex } from "../../../database/tables/attachments.js";
+import type { TableDefinition } from "../../../database/tables/table-definition.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { SimulatedNode } from "../node.js";
 import { request } from "../request.js";
@@ -31,14 +33,14 @@ export class ActivationCheck {
       for (const index of attachmentsOf(table).globalIndexes) {
         if (index.state !== "active" || this.#known.has(index.id)) continue;
         this.#known.add(index.id);
-        this.#check(node, table.id, index).catch((error: unknown) => world.fail(error));
+        this.#check(node, table, index).catch((error: unknown) => world.fail(error));
       }
     }
   }
 
-  async #check(node: SimulatedNode, tableId: number, { id, name, sort }: GlobalIndex): Promise<void> {
+  async #check(node: SimulatedNode, seen: TableDefinition, { id, name, sort }: GlobalIndex): Promise<void> {
     const found = new Set<string>();
-    const range = rangeOfAttachment(RecordKind.globalIndex, tableId, id);
+    const range = rangeOfAttachment(RecordKind.globalIndex, seen.id, id);
     const keys = encodeReadRequest({ kind: "keys", ...range, limit: 1_000 });
     for (const { partition } of this.#cluster.partitions) {
       if (!node.isUp) return;
@@ -47,7 +49,12 @@ export class ActivationCheck {
       );
       if (ending.kind !== "ok") return;
       for (const key of decodeKeys(ending.result))
-        found.add(decodeKeyValue("S", addressOfGlobalIndexKey(key, sort.length).item.partitionKey).S!);
+        found.add(
+          decodeKeyValue(
+            "S",
+            plainPartitionKey(seen, addressOfGlobalIndexKey(key, sort.length).item.partitionKey),
+          ).S!,
+        );
     }
     // A deleted index loses its rows, and a log that has lost its end may have taken some with it.
     const { table } = this.#cluster.databaseOf(node).tables.byName(THINGS) ?? {};

@@ -1,4 +1,6 @@
-/** A simulated cluster whose nodes run the database. */
+/** A simulated cluster whose nodes run the database. With even seeds, its tables are encrypted. */
+import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
+import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { CoveyError, refusalOfRetry } from "../../../core/errors.js";
 import { RecordKind } from "../../../core/record-kind.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
@@ -43,6 +45,7 @@ export class DatabaseCluster extends SimulatedCluster {
     options: Omit<ClusterOptions, "layer" | "machine"> & Pick<DatabaseLayerOptions, "disturb">,
   ) {
     const layers = new Map<SimulatedNode, DatabaseLayer>();
+    const secrets = world.seed % 2 === 0 ? new ClusterSecrets([new ClusterSecret()]) : undefined;
     super(world, {
       ...options,
       flipPlaces: () => FLIP_PLACES,
@@ -54,6 +57,8 @@ export class DatabaseCluster extends SimulatedCluster {
           nodeId: node.nodeId,
           catalogLagMs: random.next() < 0.15 ? nextBetween(random, 0, CATALOG_LAG_MS) : 0,
           outboxScale: REAL_OUTBOX_BYTES / OUTBOX_BYTES,
+          secrets,
+          others: () => this.nodes.map(({ nodeId }) => nodeId).filter((id) => id !== node.nodeId),
           peers: () =>
             this.nodes
               .map(({ nodeId }) => nodeId)

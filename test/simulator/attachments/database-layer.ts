@@ -1,4 +1,5 @@
 /** What one life of a simulated node runs above replication: the database with everything that follows a table's changes. */
+import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import type { PartitionId } from "../../../core/ids.js";
 import { nextInteger, SeededRandom, type Random } from "../../../core/random.js";
 import { createDatabase } from "../../../database/create-database.js";
@@ -7,12 +8,16 @@ import type { Database } from "../../../database/database.js";
 import { Expirer } from "../../../database/expiry/expirer.js";
 import { FeedDriver } from "../../../database/feed/feed-driver.js";
 import { createMachine } from "../../../database/machine.js";
+import { KeyKeeper } from "../../../database/sealing/key-keeper.js";
 import { TableCatalog } from "../../../database/tables/table-catalog.js";
+import { unlessRefused } from "../../../database/transactions/participants.js";
 import type { PartitionMachine } from "../../../replication/machine.js";
 import type { Partitions } from "../../../replication/partitions.js";
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { SystemGroupFollower } from "../../../replication/system-group/follower.js";
 import type { OnApplied } from "../../../replication/partition/applied-state.js";
+import { InvariantViolation } from "../../checkers/violation.js";
+import { seededKeys } from "../../support/seeded-keys.js";
 import type { NodeLayer } from "../cluster.js";
 import { LateCopies } from "./late-copies.js";
 import { THINGS } from "./things.js";
@@ -21,12 +26,17 @@ import type { SimulatedClock } from "../world/clock.js";
 /** More often than a real node, so that items expire amid the faults. */
 const EXPIRE_MS = 1_000;
 const TAKE_OVER_MS = 700;
+const ROTATE_WITHIN_MS = 8_000;
 const TAKEN_OVER = 0.3;
 
 export interface DatabaseLayerOptions {
   readonly clock: SimulatedClock;
   readonly random: Random;
   readonly nodeId: string;
+  /** All other nodes. */
+  readonly others: () => readonly string[];
+  /** Undefined: tables are not encrypted. */
+  readonly secrets: ClusterSecrets | undefined;
   /** The other nodes that can be reached now. */
   readonly peers: () => readonly string[];
   /** The epoch of the last unsafe recovery; 0: there was none. */
@@ -90,7 +100,17 @@ export class DatabaseLayer implements NodeLayer {
     const { clock, random, nodeId, peers, lastRecovery, onFeed, fail } = this.#options;
     this.#systemGroup = new SystemGroupFollower({ replication, clock, peers, fail });
     await this.#systemGroup.start();
-    const tables = new TableCatalog(this.#systemGroup, lastRecovery);
+    const { secrets } = this.#options;
+    const tables = new TableCatalog(
+      this.#systemGroup,
+      lastRecovery,
+      secrets && { secrets, newKey: seededKeys(random) },
+    );
+    if (secrets !== undefined)
+      clock.after(
+        nextInteger(random, ROTATE_WITHIN_MS),
+        () => void this.#rotate(replication, tables).catch(fail),
+      );
     const disturbed = this.#options.disturb?.(replication, clock) ?? replication;
     const partitions = new LateCopies({ partitions: disturbed, clock, random, onFeed, fail });
     const feed = new FeedDriver({ partitions, local: replication, clock });
@@ -122,5 +142,27 @@ export class DatabaseLayer implements NodeLayer {
       isResponsible: () => true,
     });
     clock.every(EXPIRE_MS, () => void expirer.expireDue().catch(fail));
+  }
+
+  /** Once in each life, whatever the other nodes do. Those whose catalog lags meet rows before their key (E8). */
+  async #rotate(partitions: ReplicationDriver, tables: TableCatalog): Promise<void> {
+    const { clock, random, secrets, others } = this.#options;
+    const membersBehind = (version: number): string[] =>
+      others().filter((id) => partitions.appliedBy(id, partitions.systemPartition) < version);
+    const keeper = new KeyKeeper({
+      tables,
+      partitions,
+      clock,
+      secrets,
+      newKey: seededKeys(random),
+      membersBehind,
+    });
+    for (const name of tables.names())
+      await unlessRefused(async () => {
+        await keeper.rotate(name);
+        const { unreadable } = await keeper.reseal(name, undefined, Infinity);
+        if (unreadable > 0)
+          throw new InvariantViolation("E7", `${unreadable} rows of ${name} cannot be decrypted`);
+      });
   }
 }

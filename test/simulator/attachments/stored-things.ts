@@ -7,23 +7,25 @@ import {
   indexOfGlobalIndexKey,
   indexStatisticsKey,
 } from "../../../database/records/attachment-key.js";
-import { jsonOfStored } from "../../../database/records/stored-item.js";
+import { tableIdOfItemKey } from "../../../database/records/record-key.js";
 import { readTableFigures } from "../../../database/records/table-statistics-record.js";
 import { expirySecond } from "../../../database/replica/attached-changes.js";
+import { jsonOfRow } from "../../../database/sealing/sealed-item.js";
+import type { TableLookup } from "../../../database/tables/table-catalog.js";
 import { VERSION_BYTES } from "../../../replication/log/records.js";
 import type { Range, Row } from "../../../storage/store.js";
 import type { IndexContent } from "../../checkers/index-projection.js";
-import type { SimulatedCluster } from "../cluster.js";
+import type { DatabaseCluster } from "./database-cluster.js";
 
 export class StoredThings {
-  readonly #cluster: SimulatedCluster;
+  readonly #cluster: DatabaseCluster;
 
-  constructor(cluster: SimulatedCluster) {
+  constructor(cluster: DatabaseCluster) {
     this.#cluster = cluster;
   }
 
   items(): Item[] {
-    return this.#rows(RecordKind.item).map(itemOf);
+    return this.#rows(RecordKind.item).map((row) => this.#itemOf(row));
   }
 
   /** Index rows by the number of their index. */
@@ -31,7 +33,7 @@ export class StoredThings {
     const rows = new Map<number, Item[]>();
     for (const row of this.#rows(RecordKind.globalIndex)) {
       const id = indexOfGlobalIndexKey(row.key);
-      rows.set(id, [...(rows.get(id) ?? []), itemOf(row)]);
+      rows.set(id, [...(rows.get(id) ?? []), this.#itemOf(row)]);
     }
     return rows;
   }
@@ -57,7 +59,7 @@ export class StoredThings {
   ): { readonly found: string[]; readonly expected: string[] } {
     const textOf = (key: Uint8Array): string => Buffer.from(key).toString("hex");
     const expected = this.#rows(RecordKind.item).flatMap((row) => {
-      const second = expirySecond(itemOf(row), attribute);
+      const second = expirySecond(this.#itemOf(row), attribute);
       return second === undefined ? [] : [textOf(expiryKey(attachmentId, second, row.key))];
     });
     return {
@@ -82,6 +84,14 @@ export class StoredThings {
     );
   }
 
+  /** Opened with the newest catalog: others may lack the row's key. */
+  #itemOf({ key, value }: Row): Item {
+    const catalogs = this.#cluster.nodesUp.map((node) => this.#cluster.databaseOf(node).tables);
+    const revisionIn = (tables: TableLookup): number => tables.byId(tableIdOfItemKey(key))?.revision ?? 0;
+    const [newest] = catalogs.sort((a, b) => revisionIn(b) - revisionIn(a));
+    return decodeItem(jsonOfRow(newest!, key, value));
+  }
+
   #rows(kind: number): Row[] {
     return this.#everywhere(rangeOf(kind));
   }
@@ -99,8 +109,4 @@ export class StoredThings {
 
 function rangeOf(kind: number): Range {
   return { gte: Uint8Array.of(kind), lt: Uint8Array.of(kind + 1), limit: Infinity };
-}
-
-function itemOf({ value }: Row): Item {
-  return decodeItem(jsonOfStored(value));
 }

@@ -136,10 +136,18 @@ describe("a data directory", () => {
     await (await open()).close();
   });
 
+  it("of format 3 is opened, and gets the format that builds without encryption refuse", async () => {
+    await (await open()).close();
+    const file = join(path, "covey.json");
+    await writeFile(file, JSON.stringify({ ...JSON.parse(await readFile(file, "utf8")), format: 3 }));
+    await (await open()).close();
+    expect(JSON.parse(await readFile(file, "utf8"))).toMatchObject({ format: 4, bootCount: 2 });
+  });
+
   it("is refused when its format is unknown, and is left as it was", async () => {
     await (await open()).close();
     const file = join(path, "covey.json");
-    const newer = (await readFile(file, "utf8")).replace('"format": 3', '"format": 4');
+    const newer = (await readFile(file, "utf8")).replace('"format": 4', '"format": 5');
     await writeFile(file, newer);
     await expect(open()).rejects.toMatchObject({ code: "UnknownFormat" });
     expect(await readFile(file, "utf8")).toBe(newer);

@@ -63,7 +63,7 @@ describe("CreateTable", () => {
       DeletionProtectionEnabled: true,
       TableClassSummary: { TableClass: "STANDARD_INFREQUENT_ACCESS" },
       OnDemandThroughput: { MaxReadRequestUnits: 10, MaxWriteRequestUnits: 5 },
-      SSEDescription: { Status: "ENABLED", SSEType: "KMS" },
+      SSEDescription: { Status: "ENABLED", SSEType: "AES256" },
     });
     expect(TableDescription.LocalSecondaryIndexes).toEqual([
       {

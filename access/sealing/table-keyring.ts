@@ -1,0 +1,160 @@
+/**
+ * The keys of one table as of one revision (E2). Its JSON, which the catalog stores, has them wrapped with a cluster secret.
+ * Each is unwrapped when it is first used.
+ */
+import { randomBytes } from "node:crypto";
+import { CoveyError } from "../../core/errors.js";
+import { sealerOf, type ClusterSecrets } from "../secret/cluster-secrets.js";
+import { LookupKey } from "./lookup-key.js";
+import { keyIdOf, ValueKey } from "./value-key.js";
+
+const KEY_BYTES = 32;
+const LOOKUP_ID = 0;
+/** Revisions stay below it, so a sealed value never begins like JSON. */
+const IDS_END = "{".charCodeAt(0) * 2 ** 24;
+
+export function randomTableKey(): Uint8Array {
+  return randomBytes(KEY_BYTES);
+}
+
+export interface StoredKeys {
+  /** The id of the key that seals. */
+  readonly current: number;
+  /** In base64, by id: 0 for the lookup key, otherwise the table's revision that added the key (E7). */
+  readonly wrapped: Readonly<Record<string, string>>;
+}
+
+export interface KeyringOwner {
+  readonly table: { readonly name: string; readonly uuid: string; readonly revision: number };
+  readonly secrets: ClusterSecrets | undefined;
+  /** The table's keyring now: a request may meet a key that was added after it began. */
+  readonly latest?: () => TableKeyring | undefined;
+}
+
+/**
+ * Whatever needs a key throws CoveyError: ServiceUnavailable if this node does not have it yet, InternalServerError if the data
+ * were altered (E8).
+ */
+export class TableKeyring {
+  readonly #stored: StoredKeys;
+  readonly #owner: KeyringOwner;
+  readonly #valueKeys = new Map<number, ValueKey>();
+  #lookup: LookupKey | undefined;
+
+  constructor(stored: StoredKeys, owner: KeyringOwner) {
+    this.#stored = stored;
+    this.#owner = owner;
+  }
+
+  /** For a new table. */
+  static create(owner: KeyringOwner, newKey: () => Uint8Array): TableKeyring {
+    const current = owner.table.revision;
+    return new TableKeyring({ current, wrapped: {} }, owner)
+      .withKey(LOOKUP_ID, newKey())
+      .withKey(current, newKey());
+  }
+
+  get currentId(): number {
+    return this.#stored.current;
+  }
+
+  /** Of the keys for values, oldest first. */
+  get ids(): number[] {
+    return this.#allIds().filter((id) => id !== LOOKUP_ID);
+  }
+
+  get lookup(): LookupKey {
+    return (this.#lookup ??= new LookupKey(this.#unwrap(LOOKUP_ID)));
+  }
+
+  /** See ValueKey. */
+  seal(plain: Uint8Array, place: Uint8Array, room = 0): Buffer {
+    return this.#valueKey(this.#stored.current).seal(plain, place, room);
+  }
+
+  open(sealed: Uint8Array, place: Uint8Array): Buffer {
+    const id = keyIdOf(sealed);
+    const plain = id === undefined ? undefined : this.#valueKey(id).open(sealed, place);
+    if (plain === undefined) throw this.#unreadable();
+    return plain;
+  }
+
+  /** The inverse of `lookup.seal`. */
+  openLookup(sealed: Uint8Array): Buffer {
+    const plain = this.lookup.open(sealed);
+    if (plain === undefined) throw this.#unreadable();
+    return plain;
+  }
+
+  /** With `key` wrapped with the first secret. It does not seal yet. */
+  withKey(id: number, key: Uint8Array): TableKeyring {
+    const { secrets } = this.#owner;
+    if (secrets === undefined) throw this.#unavailable("it has no cluster secret");
+    const wrapped = {
+      ...this.#stored.wrapped,
+      [id]: secrets.seal("wrap", key, this.#nameOf(id)).toString("base64"),
+    };
+    return new TableKeyring({ ...this.#stored, wrapped }, this.#owner);
+  }
+
+  withCurrent(current: number): TableKeyring {
+    return new TableKeyring({ ...this.#stored, current }, this.#owner);
+  }
+
+  /** The same keys, wrapped with the first secret. */
+  rewrapped(): TableKeyring {
+    return this.#allIds().reduce<TableKeyring>((keyring, id) => keyring.withKey(id, this.#unwrap(id)), this);
+  }
+
+  wrappedKeys(): Buffer[] {
+    return Object.values(this.#stored.wrapped).map((text) => Buffer.from(text, "base64"));
+  }
+
+  toJSON(): StoredKeys {
+    return this.#stored;
+  }
+
+  #allIds(): number[] {
+    return Object.keys(this.#stored.wrapped).map(Number);
+  }
+
+  #valueKey(id: number): ValueKey {
+    let key = this.#valueKeys.get(id);
+    if (key !== undefined) return key;
+    if (this.#stored.wrapped[id] === undefined) return this.#laterKey(id);
+    this.#valueKeys.set(id, (key = new ValueKey(id, this.#unwrap(id))));
+    return key;
+  }
+
+  #laterKey(id: number): ValueKey {
+    const latest = this.#owner.latest?.();
+    if (latest !== undefined && latest !== this) return latest.#valueKey(id);
+    const mayCome = id > this.#owner.table.revision && id < IDS_END;
+    throw mayCome ? this.#unavailable(`it has not learned of key ${id} yet`) : this.#unreadable();
+  }
+
+  #unwrap(id: number): Buffer {
+    const wrapped = Buffer.from(this.#stored.wrapped[id]!, "base64");
+    const key = this.#owner.secrets?.open("wrap", wrapped, this.#nameOf(id));
+    if (key === undefined) throw this.#unavailable(`it needs the cluster secret ${sealerOf(wrapped)}`);
+    return key;
+  }
+
+  #nameOf(id: number): string {
+    return `table/${this.#owner.table.uuid}/${id}`;
+  }
+
+  #unavailable(why: string): CoveyError {
+    return new CoveyError(
+      "ServiceUnavailable",
+      `this node cannot use the keys of table ${this.#owner.table.name}: ${why}`,
+    );
+  }
+
+  #unreadable(): CoveyError {
+    return new CoveyError(
+      "InternalServerError",
+      `a row of table ${this.#owner.table.name} cannot be decrypted: it was altered on disk`,
+    );
+  }
+}

@@ -1,0 +1,48 @@
+/** `covey keys rotate` and `covey keys reseal`: give a table a new key, and encrypt its older rows with it (E5). */
+import type { Command } from "commander";
+import { AdminClient } from "./admin/admin-client.js";
+import { Connection, withConnectionOptions, type ConnectionOptions } from "./connection.js";
+import { CommandError, EXIT_FAILED, type Surroundings } from "./surroundings.js";
+
+export function addKeysCommands(
+  program: Command,
+  surroundings: Surroundings,
+  report: (done: Promise<void>) => Promise<void>,
+): void {
+  const keys = program.command("keys").description("change the keys that encrypt a table on disk");
+  const add = (usage: string, description: string, run: typeof rotate): Command =>
+    withConnectionOptions(keys.command(usage))
+      .description(description)
+      .option("--admin <host:port>", "admin port of any node", surroundings.adminAddress)
+      .action((table: string, options: KeysOptions) => report(run(table, options, surroundings)));
+  add("rotate <table>", "encrypt new writes with a new key; every member must be up", rotate);
+  add("reseal <table>", "encrypt all items and index rows with the newest key", reseal);
+}
+
+interface KeysOptions extends ConnectionOptions {
+  readonly admin: string;
+}
+
+async function rotate(table: string, options: KeysOptions, { print }: Surroundings): Promise<void> {
+  const { keyId } = await new AdminClient(options.admin, Connection.of(options)).rotateKey(table);
+  print(`new writes to ${table} use key ${keyId}; "covey keys reseal ${table}" rewrites the older rows\n`);
+}
+
+async function reseal(table: string, options: KeysOptions, { print }: Surroundings): Promise<void> {
+  const admin = new AdminClient(options.admin, Connection.of(options));
+  let step = await admin.reseal(table, undefined);
+  let { resealed, unreadable } = step;
+  const { keyId } = step;
+  while (step.next !== undefined) {
+    step = await admin.reseal(table, step.next);
+    if (step.keyId !== keyId)
+      throw new CommandError("the key was rotated meanwhile: reseal again", EXIT_FAILED);
+    resealed += step.resealed;
+    unreadable += step.unreadable;
+  }
+  print(`resealed ${resealed} rows of ${table} with key ${keyId}\n`);
+  if (step.otherKeys > 0)
+    print(`other keys kept: ${step.otherKeys}; logs, streams and lagging replicas may still need them\n`);
+  if (unreadable > 0)
+    throw new CommandError(`${unreadable} rows cannot be decrypted: they were altered on disk`, EXIT_FAILED);
+}

@@ -1,0 +1,54 @@
+/**
+ * Seals rows of a table and its indexes again, with the current key (E5).
+ *
+ *     command  13, table id, key id, row count, row keys
+ *     result   rows done, resealed, unreadable
+ */
+import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
+
+export interface ResealCommand {
+  readonly kind: "reseal";
+  readonly tableId: number;
+  /** The proposer must seal with this key or a later one. */
+  readonly keyId: number;
+  readonly keys: readonly Uint8Array[];
+}
+
+export interface ResealResult {
+  /** The first `count` rows are done; the others were too large for one entry. */
+  readonly count: number;
+  readonly resealed: number;
+  /** Rows that were altered on disk. They stay as they are. */
+  readonly unreadable: number;
+}
+
+export const RESEAL_CODE = 13;
+
+export function encodeReseal({ tableId, keyId, keys }: ResealCommand): Uint8Array {
+  const writer = new ByteWriter(16 + 64 * keys.length)
+    .byte(RESEAL_CODE)
+    .uint32(tableId)
+    .uint32(keyId)
+    .varint(keys.length);
+  for (const key of keys) writer.bytes(key);
+  return writer.finish();
+}
+
+/** Reads what follows the code. */
+export function readReseal(reader: ByteReader): ResealCommand {
+  return {
+    kind: "reseal",
+    tableId: reader.uint32(),
+    keyId: reader.uint32(),
+    keys: Array.from({ length: reader.varint() }, () => reader.bytes()),
+  };
+}
+
+export function encodeResealResult({ count, resealed, unreadable }: ResealResult): Uint8Array {
+  return new ByteWriter(8).varint(count).varint(resealed).varint(unreadable).finish();
+}
+
+export function decodeResealResult(bytes: Uint8Array): ResealResult {
+  const reader = new ByteReader(bytes);
+  return { count: reader.varint(), resealed: reader.varint(), unreadable: reader.varint() };
+}

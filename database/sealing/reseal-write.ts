@@ -1,0 +1,58 @@
+/**
+ * Seals rows again as they are at this point in the log (E5). Their content stays the same, so indexes, streams and statistics
+ * do not change, and a transaction's lock does not matter.
+ */
+import { keyIdOf } from "../../access/sealing/value-key.js";
+import { CoveyError, isPassing } from "../../core/errors.js";
+import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
+import { encodeResealResult, type ResealCommand } from "../commands/reseal-command.js";
+import { isCollectionKey } from "../records/record-key.js";
+import { jsonOfStored } from "../records/stored-item.js";
+import type { TableLookup } from "../tables/table-catalog.js";
+import type { TableDefinition } from "../tables/table-definition.js";
+import { openItem, sealItem } from "./sealed-item.js";
+
+/** The row that reaches it is the last one of its entry. */
+const ENTRY_BYTES_MAX = 1024 * 1024;
+
+export function resealWrite(command: ResealCommand, tables: TableLookup): WriteCommand {
+  const { tableId, keyId, keys } = command;
+  return {
+    keys,
+    evaluate: (context) => {
+      const table = tables.byId(tableId);
+      if (table === undefined && tables.hasIssued(tableId))
+        return {
+          kind: "answer",
+          result: encodeResealResult({ count: keys.length, resealed: 0, unreadable: 0 }),
+        };
+      if (table?.keyring === undefined || table.keyring.currentId < keyId) return { kind: "tooEarly" };
+      return reseal(command, table, context);
+    },
+  };
+}
+
+function reseal(
+  { keyId, keys }: ResealCommand,
+  table: TableDefinition,
+  { values }: WriteContext,
+): Evaluation {
+  const effects: Effect[] = [];
+  let count = 0;
+  let unreadable = 0;
+  for (let bytes = 0; count < keys.length && bytes < ENTRY_BYTES_MAX; count++) {
+    const key = keys[count]!;
+    const stored = values[count];
+    if (stored === undefined || isCollectionKey(key) || keyIdOf(jsonOfStored(stored)) === keyId) continue;
+    try {
+      effects.push({ key, value: sealItem(table, key, openItem(table, key, stored)) });
+      bytes += stored.length;
+    } catch (error) {
+      if (!(error instanceof CoveyError)) throw error;
+      if (isPassing(error)) return { kind: "tooEarly" };
+      unreadable++;
+    }
+  }
+  const result = encodeResealResult({ count, resealed: effects.length, unreadable });
+  return effects.length === 0 ? { kind: "answer", result } : { kind: "write", effects, result };
+}

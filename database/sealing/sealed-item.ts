@@ -1,0 +1,82 @@
+/**
+ * A stored item (stored-item.ts) of a table with keys: its size, then its JSON, sealed (E1). Whatever only counts, moves or
+ * deletes rows needs no key.
+ *
+ * It is bound to its size and to the key of its row. Copies in outboxes, streams and prepared transactions are bound to the row
+ * that they are a copy of. All functions throw as TableKeyring does, and change nothing for a table without keys.
+ */
+import { CoveyError } from "../../core/errors.js";
+import { RecordKind } from "../../core/record-kind.js";
+import type { Effect, Evaluation } from "../../replication/machine.js";
+import { partOfStreamKey, rowKeyOfOutboxKey } from "../records/attachment-key.js";
+import { isCollectionKey, tableIdOfItemKey } from "../records/record-key.js";
+import { jsonOfStored, SIZE_BYTES, sizeOfStored, storedItem } from "../records/stored-item.js";
+import { decodeStreamRecordHead, encodeStreamRecordHead } from "../records/stream-record.js";
+import type { TableLookup } from "../tables/table-catalog.js";
+import type { TableDefinition } from "../tables/table-definition.js";
+
+const OPENING_BRACE = "{".charCodeAt(0);
+
+export function sealItem({ keyring }: TableDefinition, rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
+  if (keyring === undefined) return stored;
+  const sealed = keyring.seal(jsonOfStored(stored), placeOf(rowKey, stored), SIZE_BYTES);
+  sealed.writeUInt32BE(sizeOfStored(stored));
+  return sealed;
+}
+
+export function openItem({ keyring }: TableDefinition, rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
+  if (keyring === undefined) return stored;
+  return storedItem(sizeOfStored(stored), keyring.open(jsonOfStored(stored), placeOf(rowKey, stored)));
+}
+
+/** The JSON in a row of any table or index. Also throws ResourceNotFoundException: the keys were deleted with the table. */
+export function jsonOfRow(tables: TableLookup, rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
+  const id = tableIdOfItemKey(rowKey);
+  const table = tables.byId(id);
+  const content = jsonOfStored(stored);
+  if (table !== undefined) return table.keyring?.open(content, placeOf(rowKey, stored)) ?? content;
+  if (content[0] === OPENING_BRACE) return content;
+  throw tables.hasIssued(id)
+    ? new CoveyError("ResourceNotFoundException", "Requested resource not found")
+    : new CoveyError("ServiceUnavailable", "this node has not learned of the table yet");
+}
+
+/** Seals what a write to one item stores. The item's own effect is the first; `before` is its old row, still sealed. */
+export function sealItemWrite(
+  table: TableDefinition,
+  evaluation: Evaluation,
+  before: Uint8Array | undefined,
+): Evaluation {
+  if (table.keyring === undefined || evaluation.kind !== "write") return evaluation;
+  const item = sealEffect(table, evaluation.effects[0]!);
+  const effects = evaluation.effects.map((effect, i): Effect => {
+    if (i === 0) return item;
+    const { key, value } = effect;
+    if (key[0] !== RecordKind.stream) return sealEffect(table, effect);
+    if (partOfStreamKey(key).part === 1) return { key, value: item.value };
+    const head = decodeStreamRecordHead(value!);
+    return { key, value: encodeStreamRecordHead({ ...head, oldImage: head.oldImage && before }) };
+  });
+  return { kind: "write", effects, result: evaluation.result };
+}
+
+function sealEffect(table: TableDefinition, effect: Effect): Effect {
+  const { key, value } = effect;
+  if (value === undefined || value.length === 0 || key[0] === RecordKind.meta || isCollectionKey(key))
+    return effect;
+  return { key, value: sealItem(table, key[0] === RecordKind.outbox ? rowKeyOfOutboxKey(key) : key, value) };
+}
+
+/** For commands that may not be refused: undefined if `work` cannot open or seal a row on this node. */
+export function unlessUnreadable<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof CoveyError) return undefined;
+    throw error;
+  }
+}
+
+function placeOf(rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
+  return storedItem(sizeOfStored(stored), rowKey);
+}
