@@ -81,7 +81,7 @@ export function canonicalTarget(target: string): string {
 
 /** Without blanks around it, and with one space for each run of blanks inside it. */
 export function canonicalHeaderValue(value: string): string {
-  return /^ | $| {2}|\t/.test(value) ? value.replace(/[ \t]+/g, " ").replace(/^ | $/g, "") : value;
+  return value.replace(/[ \t]+/g, " ").replace(/^ | $/g, "");
 }
 
 function percentEncoded(text: string): string {

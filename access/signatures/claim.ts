@@ -12,6 +12,8 @@ export interface Signer {
   /** As sent: names separated by semicolons. */
   readonly signedHeaders: string;
   readonly headerNames: readonly string[];
+  /** What precedes the value of each in the canonical request. */
+  readonly lineStarts: readonly string[];
 }
 
 /** Each one costs a search through the request's headers. SDKs sign about ten. */
@@ -54,7 +56,16 @@ export function signerOf(algorithm: string, credential: string, signedHeaders: s
     throw invalid(
       `Credential should be scoped with a valid terminator: 'aws4_request', not '${terminator}'. `,
     );
-  return { accessKeyId, scope: parts.slice(1).join("/"), day, service, signedHeaders, headerNames };
+  const lineStarts = headerNames.map((name) => ["\n", name, ":"].join(""));
+  return {
+    accessKeyId,
+    scope: parts.slice(1).join("/"),
+    day,
+    service,
+    signedHeaders,
+    headerNames,
+    lineStarts,
+  };
 }
 
 /** Milliseconds since the epoch of a date such as `20150830T123600Z`. Throws IncompleteSignatureException. */

@@ -20,7 +20,7 @@ export interface SignedHead {
   readonly method: string;
   /** Path and query, as sent. */
   readonly url: string;
-  /** Names and values in turn. */
+  /** Names and values in turn, without blanks around them. */
   readonly rawHeaders: readonly string[];
   /** Those for which the signature may be made (A4). */
   readonly services: readonly string[];
@@ -76,13 +76,11 @@ export class Verifier {
   /** `body` is as sent: a payload hash in a header, or `UNSIGNED-PAYLOAD`, does not replace it (A1). Throws InvalidSignatureException. */
   verify(head: SignedHead, body: Uint8Array, claim: Claim, secretAccessKey: string): void {
     const { signer } = claim;
-    let canonical = `${head.method}\n${canonicalTarget(head.url)}\n`;
-    for (const name of signer.headerNames) {
-      const value = headerValue(head.rawHeaders, name);
-      if (value === undefined) throw invalid(MISMATCH);
-      canonical += `${name}:${canonicalHeaderValue(value)}\n`;
-    }
-    canonical += `\n${signer.signedHeaders}\n${hash("sha256", body)}`;
+    const bodyHash = hash("sha256", body);
+    let canonical = canonicalRequest(head, signer, bodyHash, false);
+    // Blanks to collapse are rare, and one search of the whole costs less than one of each value.
+    if (canonical.includes("  ") || canonical.includes("\t"))
+      canonical = canonicalRequest(head, signer, bodyHash, true);
     const key = signer.key?.isOf(secretAccessKey)
       ? signer.key
       : new SigningKey(secretAccessKey, signer.scope);
@@ -113,6 +111,17 @@ export class Verifier {
     const cached = { ...signer, prefix: isUsual ? start : undefined, key: undefined };
     return claimInHeaders(head, cached, signature, dateOf(head, signer)!);
   }
+}
+
+function canonicalRequest(head: SignedHead, signer: Signer, bodyHash: string, hasBlanks: boolean): string {
+  const { headerNames, lineStarts } = signer;
+  let text = `${head.method}\n${canonicalTarget(head.url)}`;
+  for (let i = 0; i < headerNames.length; i++) {
+    const value = headerValue(head.rawHeaders, headerNames[i]!);
+    if (value === undefined) throw invalid(MISMATCH);
+    text = text + lineStarts[i]! + (hasBlanks ? canonicalHeaderValue(value) : value);
+  }
+  return `${text}\n\n${signer.signedHeaders}\n${bodyHash}`;
 }
 
 function claimInHeaders(head: SignedHead, signer: CachedSigner, signature: string, date: string): Claim {
