@@ -50,10 +50,9 @@ const RULES: ReadonlyMap<string, Rule> = new Map([
 ]);
 
 /** Nodes identify themselves by their certificates (C2). */
-const PEER_METHODS: ReadonlySet<string> = new Set([
+const PEER_STREAMS: ReadonlySet<string> = new Set([
   "/covey.peer.v1.Peer/Exchange",
   "/covey.peer.v1.Peer/Bulk",
-  storesService.Compare.path,
 ]);
 
 const SERVICES = [SIGNING_SERVICE];
@@ -86,9 +85,23 @@ export interface GrpcGateOptions {
 export function gateInterceptor(options: GrpcGateOptions): ServerInterceptor {
   return ({ path, responseStream }, call) =>
     // The library needs no more than the interface, and peers' frames are spared a layer.
-    PEER_METHODS.has(path)
+    isPeers(path, call)
       ? (call as ServerInterceptingCall)
       : new GatedCall(path, call, options).intercept(responseStream);
+}
+
+/** A stream's handler checks the certificate at once. That of a unary call would first let a stranger send a whole message. */
+function isPeers(path: string, call: ServerInterceptingCallInterface): boolean {
+  if (path !== storesService.Compare.path) return PEER_STREAMS.has(path);
+  const { encrypted } = connectionOf(streamOf(call).session?.socket ?? {});
+  return encrypted !== true || call.getAuthContext().sslPeerCertificate !== undefined;
+}
+
+/** The library offers no other way to close a stream or connection that its client keeps open. */
+function streamOf(call: ServerInterceptingCallInterface): ServerHttp2Stream {
+  const { stream } = call as { stream?: ServerHttp2Stream };
+  if (stream === undefined) throw new Error("grpc-js no longer exposes the HTTP/2 stream of a call");
+  return stream;
 }
 
 class GatedCall {
@@ -106,10 +119,7 @@ class GatedCall {
     this.#name = path.slice(path.lastIndexOf("/") + 1);
     this.#call = call;
     this.#options = options;
-    // The library offers no other way to close a stream or connection that its client keeps open.
-    const { stream } = call as { stream?: ServerHttp2Stream };
-    if (stream === undefined) throw new Error("grpc-js no longer exposes the HTTP/2 stream of a call");
-    this.#stream = stream;
+    this.#stream = streamOf(call);
   }
 
   intercept(isStream: boolean): ServerInterceptingCall {

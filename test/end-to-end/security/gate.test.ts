@@ -133,7 +133,9 @@ it("answers no method of any .proto file without credentials", async () => {
   for (const path of paths) {
     const client = new Client(nodes.grpc[1]!, channelCredentialsOf({ ca: nodes.ca }));
     onTestFinished(() => client.close());
-    const call = client.makeBidiStreamRequest(path, same, same).end(Buffer.alloc(0));
+    const call = client.makeBidiStreamRequest(path, same, same);
+    // The refusal must not wait for a message.
+    if (path.includes(".Peer/")) call.end(Buffer.alloc(0));
     // Peer streams give their reason in a message.
     if (path.includes(".Peer/"))
       expect(String(await call.toArray())).toMatch(/^.{0,8}the peer has no certificate of this cluster$/s);
