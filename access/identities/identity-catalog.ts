@@ -32,6 +32,8 @@ export class IdentityCatalog {
   /** This node's changes take turns, so that they do not refuse each other. */
   #lastTurn: Promise<unknown> = Promise.resolve();
   #waiting = 0;
+  /** How often the group has failed to answer a change. */
+  #failures = 0;
 
   /** Follows `group` for as long as the group lives. */
   constructor(group: SystemGroup) {
@@ -58,7 +60,13 @@ export class IdentityCatalog {
     await this.#group.refresh();
     if (this.#waiting >= WAITING_MAX) throw throttled("changes of identities");
     this.#waiting++;
-    const turn = this.#lastTurn.then(() => this.#commit(decide)).finally(() => this.#waiting--);
+    const failures = this.#failures;
+    const commit = (): Promise<T> => {
+      if (this.#failures === failures) return this.#commit(decide);
+      // Each would wait for its own timeout, and the last could take effect long after its caller gave up.
+      throw new CoveyError("ServiceUnavailable", "the system group did not answer an earlier change");
+    };
+    const turn = this.#lastTurn.then(commit).finally(() => this.#waiting--);
     this.#lastTurn = Promise.allSettled([turn]);
     return await turn;
   }
@@ -71,8 +79,13 @@ export class IdentityCatalog {
       // A guard newer than this copy stands for changes that `decide` has not seen: expecting less refuses the attempt.
       const expectedVersion = Math.min(this.#versionOf(GUARD_KEY), this.#group.version);
       const guard = { key: GUARD_KEY, expectedVersion, value: new Uint8Array() };
-      if ((await this.#group.compareAndSet([change, guard])) !== undefined) return decision;
-      await this.#group.refresh();
+      try {
+        if ((await this.#group.compareAndSet([change, guard])) !== undefined) return decision;
+        await this.#group.refresh();
+      } catch (error) {
+        this.#failures++;
+        throw error;
+      }
     }
     throw new CoveyError("ThrottlingException", "too many changes of identities at once");
   }

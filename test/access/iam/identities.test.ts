@@ -1,9 +1,10 @@
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 import { IamApi } from "../../../access/iam/iam-api.js";
 import { Identities } from "../../../access/identities/identities.js";
 import { administratorKey } from "../../../access/secret/administrator.js";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { sealerOf } from "../../../access/secret/cluster-secrets.js";
+import { unknownOutcome } from "../../../core/errors.js";
 import type { SystemGroup } from "../../../replication/system-group/system-group.js";
 import { IamNode, outcome, SECRET } from "./iam-node.js";
 
@@ -133,6 +134,13 @@ test("the administrator of every current secret is valid, unless disabled (I2)",
   secrets.replace([NEXT]);
   expect(known(identities)).toEqual([undefined, "administrator"]);
   expect(known(new Identities({ secrets, hasAdministrator: false }))).toEqual([undefined, undefined]);
+});
+
+test("changes that wait behind one that times out are refused, and later ones are not", async () => {
+  vi.spyOn(node.group, "compareAndSet").mockRejectedValueOnce(unknownOutcome(0, "timeout"));
+  const create = async (name: string) => (await node.handle({ Action: "CreateUser", UserName: name })).status;
+  expect(await Promise.all(["a", "b"].map(create))).toEqual([500, 503]);
+  expect(await create("b")).toBe(200);
 });
 
 test("a node that is starting asks the client to try again", async () => {
