@@ -135,7 +135,7 @@ export class DynamoDbHandler {
       });
     } else {
       const requestId = this.#requestIds.next();
-      void this.#plainAnswer(request, headers, requestId).then((plain) => {
+      const deliver = (plain: Answer): void => {
         const reply = {
           requestId,
           date: this.#date.now(),
@@ -143,7 +143,10 @@ export class DynamoDbHandler {
           heldBytes: 0,
         };
         deliverAnswer(request, response, reply, this.#options);
-      });
+      };
+      const plain = this.#plainAnswer(request, headers);
+      if (plain !== undefined) deliver(plain);
+      else void this.#localNodes(request, headers, requestId).then(deliver);
     }
   }
 
@@ -323,8 +326,8 @@ export class DynamoDbHandler {
     return new CoveyError("InternalServerError", INTERNAL_MESSAGE, { outcome: "unknown", cause: thrown });
   }
 
-  /** What a browser, a load balancer or a client in search of nodes asks for. */
-  async #plainAnswer(request: IncomingMessage, headers: RequestHeaders, requestId: string): Promise<Answer> {
+  /** What a browser or a load balancer asks for. Undefined for `/localnodes`, which may wait at the gate. */
+  #plainAnswer(request: IncomingMessage, headers: RequestHeaders): Answer | undefined {
     const path = request.url ?? "/";
     const isRead = request.method === "GET" || request.method === "HEAD";
     // Load balancers ask for it under names of their own, and it tells nothing. The space at the end is the service's.
@@ -335,11 +338,14 @@ export class DynamoDbHandler {
     if (request.method === "OPTIONS" && headers.origin !== undefined) {
       return text(200, "text/plain", "", preflightHeaders(request.headers));
     }
-    if (!isRead || path !== "/localnodes") return UNKNOWN_PAGE;
+    return isRead && path === "/localnodes" ? undefined : UNKNOWN_PAGE;
+  }
+
+  async #localNodes(request: IncomingMessage, headers: RequestHeaders, requestId: string): Promise<Answer> {
     const { gate, liveNodes } = this.#options;
-    const { method = "", rawHeaders, socket: connection } = request;
+    const { method = "", url = "", rawHeaders, socket: connection } = request;
     try {
-      const head = { method, url: path, rawHeaders, services: DYNAMODB, connection, name: path, requestId };
+      const head = { method, url, rawHeaders, services: DYNAMODB, connection, name: url, requestId };
       gate?.admit(head, await gate.check(head), NO_BODY);
       return text(200, "application/json", JSON.stringify(liveNodes()));
     } catch (thrown) {
