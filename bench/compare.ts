@@ -10,18 +10,9 @@ import { parseArgs } from "node:util";
 import { pathToFileURL } from "node:url";
 import { BenchCluster, OWN_BUILD } from "./cluster/bench-cluster.js";
 import { fillTable } from "./cluster/bench-table.js";
+import { costsInTurns, meanAndError, type Side } from "./cluster/side-by-side.js";
 import { LoadProcess } from "./load/load-process.js";
 import { parseOptions, type BenchOptions } from "./options.js";
-
-const SLICE_MS = 700;
-/** Rounds until V8 has compiled what runs most. */
-const WARM_UP_ROUNDS = 15;
-
-/** One build under load. */
-interface Side {
-  readonly cluster: BenchCluster;
-  readonly load: LoadProcess;
-}
 
 const { values } = parseArgs({
   options: {
@@ -75,7 +66,10 @@ async function measureOn(
           }),
         );
         try {
-          found.set(`${protocol}, ${operation}`, await compare(sides as [Side, Side], rounds));
+          found.set(
+            `${protocol}, ${operation}`,
+            (await costsInTurns(sides, rounds)).map(([own, old]) => own! / old!),
+          );
         } finally {
           for (const { load } of sides) await load.stop();
         }
@@ -87,35 +81,13 @@ async function measureOn(
   return found;
 }
 
-/** The CPU per operation of the first side over that of the second, in each round. */
-async function compare([own, old]: readonly [Side, Side], rounds: number): Promise<number[]> {
-  const ratios: number[] = [];
-  for (let round = -WARM_UP_ROUNDS; round < rounds; round++) {
-    // Whichever goes first has the advantage or disadvantage of it as often as the other.
-    const order = round % 2 === 0 ? [own, old] : [old, own];
-    const cost = new Map<Side, number>();
-    for (const side of order) cost.set(side, await costOf(side));
-    if (round >= 0) ratios.push(cost.get(own)! / cost.get(old)!);
-  }
-  return ratios;
-}
-
-async function costOf({ cluster, load }: Side): Promise<number> {
-  const before = await cluster.cpuMicroseconds();
-  const { operations, errors, firstError } = await load.run(SLICE_MS);
-  if (errors > 0) throw new Error(`${errors} operations failed; first error: ${firstError}`);
-  return ((await cluster.cpuMicroseconds()) - before) / operations;
-}
-
 /** The geometric mean of the halves, as a change in percent. */
 function describe(halves: readonly (readonly number[])[]): string {
   let [mean, variance] = [0, 0];
   for (const ratios of halves) {
-    const logs = ratios.map(Math.log);
-    const meanOfHalf = logs.reduce((sum, log) => sum + log, 0) / logs.length;
-    const squares = logs.reduce((sum, log) => sum + (log - meanOfHalf) ** 2, 0);
-    mean += meanOfHalf / halves.length;
-    variance += squares / (logs.length - 1) / logs.length / halves.length ** 2;
+    const half = meanAndError(ratios.map(Math.log));
+    mean += half.mean / halves.length;
+    variance += (half.error / halves.length) ** 2;
   }
   const percent = (log: number): string => (100 * (Math.exp(log) - 1)).toFixed(1);
   return `${percent(mean)} % ± ${percent(2 * Math.sqrt(variance))} CPU per operation`;

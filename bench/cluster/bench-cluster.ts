@@ -3,6 +3,9 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { Connection } from "../../cli/connection.js";
+import type { NodeConfig } from "../../node/config/settings.js";
+import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
 import type * as v8Flags from "../../node/v8-flags.js";
 import { Child, type NodeCommand } from "../../node/local-cluster/child.js";
 import { LOCAL_HOST, type NodePlan } from "../../node/local-cluster/plan.js";
@@ -13,12 +16,18 @@ const READY_TIMEOUT_MS = 60_000;
 export const OWN_BUILD = new URL("../../", import.meta.url);
 const CPU_SECONDS = /^process_cpu_(?:user|system)_seconds_total ([\d.e+-]+)$/gm;
 
+type Security = Pick<NodeConfig, "tls" | "auth" | "encryptAtRest">;
+
 export class BenchCluster {
+  /** As the administrator, if there is a secret. */
+  readonly connection: Connection;
   readonly #directory: string;
   readonly #command: NodeCommand;
   readonly #children: Child[];
 
   private constructor(directory: string, command: NodeCommand, plans: readonly NodePlan[]) {
+    const { secretFile, isSecure = false } = plans[0]!;
+    this.connection = Connection.of({ clusterSecretFile: secretFile }, { COVEY_TLS: String(isSecure) });
     this.#directory = directory;
     this.#command = command;
     this.#children = plans.map((plan) => new Child(command, plan, plans));
@@ -33,12 +42,15 @@ export class BenchCluster {
     readonly nodes: number;
     readonly nodeFlags: readonly string[];
     readonly build?: URL;
+    /** Absent: there is no cluster secret. */
+    readonly security?: Security;
   }): Promise<BenchCluster> {
     const { nodes, nodeFlags, build = OWN_BUILD } = options;
     const directory = await mkdtemp(join(tmpdir(), "covey-bench-"));
     const program = fileURLToPath(new URL("node/main.js", build));
     const { V8_FLAGS } = (await import(new URL("node/v8-flags.js", build).href)) as typeof v8Flags;
-    const plans = await planNodes(directory, nodes);
+    const secured = options.security && (await securedPlan(directory, options.security));
+    const plans = (await planNodes(directory, nodes)).map((plan) => ({ ...plan, ...secured }));
     const command: NodeCommand = [process.execPath, ...V8_FLAGS, ...nodeFlags, program];
     const cluster = new BenchCluster(directory, command, plans);
     try {
@@ -66,7 +78,7 @@ export class BenchCluster {
 
   /** User and system time of all nodes so far. Rejects when a node does not answer. */
   async cpuMicroseconds(): Promise<number> {
-    const seconds = await Promise.all(this.#children.map(({ plan }) => cpuSecondsOf(plan)));
+    const seconds = await Promise.all(this.#children.map(({ plan }) => cpuSecondsOf(plan, this.connection)));
     return seconds.reduce((sum, of) => sum + of, 0) * 1e6;
   }
 
@@ -120,9 +132,16 @@ async function planNodes(directory: string, nodes: number): Promise<NodePlan[]> 
   });
 }
 
-async function cpuSecondsOf(plan: NodePlan): Promise<number> {
-  const answer = await fetch(`http://${LOCAL_HOST}:${plan.adminPort}/metrics`);
-  const figures = [...(await answer.text()).matchAll(CPU_SECONDS)].map(([, seconds]) => Number(seconds));
+async function securedPlan(directory: string, { tls, auth, encryptAtRest }: Security) {
+  const secretFile = join(directory, SECRET_FILE_NAME);
+  await ensureSecretFile(secretFile);
+  return { secretFile, isSecure: tls, flags: ["--auth", auth, "--encrypt-at-rest", String(encryptAtRest)] };
+}
+
+async function cpuSecondsOf(plan: NodePlan, connection: Connection): Promise<number> {
+  const address = `${LOCAL_HOST}:${plan.adminPort}`;
+  const { text } = await connection.send({ address, path: "/metrics", service: "covey" });
+  const figures = [...text.matchAll(CPU_SECONDS)].map(([, seconds]) => Number(seconds));
   if (figures.length !== 2) throw new Error(`${plan.name} does not report its CPU time`);
   return figures[0]! + figures[1]!;
 }

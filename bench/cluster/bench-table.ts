@@ -1,6 +1,6 @@
 /** Makes the table that is measured and fills it. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { CoveyClient, CoveyError } from "../../client/index.js";
+import { CoveyClient, CoveyError, type CoveyClientOptions } from "../../client/index.js";
 import { createTableInput, FIRST_REVISION, ITEM_COUNT, itemOf, TABLE } from "../load/items.js";
 
 const BATCH_ITEMS = 25;
@@ -8,8 +8,11 @@ const BATCHES_IN_FLIGHT = 8;
 const POLL_MS = 50;
 
 /** `addresses` are gRPC endpoints. Resolves when every item is stored. */
-export async function fillTable(addresses: readonly string[]): Promise<void> {
-  const client = new CoveyClient({ endpoints: addresses });
+export async function fillTable(
+  addresses: readonly string[],
+  access: Pick<CoveyClientOptions, "tls" | "credentials"> = {},
+): Promise<void> {
+  const client = new CoveyClient({ endpoints: addresses, ...access });
   try {
     await client.raw("CreateTable", createTableInput);
     while (!(await isActive(client))) await sleep(POLL_MS);

@@ -3,6 +3,7 @@
  * `node:http` would cost more than the server that is measured.
  */
 import { connect, type Socket } from "node:net";
+import { connect as connectTls } from "node:tls";
 
 const HEAD_END = Buffer.from("\r\n\r\n");
 const CONTENT_LENGTH = /\r\ncontent-length: *(\d+)/i;
@@ -30,14 +31,14 @@ export class HttpConnection {
     socket.on("close", () => this.#end(new Error("the server closed the connection")));
   }
 
-  /** `address` is host:port. Rejects when the connection cannot be made. */
-  static open(address: string): Promise<HttpConnection> {
+  /** `address` is host:port. With `ca`, it uses TLS. Rejects when the connection cannot be made. */
+  static open(address: string, ca?: string): Promise<HttpConnection> {
     const colon = address.lastIndexOf(":");
-    const socket = connect({
+    const target = {
       host: address.slice(0, colon),
       port: Number(address.slice(colon + 1)),
-      noDelay: true,
-    });
+    };
+    const socket = (ca === undefined ? connect(target) : connectTls({ ...target, ca })).setNoDelay();
     return new Promise((resolve, reject) => {
       socket.once("error", reject);
       socket.once("connect", () => {

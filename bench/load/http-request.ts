@@ -5,6 +5,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { FIRST_REVISION, REVISION_DIGITS } from "./items.js";
+import type { RequestSigner } from "./request-signer.js";
 
 const COUNT_DIGITS = 12;
 /** The first digits of an invocation id, the same for this process. */
@@ -48,13 +49,13 @@ export class HttpRequest {
   }
 
   /** The bytes to send, as a new invocation. They are good until the next call. Throws RangeError when there is no place for a revision. */
-  next(revision?: number): Buffer {
+  next(revision?: number, signer?: RequestSigner): Buffer {
     const count = (++invocations).toString(16).padStart(COUNT_DIGITS, "0");
     this.#bytes.write(count, this.#countAt, "latin1");
     if (revision !== undefined) {
       if (this.#revisionAt < 0) throw new RangeError("the request has no revision");
       this.#bytes.write(String(revision), this.#revisionAt, REVISION_DIGITS, "latin1");
     }
-    return this.#bytes;
+    return signer?.sign(this.#bytes) ?? this.#bytes;
   }
 }

@@ -6,6 +6,7 @@ import { HttpRequest } from "./http-request.js";
 import { FIRST_REVISION, itemOf, keyOf, partitionKeyOf, TABLE, toWireItem } from "./items.js";
 import type { LoadOptions, Session } from "./load.js";
 import { subjectCount, subjectOf, type OperationName } from "./operations.js";
+import { RequestSigner } from "./request-signer.js";
 import { Revisions } from "./revisions.js";
 
 const VERIFIED_ITEMS = 200;
@@ -20,11 +21,13 @@ export class HttpSession implements Session {
   readonly #connections: readonly HttpConnection[];
   /** By subject; made when first used, for each worker sends only its own. */
   readonly #requests: (HttpRequest | undefined)[];
+  readonly #signer: RequestSigner | undefined;
   readonly #revisions = new Revisions();
 
   private constructor(options: LoadOptions, connections: readonly HttpConnection[]) {
     this.#operation = options.operation;
     this.#addresses = options.addresses;
+    this.#signer = options.credentials && new RequestSigner(options.credentials);
     this.#connections = connections;
     this.#requests = new Array<undefined>(subjectCount(options.operation)).fill(undefined);
   }
@@ -32,7 +35,7 @@ export class HttpSession implements Session {
   static async open(options: LoadOptions): Promise<HttpSession> {
     const { addresses, workers } = options;
     const connections = Array.from({ length: workers }, (_, worker) =>
-      HttpConnection.open(addresses[worker % addresses.length]!),
+      HttpConnection.open(addresses[worker % addresses.length]!, options.ca),
     );
     return new HttpSession(options, await Promise.all(connections));
   }
@@ -42,7 +45,7 @@ export class HttpSession implements Session {
     const subject = subjectOf(this.#operation, { worker, workers, turn });
     const request = (this.#requests[subject] ??= this.#prepare(this.#operation, worker, subject));
     const revision = this.#operation === "PutItem" ? this.#revisions.begin(subject) : undefined;
-    const { status, body } = await this.#connections[worker]!.exchange(request.next(revision));
+    const { status, body } = await this.#connections[worker]!.exchange(request.next(revision, this.#signer));
     if (status !== 200) throw new Error(`status ${status}: ${body.toString()}`);
     if (revision !== undefined) this.#revisions.acknowledge(subject, revision);
     if ((worker + turn) % CHECK_INTERVAL === 0) this.#check(subject, body);
@@ -53,7 +56,9 @@ export class HttpSession implements Session {
     for (const [i, { item, revision }] of sample.entries()) {
       const worker = i % this.#connections.length;
       const request = this.#prepare("GetItemStrong", worker, item);
-      const { status, body } = await this.#connections[worker]!.exchange(request.next());
+      const { status, body } = await this.#connections[worker]!.exchange(
+        request.next(undefined, this.#signer),
+      );
       assert.equal(status, 200, body.toString());
       checkWireItem((parse(body) as { Item?: Record<string, unknown> }).Item, item, revision);
     }

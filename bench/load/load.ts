@@ -3,6 +3,7 @@
  * the rate is what the cluster can do and the latencies are those at that rate.
  */
 import { createHistogram } from "node:perf_hooks";
+import type { Credentials } from "../../core/signature.js";
 import type { OperationName } from "./operations.js";
 
 /** Whoever performs operations over one protocol. */
@@ -20,6 +21,10 @@ export interface LoadOptions {
   /** host:port of every node. */
   readonly addresses: readonly string[];
   readonly workers: number;
+  /** Over HTTP: use TLS, and trust these authorities. */
+  readonly ca?: string | undefined;
+  /** Over HTTP. Absent: signatures are made up. */
+  readonly credentials?: Credentials | undefined;
 }
 
 export interface LoadResult {
