@@ -122,7 +122,7 @@ export class TransactionClients {
     if (end === "ok") this.counts.transactions++;
     if (!hasToken) return;
     // The application sends it again as a new operation: only the token says that it is the same one (T11).
-    if (end === "unknown" || (end === "ok" && random.next() < 0.2)) {
+    if (end !== "failed" && random.next() < 0.25) {
       const { code } = await this.#send({ ...call, operationId: `${name}-again` }, random);
       if (end === "ok" && code === "TransactionCanceledException")
         throw new InvariantViolation("T11", `${name} was committed, and is canceled when it is sent again`);
@@ -164,7 +164,7 @@ export class TransactionClients {
   async #write(random: Random, name: string, call: Call, actions: readonly Action[]): Promise<Reply["end"]> {
     const called = ++this.#moment;
     let reply = await this.#send({ ...call, operationId: name }, random);
-    for (let i = 0; i < RETRIES_MAX && reply.end === "unknown" && random.next() < 0.8; i++)
+    for (let i = 0; i < RETRIES_MAX && reply.end === "unknown" && random.next() < 0.7; i++)
       reply = await this.#send({ ...call, operationId: name, retry: true }, random);
     const times = { called, returned: ++this.#moment };
     this.#history.push({ name, steps: actions.flatMap(({ steps }) => steps), outcome: reply.end, ...times });

@@ -5,6 +5,7 @@ import type { Call } from "../../support/transaction-clients.js";
 import type { DatabaseCluster } from "../attachments/database-cluster.js";
 import { keyIn, THINGS } from "../attachments/things.js";
 import type { Coordinators } from "./coordinators.js";
+import { UNDECIDED_TOKEN } from "./slow-steps.js";
 
 /** How long a lock may outlive its coordinator. */
 const LOCK_MS_MAX = 3_000;
@@ -47,8 +48,12 @@ export async function checkLocksOfDeadCoordinator(
   // Then its last entries are on one other replica only.
   const other = cluster.anyNode(random)!;
   if (other !== victim) cluster.network.cut(victim.nodeId, other.nodeId, true);
-  void coordinators.sendTo(victim, putInto(cluster, shuffle(random, [0, 1, 2]), "abandoned"));
-  await world.run(world.nowMs + nextBetween(random, 0, 8));
+  const hangs = random.next() < 0.4;
+  void coordinators.sendTo(
+    victim,
+    putInto(cluster, shuffle(random, [0, 1, 2]), hangs ? UNDECIDED_TOKEN : "abandoned"),
+  );
+  await world.run(world.nowMs + nextBetween(random, 0, hangs ? 500 : 8));
   victim.crash({ powerCut: false });
   const diedMs = world.nowMs;
   let lockedMs = 0;

@@ -1,8 +1,8 @@
 /**
- * Faults between a coordinator and the partitions: single steps of a transaction are late, or arrive once more. The network's
+ * Faults between a coordinator and the partitions: single steps of a transaction are late, lost, or arrive once more. The network's
  * faults seldom do that, because they hit all steps that share a link.
  */
-import { CoveyError } from "../../../core/errors.js";
+import { CoveyError, unknownOutcome } from "../../../core/errors.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { decodeReadRequest } from "../../../database/commands/read-request.js";
 import { decodeCommand } from "../../../database/commands/write-command.js";
@@ -13,12 +13,14 @@ import type { World } from "../world/world.js";
 /** Longer than a prepare is left alone (T8). */
 const STALL_MS_MAX = 3_000;
 const COPY_MS_MAX = 1_000;
+/** The coordinator of this transaction hangs before the decision, also after `heal`. */
+export const UNDECIDED_TOKEN = "undecided";
 
 export class SlowSteps {
   readonly #world: World;
   readonly #random: Random;
   /** Each seed has its own mix: with all faults at once, items are locked all the time. */
-  readonly #shares: Readonly<Record<"lateRead" | "lateWrite" | "stalled" | "copied", number>>;
+  readonly #shares: Readonly<Record<"lateRead" | "lateWrite" | "stalled" | "copied" | "lost", number>>;
   #isOn = true;
 
   constructor(world: World) {
@@ -29,6 +31,7 @@ export class SlowSteps {
       lateRead: 0.1 + sometimes(0.3),
       lateWrite: 0.05 + sometimes(0.25),
       stalled: sometimes(0.04),
+      lost: sometimes(0.05),
       copied: sometimes(0.4),
     };
   }
@@ -42,7 +45,7 @@ export class SlowSteps {
   around(partitions: Partitions, clock: SimulatedClock): Partitions {
     const upTo = (ms: number): Promise<void> =>
       new Promise((resolve) => clock.after(nextBetween(this.#random, 0, ms), resolve));
-    const { lateRead, lateWrite, stalled, copied } = this.#shares;
+    const { lateRead, lateWrite, stalled, copied, lost } = this.#shares;
     return {
       partitionCount: partitions.partitionCount,
       read: async (partition, request, options) => {
@@ -61,6 +64,12 @@ export class SlowSteps {
             .catch((error: unknown) => {
               if (!(error instanceof CoveyError) && !clock.stopped) this.#world.fail(error);
             });
+        if (this.#happens(lost)) {
+          if (this.#happens(0.5)) await write();
+          throw unknownOutcome(partition, "the request or its reply was lost");
+        }
+        if (command.token === UNDECIDED_TOKEN && command.step === "decide")
+          return await new Promise(() => undefined);
         if (this.#happens(stalled)) await upTo(STALL_MS_MAX);
         else if (this.#happens(lateWrite)) await upTo(100);
         return await write();
