@@ -1,6 +1,7 @@
 /** The commands for a running cluster. They speak to the admin port of any node, as an operator would with curl. */
 import type { Command } from "commander";
 import { AdminError } from "./admin/admin-client.js";
+import { printPage } from "./admin/page.js";
 import { addAutoscaleCommand } from "./autoscale/command.js";
 import { withConnectionOptions } from "./connection.js";
 import { drain, undrain, type DrainOptions } from "./drain.js";
@@ -10,6 +11,7 @@ import { addKeysCommands } from "./keys.js";
 import { changeMembers, type ChangeOptions } from "./member-change.js";
 import { addSecretCommands } from "./secret.js";
 import { addPolicyCommand } from "./policy-check.js";
+import { addProvisionCommands } from "./provision/command.js";
 import { showStatus } from "./status.js";
 import { CommandError, EXIT_FAILED, type Surroundings } from "./surroundings.js";
 
@@ -31,6 +33,11 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
   add("status", "show the members of the cluster, its partitions and what moves")
     .option("--json", "print JSON")
     .action((options: { admin: string; json?: true }) => report(showStatus(options, surroundings)));
+
+  add("admin <path> [json]", "print a page of the admin port, such as /topology, or post JSON to it").action(
+    (path: string, json: string | undefined, options: { admin: string }) =>
+      report(printPage({ path, json }, options, surroundings)),
+  );
 
   const addChange = (usage: string, description: string): Command =>
     add(usage, `${description}; shows the plan first, and waits until all partitions have moved`)
@@ -56,6 +63,7 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
   addIdentityCommands(program, surroundings, report);
   addPolicyCommand(program, surroundings, report);
   addKeysCommands(program, surroundings, report);
+  addProvisionCommands(program, surroundings, report);
   addAutoscaleCommand(program, surroundings, report);
 }
 

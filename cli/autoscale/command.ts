@@ -1,6 +1,5 @@
 /** `covey autoscale`: its options, and its life as a process. */
 import { randomUUID } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { type Command, InvalidArgumentError } from "commander";
 import { AnyNode } from "../admin/any-node.js";
@@ -8,13 +7,12 @@ import { Connection, withConnectionOptions, type ConnectionOptions } from "../co
 import { parseDuration } from "../duration.js";
 import { CommandError, type Surroundings } from "../surroundings.js";
 import { Autoscaler } from "./autoscaler.js";
-import { ApiClient, type ApiServer } from "./kubernetes/api-client.js";
+import { ApiClient } from "./kubernetes/api-client.js";
+import { apiServer, ownNamespace } from "./kubernetes/in-pod.js";
 import { Lease } from "./kubernetes/lease.js";
 import { StatefulSet } from "./kubernetes/stateful-set.js";
 import { Observer } from "./observation.js";
 
-/** Where a pod finds the credentials of its service account. */
-const ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 /** Looks that an instance may miss before another one takes over, and the shortest time for that. */
 const LOOKS_PER_LEASE = 4;
 const LEASE_MS_MIN = 15_000;
@@ -105,23 +103,6 @@ async function autoscale(options: AutoscaleOptions, { clock, createLog }: Surrou
     if (isStopping as boolean) break;
   }
   await lease?.release();
-}
-
-/** Throws CommandError outside of a pod. */
-function apiServer(url: string | undefined, environment: NodeJS.ProcessEnv): ApiServer {
-  if (url !== undefined) return { url };
-  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port = "443" } = environment;
-  if (host === undefined) throw new CommandError("not in a Kubernetes pod: use --api-server");
-  return {
-    url: `https://${host.includes(":") ? `[${host}]` : host}:${port}`,
-    tokenFile: `${ACCOUNT}/token`,
-    caFile: `${ACCOUNT}/ca.crt`,
-  };
-}
-
-function ownNamespace(): string {
-  const file = `${ACCOUNT}/namespace`;
-  return existsSync(file) ? readFileSync(file, "utf8").trim() : "default";
 }
 
 function wholeNumber(text: string): number {

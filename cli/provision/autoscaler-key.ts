@@ -1,0 +1,53 @@
+/** `covey provision autoscaler-key`: gives the autoscaler an access key of its own, so that it never has the cluster secret. */
+import type { AdminClient } from "../admin/admin-client.js";
+import type { StatefulSet } from "../autoscale/kubernetes/stateful-set.js";
+import { decideWithoutCluster } from "../autoscale/rules/decision.js";
+import { textOf, type IamClient } from "../identities/iam-client.js";
+import { CommandError } from "../surroundings.js";
+import type { Objects } from "./objects.js";
+
+const SECRET = "covey-autoscaler-key";
+const USER = { UserName: "covey-autoscaler" };
+const POLICY = {
+  Version: "2012-10-17",
+  Statement: [{ Effect: "Allow", Action: ["covey:Read", "covey:ChangeTopology"], Resource: "*" }],
+};
+
+export interface ProvisionedCluster {
+  readonly admin: AdminClient;
+  readonly iam: IamClient;
+  readonly statefulSet: StatefulSet;
+}
+
+/** Resolves to the line to print. Rejects with CommandError, ApiError or AdminError, and may then be run again. */
+export async function provisionAutoscalerKey(objects: Objects, cluster: ProvisionedCluster): Promise<string> {
+  if (await objects.has("Secret", SECRET)) return `kept the Secret ${SECRET}`;
+  await requireFounded(cluster);
+  const { iam } = cluster;
+  const users = await iam.list("ListUsers");
+  if (!users.some((xml) => textOf(xml, "UserName") === USER.UserName)) await iam.call("CreateUser", USER);
+  // They belong to a Secret that was deleted, or to an attempt that failed.
+  for (const xml of await iam.list("ListAccessKeys", USER))
+    await iam.call("DeleteAccessKey", { ...USER, AccessKeyId: textOf(xml, "AccessKeyId") });
+  await iam.call("PutUserPolicy", {
+    ...USER,
+    PolicyName: "autoscale",
+    PolicyDocument: JSON.stringify(POLICY),
+  });
+  const key = await iam.call("CreateAccessKey", USER);
+  await objects.createSecret(SECRET, {
+    COVEY_ACCESS_KEY_ID: textOf(key, "AccessKeyId"),
+    COVEY_SECRET_ACCESS_KEY: textOf(key, "SecretAccessKey"),
+  });
+  return `created the Secret ${SECRET}`;
+}
+
+/** An autoscaled StatefulSet begins with one pod. The autoscaler cannot add the other founders: only a cluster can store its key. */
+async function requireFounded({ admin, statefulSet }: ProvisionedCluster): Promise<void> {
+  const set = await statefulSet.read();
+  if ((await admin.load()).epoch > 0) return;
+  const { members } = await admin.status();
+  const decision = decideWithoutCluster(set, Math.max(...members.map(({ expect }) => expect)));
+  if (decision.kind === "setReplicas") await statefulSet.setReplicas(decision.replicas, set);
+  throw new CommandError("there is no cluster yet");
+}

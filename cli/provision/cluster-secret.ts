@@ -1,0 +1,44 @@
+/** `covey provision cluster-secret`: creates the cluster's Secret once, and publishes the authorities that follow from it. */
+import { existsSync } from "node:fs";
+import { ClusterSecret } from "../../access/secret/cluster-secret.js";
+import { readSecrets } from "../../access/secret/secret-source.js";
+import { authorityCertificates } from "../../access/tls/authority.js";
+import { CommandError } from "../surroundings.js";
+import type { Objects } from "./objects.js";
+
+const SECRET = "covey-cluster-secret";
+const KEY = "cluster-secret";
+const AUTHORITIES = "covey-ca";
+/** No controller removes it: the operator does, because volumes and their snapshots may outlive the namespace (K5). */
+const FINALIZER = "covey/back-up-before-deleting";
+
+export interface ClusterSecretOptions {
+  /** Where the Secret is mounted if it exists. */
+  readonly mounted: string;
+  readonly protect?: true;
+}
+
+/** Resolves to the line to print. Rejects with CommandError, ApiError or StartError, and may then be run again. */
+export async function provisionClusterSecret(
+  objects: Objects,
+  options: ClusterSecretOptions,
+): Promise<string> {
+  const existing = existsSync(options.mounted)
+    ? await readSecrets({ clusterSecretFile: options.mounted })
+    : undefined;
+  const secrets = existing ?? [await create(objects, options)];
+  await objects.putConfigMap(AUTHORITIES, { "ca.pem": authorityCertificates(secrets) });
+  return existing ? `kept the Secret ${SECRET}` : `created the Secret ${SECRET}: back it up`;
+}
+
+async function create(objects: Objects, { mounted, protect }: ClusterSecretOptions): Promise<ClusterSecret> {
+  if (await objects.has("Secret", SECRET))
+    throw new CommandError(`the Secret ${SECRET} exists, but its key ${KEY} has not appeared as ${mounted}`);
+  if (await objects.has("ConfigMap", AUTHORITIES))
+    throw new CommandError(
+      `the Secret ${SECRET} was deleted, and a new one would not open the data: restore it, or delete the volumes and the ConfigMap ${AUTHORITIES}`,
+    );
+  const secret = new ClusterSecret();
+  await objects.createSecret(SECRET, { [KEY]: secret.toLine() }, protect ? [FINALIZER] : []);
+  return secret;
+}

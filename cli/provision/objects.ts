@@ -1,0 +1,50 @@
+/** The Secrets and ConfigMaps of a namespace. Nothing here needs the right to read one, or to change a Secret. */
+import { ApiError, type ApiClient } from "../autoscale/kubernetes/api-client.js";
+
+type Kind = "Secret" | "ConfigMap";
+type Texts = Readonly<Record<string, string>>;
+
+/** Every method throws ApiError. */
+export class Objects {
+  readonly #api: ApiClient;
+  readonly #namespace: string;
+
+  constructor(api: ApiClient, namespace: string) {
+    this.#api = api;
+    this.#namespace = namespace;
+  }
+
+  /** Found out by a dry run of its creation. */
+  async has(kind: Kind, name: string): Promise<boolean> {
+    try {
+      await this.#api.ask("POST", `${this.#pathOf(kind)}?dryRun=All`, objectOf(kind, name));
+      return false;
+    } catch (error) {
+      if (error instanceof ApiError && error.isConflict) return true;
+      throw error;
+    }
+  }
+
+  /** A conflict if it exists. */
+  async createSecret(name: string, stringData: Texts, finalizers: readonly string[] = []): Promise<void> {
+    await this.#api.ask("POST", this.#pathOf("Secret"), {
+      ...objectOf("Secret", name, finalizers),
+      stringData,
+    });
+  }
+
+  async putConfigMap(name: string, data: Texts): Promise<void> {
+    const [path, map] = [this.#pathOf("ConfigMap"), { ...objectOf("ConfigMap", name), data }];
+    if (await this.has("ConfigMap", name)) await this.#api.ask("PUT", `${path}/${name}`, map);
+    else await this.#api.ask("POST", path, map);
+  }
+
+  #pathOf(kind: Kind): string {
+    return `/api/v1/namespaces/${this.#namespace}/${kind.toLowerCase()}s`;
+  }
+}
+
+/** Without labels or an owner, so that nothing prunes it. */
+function objectOf(kind: Kind, name: string, finalizers: readonly string[] = []): object {
+  return { apiVersion: "v1", kind, metadata: { name, finalizers } };
+}
