@@ -28,7 +28,8 @@ COPY --from=build /covey/node_modules /opt/covey/node_modules
 COPY --from=build /covey/dist /opt/covey/dist
 RUN chmod +x /opt/covey/dist/node/main.js \
   && ln -s /opt/covey/dist/node/main.js /usr/local/bin/covey \
-  && install -d -o 10001 -g 10001 /data
+  # New Docker volumes take their owner from these directories. The image itself holds no secret.
+  && install -d -o 10001 -g 10001 /data /etc/covey/secret /etc/covey/ca
 USER 10001:10001
 ENV NODE_ENV=production COVEY_DATA=/data
 VOLUME /data

@@ -1,54 +1,78 @@
 # Three nodes with Prometheus and Grafana: docker compose -f deploy/compose.yaml up --build
 #
-# DynamoDB: http://localhost:8000, 8001 and 8002 · Grafana: http://localhost:3000 · Prometheus: http://localhost:9090
+# DynamoDB: https://localhost:8000, 8001 and 8002 · Grafana: http://localhost:3000 · Prometheus: http://localhost:9090
+# docs/operations.md says how clients get the certificate and credentials.
 name: covey
 
-x-node: &node
+x-container: &container
   image: covey:0.1.0
-  restart: unless-stopped
-  # The node finishes its clients' requests before it exits.
-  stop_grace_period: 1m
   read_only: true
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: [no-new-privileges:true]
 
+x-node: &node
+  <<: *container
+  pull_policy: never
+  restart: unless-stopped
+  # The node finishes its clients' requests before it exits.
+  stop_grace_period: 1m
+  depends_on: &provisioned
+    provision: { condition: service_completed_successfully }
+
 x-settings: &settings
   COVEY_EXPECT: "3"
   COVEY_SEEDS: node-1:7946,node-2:7946,node-3:7946
+  COVEY_CLUSTER_SECRET_FILE: &secret /etc/covey/secret/cluster-secret
   COVEY_GOSSIP_HOST: 0.0.0.0
   COVEY_GRPC_HOST: 0.0.0.0
   COVEY_HTTP_HOST: 0.0.0.0
   COVEY_ADMIN_HOST: 0.0.0.0
 
 services:
-  node-1:
-    <<: *node
+  # Creates the cluster secret once. It is in a volume, so it lasts as long as the data: until `down --volumes`.
+  provision:
+    <<: *container
     # Only one service builds the image: several would do it at once, and all but the first would fail.
     build: { context: .., dockerfile: deploy/Dockerfile }
+    network_mode: none
+    environment: { COVEY_CLUSTER_SECRET_FILE: *secret }
+    entrypoint: [sh, -ec]
+    command:
+      - |
+        cd /etc/covey/secret
+        if [ ! -e cluster-secret ]; then
+          (umask 077; head -c 32 /dev/urandom | base64 > new)
+          sync new; mv new cluster-secret; sync .
+        fi
+        covey ca > /etc/covey/ca/ca.pem
+    volumes: ["secret:/etc/covey/secret", "ca:/etc/covey/ca"]
+
+  node-1:
+    <<: *node
     environment: { <<: *settings, COVEY_NAME: node-1, COVEY_ADVERTISE_HOST: node-1 }
     ports: ["127.0.0.1:8000:8000", "127.0.0.1:8080:8080"]
-    volumes: ["node-1:/data"]
+    volumes: ["node-1:/data", "secret:/etc/covey/secret:ro"]
   node-2:
     <<: *node
-    pull_policy: never
     environment: { <<: *settings, COVEY_NAME: node-2, COVEY_ADVERTISE_HOST: node-2 }
     ports: ["127.0.0.1:8001:8000", "127.0.0.1:8081:8080"]
-    volumes: ["node-2:/data"]
+    volumes: ["node-2:/data", "secret:/etc/covey/secret:ro"]
   node-3:
     <<: *node
-    pull_policy: never
     environment: { <<: *settings, COVEY_NAME: node-3, COVEY_ADVERTISE_HOST: node-3 }
     ports: ["127.0.0.1:8002:8000", "127.0.0.1:8082:8080"]
-    volumes: ["node-3:/data"]
+    volumes: ["node-3:/data", "secret:/etc/covey/secret:ro"]
 
   prometheus:
     image: prom/prometheus:v3.5.0
     command: [--config.file=/etc/prometheus/prometheus.yaml, --storage.tsdb.path=/prometheus]
+    depends_on: *provisioned
     ports: ["127.0.0.1:9090:9090"]
     volumes:
       - ./monitoring/prometheus.yaml:/etc/prometheus/prometheus.yaml:ro
       - ./monitoring/alerts.yaml:/etc/prometheus/alerts.yaml:ro
+      - ca:/etc/prometheus/ca:ro
       - prometheus:/prometheus
 
   grafana:
@@ -78,6 +102,8 @@ configs:
         - { name: Covey, options: { path: /dashboards } }
 
 volumes:
+  secret:
+  ca:
   node-1:
   node-2:
   node-3:

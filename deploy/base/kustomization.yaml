@@ -4,6 +4,7 @@ namespace: covey
 resources:
   - namespace.yaml
   - service-account.yaml
+  - provision-secret.yaml
   - services.yaml
   - stateful-set.yaml
   - pod-disruption-budget.yaml

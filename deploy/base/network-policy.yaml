@@ -1,5 +1,5 @@
-# Nodes accept each other on all ports, and clients on the two client ports. Anyone who reaches the admin port can change the
-# cluster. Clients are the pods of this namespace and those of namespaces with the label covey-client: "true".
+# Nodes accept each other on all ports, Covey's other pods on the admin port, and clients on the two client ports.
+# Clients are the pods of this namespace and those of namespaces with the label covey-client: "true".
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -15,6 +15,13 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: covey
+              app.kubernetes.io/component: node
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: covey
+      ports:
+        - { port: admin, protocol: TCP }
     - from:
         - podSelector: {}
         - namespaceSelector:

@@ -12,9 +12,9 @@ spec:
     app.kubernetes.io/name: covey
     app.kubernetes.io/component: node
   ports:
-    - { name: grpc, port: 7000, targetPort: grpc, appProtocol: kubernetes.io/h2c }
-    - { name: http, port: 8000, targetPort: http, appProtocol: http }
-    - { name: admin, port: 8080, targetPort: admin, appProtocol: http }
+    - { name: grpc, port: 7000, targetPort: grpc, appProtocol: tls }
+    - { name: http, port: 8000, targetPort: http, appProtocol: https }
+    - { name: admin, port: 8080, targetPort: admin, appProtocol: https }
     - { name: gossip, port: 7946, targetPort: gossip }
     - { name: gossip-udp, port: 7946, targetPort: gossip-udp, protocol: UDP }
 ---
@@ -30,5 +30,5 @@ spec:
     app.kubernetes.io/name: covey
     app.kubernetes.io/component: node
   ports:
-    - { name: http, port: 8000, targetPort: http, appProtocol: http }
-    - { name: grpc, port: 7000, targetPort: grpc, appProtocol: kubernetes.io/h2c }
+    - { name: http, port: 8000, targetPort: http, appProtocol: https }
+    - { name: grpc, port: 7000, targetPort: grpc, appProtocol: tls }

@@ -65,18 +65,19 @@ spec:
             - { name: admin, containerPort: 8080 }
             - { name: gossip, containerPort: 7946 }
             - { name: gossip-udp, containerPort: 7946, protocol: UDP }
+          # These paths need no signature, and the kubelet does not verify certificates.
           startupProbe:
-            httpGet: { path: /livez, port: admin }
+            httpGet: { path: /livez, port: admin, scheme: HTTPS }
             periodSeconds: 2
             failureThreshold: 150
           # Fails when the disk hangs, and never because other nodes are missing: a restart would not help.
           livenessProbe:
-            httpGet: { path: /livez, port: admin }
+            httpGet: { path: /livez, port: admin, scheme: HTTPS }
             periodSeconds: 30
             timeoutSeconds: 10
             failureThreshold: 6
           readinessProbe:
-            httpGet: { path: /readyz, port: admin }
+            httpGet: { path: /readyz, port: admin, scheme: HTTPS }
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 3
@@ -93,7 +94,14 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: tmp, mountPath: /tmp }
+            # As a directory: with subPath, a rotation would not arrive.
+            - { name: secret, mountPath: /etc/covey/secret, readOnly: true }
       volumes:
+        # Pods wait until the Job of provision-secret.yaml has created it.
+        - name: secret
+          secret:
+            secretName: covey-cluster-secret
+            defaultMode: 288 # r--r-----
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi

@@ -1,4 +1,4 @@
-# Lets Prometheus, in a namespace called monitoring, read the metrics. The admin port can also change the cluster.
+# Lets Prometheus, in a namespace called monitoring, read the metrics. They need no signature.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

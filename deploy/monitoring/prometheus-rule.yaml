@@ -231,3 +231,14 @@ spec:
             summary: Readers of the stream of {{ $labels.table }} are behind
             description: "They read records that are {{ $value | humanizeDuration }} old. Records are deleted after 24 hours."
             runbook_url: docs/runbooks/CoveyStreamReadersBehind.md
+    - name: covey-security
+      rules:
+        - alert: CoveyInsecure
+          expr: covey_insecure == 1
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: A node runs with the setting insecure
+            description: "Anyone who reaches {{ $labels.instance }} may be able to read and change all data."
+            runbook_url: docs/runbooks/CoveyInsecure.md

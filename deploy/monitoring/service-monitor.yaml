@@ -10,6 +10,12 @@ spec:
   endpoints:
     - port: admin
       interval: 15s
+      scheme: https
+      tlsConfig:
+        ca:
+          configMap: { name: covey-ca, key: ca.pem }
+        # Every node's certificate has this name, but not its pod's address.
+        serverName: node.covey.invalid
       relabelings:
         - targetLabel: job
           replacement: covey

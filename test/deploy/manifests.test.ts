@@ -1,40 +1,25 @@
 /** Goal: `kubectl apply -k` is refused nothing. Method: every overlay, alone and with all components, is rendered and checked. */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { resolveConfig } from "../../node/config/resolve.js";
-import { kustomize, type KubernetesObject } from "../support/kubernetes/kubectl.js";
+import { DEPLOY, kustomize, overlayWith, type KubernetesObject } from "../support/kubernetes/kubectl.js";
 import { environmentOf } from "../support/kubernetes/pod-environment.js";
 import { statefulSetOf, type StatefulSet } from "../support/kubernetes/stateful-set.js";
 import { mistakesIn } from "../support/kubernetes/validate.js";
 
-const DEPLOY = fileURLToPath(new URL("../../deploy/", import.meta.url));
 const overlays = readdirSync(join(DEPLOY, "overlays"));
+
+const SECURE = { tls: true, auth: "verify", insecure: false };
 
 const components = [
   ...readdirSync(join(DEPLOY, "components")).map((name) => `components/${name}`),
   "monitoring",
 ];
 
-/** Adds components as an operator does: in the overlay itself. */
-function withComponents(overlay: string, names = components): KubernetesObject[] {
-  const copy = mkdtempSync(join(tmpdir(), "covey-deploy-"));
-  try {
-    cpSync(DEPLOY, copy, { recursive: true });
-    const file = join(copy, "overlays", overlay, "kustomization.yaml");
-    const kustomization = parse(readFileSync(file, "utf8")) as object;
-    writeFileSync(
-      file,
-      JSON.stringify({ ...kustomization, components: names.map((name) => `../../${name}`) }),
-    );
-    return kustomize(join(copy, "overlays", overlay));
-  } finally {
-    rmSync(copy, { recursive: true });
-  }
-}
+const withComponents = (overlay: string, names = components): KubernetesObject[] =>
+  overlayWith(overlay, names);
 
 it("Kubernetes accepts the objects of every overlay, with and without components", async () => {
   const objects = overlays.flatMap((overlay) => [
@@ -101,7 +86,7 @@ it("nodes reach name servers and the API server, which no label selects", () => 
 /** The namespace demands it: a pod that does not would not be created. */
 it("pods keep to the restricted security standard", () => {
   const workloads = withComponents("production").filter(({ kind }) =>
-    /^(StatefulSet|Deployment)$/.test(kind),
+    /^(StatefulSet|Deployment|Job)$/.test(kind),
   );
   expect(workloads).not.toEqual([]);
   for (const workload of workloads) {
@@ -116,6 +101,21 @@ it("pods keep to the restricted security standard", () => {
       expect(container.securityContext).toMatchObject(rights);
     }
   }
+});
+
+it("no manifest holds a Secret, no role can read or change one, and only nodes and Jobs get the cluster's", () => {
+  const objects = withComponents("production");
+  expect(objects.map(({ kind }) => kind)).not.toContain("Secret");
+  const rules = (objects as { rules?: { resources: string[]; verbs: string[] }[] }[]).flatMap(
+    ({ rules = [] }) => rules,
+  );
+  const verbs = rules.filter(({ resources }) => resources.includes("secrets")).flatMap((rule) => rule.verbs);
+  expect(new Set(verbs)).toEqual(new Set(["create"]));
+  const holders = objects.filter((object) => JSON.stringify(object).includes("covey-cluster-secret"));
+  expect(holders.map(({ kind }) => kind).sort()).toEqual(["Job", "Job", "StatefulSet"]);
+  // The kubelet never updates such a mount.
+  expect(JSON.stringify(objects)).not.toContain("subPath");
+  expect(JSON.stringify(holders)).toContain('"--protect"');
 });
 
 it("Prometheus finds the admin port of the nodes", () => {
@@ -156,7 +156,7 @@ it.each(overlays)("nodes accept their settings in overlay %s", (overlay) => {
   const environment = { COVEY_DATA: "/data", ...environmentOf(set, objects, pod) };
   const { config, warnings } = resolveConfig({ flags: {}, environment });
   expect(warnings).toEqual([]);
-  expect(config).toMatchObject({ name: "covey-0", gossipHost: "10.0.0.1", zone: "default" });
+  expect(config).toMatchObject({ name: "covey-0", gossipHost: "10.0.0.1", zone: "default", ...SECURE });
   expect(config.expect).toBe(set.spec.replicas);
 });
 
@@ -168,12 +168,12 @@ it("nodes accept their settings in compose.yaml", () => {
   expect(Object.values(services).filter(({ build }) => build !== undefined)).toHaveLength(1);
   for (const name of ["node-1", "node-2", "node-3"]) {
     const { environment, volumes } = services[name]!;
-    expect(volumes).toEqual([`${name}:/data`]);
+    expect(volumes).toEqual([`${name}:/data`, "secret:/etc/covey/secret:ro"]);
     const { config, warnings } = resolveConfig({
       flags: {},
       environment: { COVEY_DATA: "/data", ...environment },
     });
     expect(warnings).toEqual([]);
-    expect(config).toMatchObject({ name, advertiseHost: name, expect: 3 });
+    expect(config).toMatchObject({ name, advertiseHost: name, expect: 3, ...SECURE });
   }
 });

@@ -1,7 +1,7 @@
 /** A real Prometheus with the rules of deploy/monitoring, made impatient, that scrapes the nodes of a test. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -28,14 +28,18 @@ export class Prometheus {
   readonly #process: ChildProcess;
   readonly #killAtExit = (): void => void this.#process.kill("SIGKILL");
 
-  /** `targets`: "host:port" of admin ports. */
-  static async start(targets: readonly string[]): Promise<Prometheus> {
+  /** `targets`: "host:port" of admin ports. `ca`: PEM, if they use TLS. */
+  static async start(targets: readonly string[], ca?: string): Promise<Prometheus> {
     const directory = mkdtempSync(join(tmpdir(), "covey-prometheus-"));
     const copy = (file: string, change: (text: string) => string): void =>
       writeFileSync(join(directory, file), change(readFileSync(join(MONITORING, file), "utf8")));
     copy("alerts.yaml", (text) => text.replace(/ for: \w+/g, " for: 1s"));
+    mkdirSync(join(directory, "ca"));
+    if (ca !== undefined) writeFileSync(join(directory, "ca/ca.pem"), ca);
     copy("prometheus.yaml", (text) =>
-      text.replace(/_interval: \w+/g, "_interval: 1s").replace(/targets: .*/, `targets: [${targets.join()}]`),
+      (ca === undefined ? text.replace(/scheme:[^]*(?=static_configs)/, "") : text)
+        .replace(/_interval: \w+/g, "_interval: 1s")
+        .replace(/targets: .*/, `targets: [${targets.join()}]`),
     );
     return new Prometheus(directory, await freePort());
   }

@@ -128,7 +128,7 @@ async function viewOf(admin: string): Promise<TopologyView | string> {
   });
 }
 
-function isAtRest(view: TopologyView, members: readonly string[]): boolean {
+export function isAtRest(view: TopologyView, members: readonly string[]): boolean {
   const names = view.members.map(({ name }) => name).toSorted();
   return (
     JSON.stringify(names) === JSON.stringify(members.toSorted()) &&

@@ -1,11 +1,20 @@
 /**
- * A stand-in for a Kubernetes API server with one StatefulSet and Leases: the paths, versions and refusals that clients of the
- * real one meet. Whoever writes an old version gets 409.
+ * A stand-in for a Kubernetes API server with one StatefulSet, Leases, Secrets and ConfigMaps: the paths, versions and refusals
+ * that clients of the real one meet. Whoever writes an old version gets 409.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { json } from "node:stream/consumers";
 import type { AddressInfo } from "node:net";
+import type { IPolicyRule } from "kubernetes-models/rbac.authorization.k8s.io/v1/PolicyRule";
 
+/** A Secret or a ConfigMap, as it was sent. */
+export interface Stored {
+  readonly metadata: { readonly name: string; readonly finalizers?: readonly string[] };
+  readonly stringData?: Readonly<Record<string, string>>;
+  readonly data?: Readonly<Record<string, string>>;
+}
+
+const STORED = /^\/api\/v1\/namespaces\/([^/]+)\/(secrets|configmaps)(?:\/[\w-]+)?(\?dryRun=All)?$/;
 const SET = /^\/apis\/apps\/v1\/namespaces\/([^/]+)\/statefulsets\/([^/]+?)(\/scale)?$/;
 const LEASES = /^\/apis\/coordination\.k8s\.io\/v1\/namespaces\/([^/]+)\/leases(?:\/([^/]+))?$/;
 
@@ -43,6 +52,10 @@ export class KubernetesApi {
   #setVersion = 1;
   #version = 1;
   readonly #server: Server;
+  /** By "secrets/NAME" or "configmaps/NAME". */
+  readonly stored = new Map<string, Stored>();
+  /** Of the Role that requests are checked against. Absent: all are allowed. */
+  rules: readonly IPolicyRule[] | undefined;
 
   private constructor(set: StatefulSetOptions) {
     this.#set = set;
@@ -87,6 +100,15 @@ export class KubernetesApi {
   }
 
   #reply(method: string, path: string, written: Written | undefined): object {
+    this.#authorize(method, path);
+    const [, storeNamespace, resource, isDryRun] = STORED.exec(path) ?? [];
+    if (storeNamespace === this.#set.namespace && written !== undefined) {
+      const key = `${resource!}/${written.metadata.name}`;
+      if (method === "POST" && this.stored.has(key)) throw new Refusal(409, `${key} already exists`);
+      if (method === "PUT" && !this.stored.has(key)) throw new Refusal(404, `${key} not found`);
+      if (isDryRun === undefined) this.stored.set(key, written);
+      return written;
+    }
     const [, setNamespace, setName, isScale] = SET.exec(path) ?? [];
     if (setNamespace === this.#set.namespace && setName === this.#set.name) {
       if (written === undefined) return isScale === undefined ? this.#statefulSet() : this.#scale();
@@ -107,6 +129,16 @@ export class KubernetesApi {
     };
     this.#leases.set(written.metadata.name, lease);
     return lease;
+  }
+
+  #authorize(method: string, path: string): void {
+    if (this.rules === undefined) return;
+    const [kind, name = "", ...rest] = path.replace(/^.*\/namespaces\/[^/]+\/|\?.*/g, "").split("/");
+    const resource = [kind, ...rest].join("/");
+    const verb = { GET: "get", POST: "create", PUT: "update" }[method] ?? method;
+    const allows = ({ verbs, resources = [], resourceNames = [name] }: IPolicyRule): boolean =>
+      verbs.includes(verb) && resources.includes(resource) && resourceNames.includes(name);
+    if (!this.rules.some(allows)) throw new Refusal(403, `cannot ${verb} ${resource} ${name}`);
   }
 
   #lease(name: string): Written {

@@ -24,6 +24,13 @@ spec:
         - name: autoscaler
           image: covey
           args: [autoscale, --admin, "covey:8080", --min, "3", --max, "9", --target-cpu, "60"]
+          # The pod waits until the Job of provision-key.yaml has created this.
+          envFrom:
+            - secretRef:
+                name: covey-autoscaler-key
+          env:
+            - name: COVEY_CA_FILE
+              value: /etc/covey/ca/ca.pem
           resources:
             requests: { cpu: 50m, memory: 128Mi }
             limits: { memory: 256Mi }
@@ -32,3 +39,9 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
+          volumeMounts:
+            - { name: ca, mountPath: /etc/covey/ca, readOnly: true }
+      volumes:
+        - name: ca
+          configMap:
+            name: covey-ca

@@ -5,6 +5,7 @@ kind: Component
 namespace: covey
 resources:
   - deployment.yaml
+  - provision-key.yaml
   - role.yaml
 patches:
   # The number of pods belongs to the autoscaler. With a number here, each `kubectl apply` would stop the nodes that it has added.
@@ -20,3 +21,5 @@ replacements:
     targets:
       - select: { kind: Deployment, name: covey-autoscaler }
         fieldPaths: ["spec.template.spec.containers.[name=autoscaler].image"]
+      - select: { kind: Job, name: covey-provision-key }
+        fieldPaths: ["spec.template.spec.containers.[name=provision].image"]

@@ -7,12 +7,15 @@ resources:
 # components:
 #   - ../../monitoring
 #   - ../../components/autoscaling
+#   - ../../components/own-certificate
 #   - ../../components/zone-from-node # before Kubernetes 1.35
 # replicas: # 3 by default; the autoscaler sets it by itself. A new cluster needs the same number as COVEY_EXPECT.
 #   - name: covey
 #     count: 5
 patches:
   - path: placement.yaml
+  - path: protect-secret.yaml
+    target: { kind: Job, name: covey-provision-secret }
   - path: resources.yaml
   - path: storage.yaml
     target: { kind: StatefulSet, name: covey }

@@ -1,15 +1,29 @@
 /**
  * Goal: the manifests run a cluster that can be scaled, restarted and repaired while clients write, and loses none of what they
- * were told is written. Method: what `kubectl kustomize deploy/overlays/dev` prints is really run (test/support/kubernetes).
+ * were told is written. Method: what `kubectl kustomize deploy/overlays/dev` prints is really run (test/support/kubernetes),
+ * with the autoscaler's component. The test takes the autoscaler's part, with its access key.
  */
 import { randomUUID } from "node:crypto";
+import { Agent } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
-import { adminPage } from "../../support/admin-page.js";
+import {
+  DynamoDBClient,
+  ListTablesCommand,
+  PutItemCommand,
+  type AttributeValue,
+  type DynamoDBClientConfig,
+} from "@aws-sdk/client-dynamodb";
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
+import { administratorKey } from "../../../access/secret/administrator.js";
+import { parseSecrets } from "../../../access/secret/cluster-secret.js";
+import { Connection } from "../../../cli/connection.js";
+import { KubernetesApi } from "../../support/kubernetes-api.js";
+import { overlayWith } from "../../support/kubernetes/kubectl.js";
 import { MiniCluster } from "../../support/kubernetes/mini-cluster.js";
-import { createMessageTable, missing, sdkClient } from "../message-table.js";
-import { attempt } from "../one-attempt.js";
-import { untilAtRest } from "../topology-admin.js";
+import { createTable, missing } from "../message-table.js";
+import { PATIENCE_MS } from "../patience.js";
+import { Prometheus } from "../prometheus.js";
+import { isAtRest, type TopologyView } from "../topology-admin.js";
 import { Writer } from "../writer.js";
 
 const TABLE = "messages";
@@ -25,24 +39,77 @@ const RETRY_MS = 100;
 const BROKEN_OFF_MS = 10_000;
 /** How long the throughput is measured without any change. */
 const STEADY_MS = 20_000;
+const PATIENT = { timeout: PATIENCE_MS, interval: 500 };
+const KEY = "secrets/covey-autoscaler-key";
 
+/** By endpoint. They try each request once. */
+const writingClients = new Map<string, DynamoDBClient>();
+const clients: DynamoDBClient[] = [];
+let api: KubernetesApi;
 let cluster: MiniCluster;
 let writer: Writer | undefined;
 
-beforeAll(() => {
+beforeAll(async () => {
   const settings = { COVEY_PARTITIONS: "16", COVEY_BALLAST_BYTES: "0" };
   const quick = { staleNamesMs: 10_000, minReadySeconds: 0, settings };
-  cluster = new MiniCluster("dev", isLong ? { staleNamesMs: 30_000 } : quick);
+  // The default, because the manifests leave the number to the autoscaler.
+  api = await KubernetesApi.start({ name: "covey", namespace: "covey", replicas: 1 });
+  cluster = new MiniCluster(
+    overlayWith("dev", ["components/autoscaling"]),
+    api,
+    isLong ? { staleNamesMs: 30_000 } : quick,
+  );
 });
 afterEach(({ task }) => {
   if (task.result?.state === "fail") console.error(cluster.logTails());
 });
-afterAll(() => cluster.remove());
+afterAll(async () => {
+  for (const client of clients) client.destroy();
+  await Promise.all([cluster.remove(), api.stop()]);
+});
 
-it("founds a cluster, whichever pod comes first", async () => {
-  await timed("install", () => cluster.scale(cluster.replicas));
-  await createMessageTable((await cluster.ready("http"))[0]!, TABLE);
+it("founds a cluster from nothing but the manifests", async () => {
+  await timed("install", async () => {
+    await cluster.namespace.runJob("covey-provision-secret");
+    api.onScale = (replicas) => cluster.startUpTo(replicas);
+    cluster.startUpTo(api.replicas);
+    await provisionKey();
+    await cluster.untilReady();
+  });
+  expect(api.replicas).toBe(3);
+  await createTable(sdk(await urlOf("http")), TABLE, { hash: "id" });
   if (isLong) await timed("load data", loadData);
+});
+
+it("keeps its Secrets when the manifests are applied again", async () => {
+  expect(await cluster.namespace.runJob("covey-provision-secret")).toMatch(/^kept/);
+  expect(await provisionKey()).toMatch(/^kept/);
+});
+
+it("keeps the autoscaler from data and secrets, and replaces its key when its Secret is deleted", async () => {
+  const key = cluster.namespace.read(KEY);
+  const credentials = {
+    accessKeyId: key["COVEY_ACCESS_KEY_ID"]!,
+    secretAccessKey: key["COVEY_SECRET_ACCESS_KEY"]!,
+  };
+  const client = sdk(await urlOf("http"), { credentials });
+  await expect(client.send(new ListTablesCommand())).rejects.toMatchObject({ name: "AccessDeniedException" });
+  api.stored.delete(KEY);
+  await provisionKey();
+  await expect(client.send(new ListTablesCommand())).rejects.toMatchObject({
+    name: "UnrecognizedClientException",
+  });
+  expect(await asAutoscaler("admin", "/topology/plan", '{"change":"rebalance"}')).toContain("planId");
+  await expect(asAutoscaler("admin", "/secret")).rejects.toThrow("replied 403");
+});
+
+it("is scraped by a Prometheus that has only the published authority", async () => {
+  const prometheus = await Prometheus.start([new URL(await urlOf("admin")).host], publishedAuthority());
+  onTestFinished(() => prometheus.stop());
+  await expect.poll(() => prometheus.query("covey_insecure == 0"), PATIENT).toHaveLength(1);
+});
+
+it("takes writes through the service's name", async () => {
   writer = new Writer(Array.from({ length: LANES }, () => put));
   await writer.more(WRITES_BETWEEN);
   if (isLong) await timed("nothing happens", () => sleep(STEADY_MS));
@@ -55,8 +122,8 @@ it("grows to five nodes and shrinks to three", async () => {
   });
   await writer!.more(WRITES_BETWEEN);
   await timed("decommission 2", async () => {
-    for (const node of ["covey-4", "covey-3"])
-      expect(await cluster.pod(0).exec(["covey", "decommission", node, "--yes"])).toBe(0);
+    await asAutoscaler("decommission", "covey-4", "--yes");
+    expect(await cluster.pod(0).exec(["covey", "decommission", "covey-3", "--yes"])).toBe(0);
     await untilMembers(3);
   });
   if (isLong) await expectNoComplaint(4);
@@ -90,10 +157,58 @@ it("goes on when a pod was scaled away without being decommissioned, and takes i
 
 it("has every write that was acknowledged", async () => {
   await writer!.stop();
-  const client = sdkClient((await cluster.ready("http"))[0]!);
+  const client = sdk(await urlOf("http"));
   expect(await missing(client, TABLE, writer!.acknowledged, { consistent: true })).toEqual([]);
-  client.destroy();
 });
+
+function urlOf(port: "http" | "admin", ordinal = 0): Promise<string> {
+  return cluster.url(cluster.pod(ordinal), port);
+}
+
+async function provisionKey(): Promise<string> {
+  return await cluster.namespace.runJob(
+    "covey-provision-key",
+    "--admin",
+    await urlOf("admin"),
+    "--endpoint",
+    await urlOf("http"),
+  );
+}
+
+async function asAutoscaler(...args: string[]): Promise<string> {
+  return await cluster.namespace.exec("covey-autoscaler", ...args, "--admin", await urlOf("admin"));
+}
+
+function publishedAuthority(): string {
+  return cluster.namespace.read("configmaps/covey-ca")["ca.pem"]!;
+}
+
+/** The administrator's. It demands that the certificate name the service. */
+function sdk(endpoint: string, config: DynamoDBClientConfig = {}): DynamoDBClient {
+  const [secret] = parseSecrets(cluster.namespace.read("secrets/covey-cluster-secret")["cluster-secret"]!);
+  const httpsAgent = new Agent({ ca: publishedAuthority(), servername: "covey-client", keepAlive: true });
+  const client = new DynamoDBClient({
+    endpoint,
+    region: "local",
+    maxAttempts: 6,
+    credentials: administratorKey(secret!),
+    requestHandler: { httpsAgent },
+    ...config,
+  });
+  clients.push(client);
+  return client;
+}
+
+async function adminPage(ordinal: number, path: string): Promise<string> {
+  const connection = Connection.of({}, cluster.pod(ordinal).environment);
+  const { status, text } = await connection.send({
+    address: await urlOf("admin", ordinal),
+    path,
+    service: "covey",
+  });
+  if (status !== 200) throw new Error(`${path}: ${status} ${text}`);
+  return text;
+}
 
 /** One gigabyte, in items that no writer touches. */
 async function loadData(): Promise<void> {
@@ -120,26 +235,28 @@ function put(id: string): Promise<void> {
   return putItem({ id: { S: id }, text: { S: `message ${id}` } });
 }
 
-async function putItem(item: object): Promise<void> {
+async function putItem(item: Record<string, AttributeValue>): Promise<void> {
   const endpoints = await cluster.ready("http");
   const endpoint = endpoints[Math.floor(Math.random() * endpoints.length)];
   if (endpoint === undefined) throw new Error("no pod is ready");
-  const ending = await attempt(endpoint, "PutItem", { TableName: TABLE, Item: item });
-  if (ending.kind !== "ok") throw new Error(ending.why);
+  if (!writingClients.has(endpoint)) writingClients.set(endpoint, sdk(endpoint, { maxAttempts: 1 }));
+  await writingClients.get(endpoint)!.send(new PutItemCommand({ TableName: TABLE, Item: item }));
 }
 
 /** Of a pod whose node has left, and that waits to be removed: the others do not speak to it, which is no reason for an alert. */
 async function expectNoComplaint(ordinal: number): Promise<void> {
   await sleep(BROKEN_OFF_MS);
-  const admin = await cluster.url(cluster.pod(ordinal), "admin");
-  const metrics = await (await adminPage(`${admin}/metrics`)).text();
+  const metrics = await adminPage(ordinal, "/metrics");
   expect(metrics).toMatch(/^covey_topology_groups_without_majority 0$/m);
 }
 
 async function untilMembers(count: number): Promise<void> {
   const names = Array.from({ length: count }, (_, ordinal) => `covey-${ordinal}`);
-  const admins = await Promise.all(names.map((_, ordinal) => cluster.url(cluster.pod(ordinal), "admin")));
-  await untilAtRest(admins, names);
+  const rests = async (ordinal: number): Promise<boolean> =>
+    isAtRest(JSON.parse(await adminPage(ordinal, "/topology")) as TopologyView, names);
+  await expect
+    .poll(() => Promise.all(names.map((_, ordinal) => rests(ordinal))), PATIENT)
+    .not.toContain(false);
 }
 
 /** Prints how long a step took, and how writers fared meanwhile. */

@@ -7,10 +7,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { V8_FLAGS } from "../../../node/v8-flags.js";
+import type { KubernetesApi } from "../kubernetes-api.js";
 import { REPOSITORY } from "../local-nodes.js";
 import { Gateway } from "../network/gateway.js";
 import { Network } from "../network/network.js";
-import { kustomize, type KubernetesObject } from "./kubectl.js";
+import type { KubernetesObject } from "./kubectl.js";
+import { Namespace } from "./namespace.js";
 import { Pod } from "./pod.js";
 import { containerOf, statefulSetOf, type StatefulSet } from "./stateful-set.js";
 
@@ -29,6 +31,7 @@ export interface MiniClusterOptions {
 }
 
 export class MiniCluster {
+  readonly namespace: Namespace;
   readonly #options: MiniClusterOptions;
   readonly #objects: readonly KubernetesObject[];
   readonly #set: StatefulSet;
@@ -38,18 +41,20 @@ export class MiniCluster {
   readonly #pods = new Map<number, Pod>();
   #addresses = 0;
 
-  /** Nothing runs before `scale`. */
-  constructor(overlay: string, options: MiniClusterOptions) {
+  /** Nothing runs before `startUpTo` or `scale`. */
+  constructor(objects: readonly KubernetesObject[], api: KubernetesApi, options: MiniClusterOptions) {
     this.#options = options;
-    this.#objects = kustomize(join(REPOSITORY, "deploy/overlays", overlay));
+    this.#objects = objects;
+    this.namespace = new Namespace(objects, api, this.#directory);
     this.#set = statefulSetOf(this.#objects);
     const main = join(REPOSITORY, "dist/node/main.js");
     const program = `#!/bin/sh\nexec ${process.execPath} ${V8_FLAGS.join(" ")} ${main} "$@"\n`;
     writeFileSync(join(this.#directory, "covey"), program, { mode: 0o755 });
   }
 
-  get replicas(): number {
-    return this.#set.spec.replicas!;
+  /** Starts the pods that are missing, and does not wait for them. */
+  startUpTo(replicas: number): void {
+    for (let ordinal = 0; ordinal < replicas; ordinal++) if (!this.#pods.has(ordinal)) this.#start(ordinal);
   }
 
   pod(ordinal: number): Pod {
@@ -64,13 +69,13 @@ export class MiniCluster {
 
   async url(pod: Pod, port: "http" | "admin"): Promise<string> {
     const { containerPort } = containerOf(this.#set).ports!.find(({ name }) => name === port)!;
-    return `http://${await this.#gateway.to(pod.host, containerPort)}`;
+    return `https://${await this.#gateway.to(pod.host, containerPort)}`;
   }
 
   /** What `kubectl scale --replicas` does. Resolves when all pods are ready, and those in excess are gone. */
   async scale(replicas: number): Promise<void> {
     const excess = [...this.#pods.keys()].filter((ordinal) => ordinal >= replicas);
-    for (let ordinal = 0; ordinal < replicas; ordinal++) if (!this.#pods.has(ordinal)) this.#start(ordinal);
+    this.startUpTo(replicas);
     await Promise.all([...excess.map((ordinal) => this.delete(ordinal)), this.untilReady()]);
   }
 
@@ -145,6 +150,7 @@ export class MiniCluster {
         objects: this.#objects,
         imageEnvironment: { PATH: `${this.#directory}:${process.env["PATH"]}`, COVEY_DATA: data },
         settings: this.#options.settings ?? {},
+        locate: this.namespace.mount(this.#set.spec.template.spec!),
         entryPoint: "covey",
         logFile: this.#log(ordinal),
       }),

@@ -4,6 +4,8 @@
  */
 import { spawn, type ChildProcess } from "node:child_process";
 import { openSync } from "node:fs";
+import { get as httpGet } from "node:http";
+import { get as httpsGet } from "node:https";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { IProbe } from "kubernetes-models/v1/Probe";
 import type { Gateway } from "../network/gateway.js";
@@ -29,6 +31,8 @@ export interface PodOptions {
   readonly imageEnvironment: Readonly<Record<string, string>>;
   /** What the test sets in place of the manifests. */
   readonly settings: Readonly<Record<string, string>>;
+  /** Turns a path in a mounted Secret into one on this machine. */
+  readonly locate: (text: string) => string;
   /** The image's entry point. */
   readonly entryPoint: string;
   readonly logFile: string;
@@ -38,7 +42,7 @@ export class Pod {
   readonly name: string;
   readonly host: string;
   readonly #options: PodOptions;
-  readonly #environment: Readonly<Record<string, string>>;
+  readonly environment: Readonly<Record<string, string>>;
   readonly #log: number;
   readonly #ended: Promise<void>;
   #process: ChildProcess | undefined;
@@ -54,7 +58,10 @@ export class Pod {
     this.host = host;
     this.#options = options;
     const pod = { name, namespace: set.metadata!.namespace!, ip: network.address(host) };
-    this.#environment = { ...imageEnvironment, ...environmentOf(set, objects, pod), ...settings };
+    const variables = Object.entries(environmentOf(set, objects, pod)).map(
+      ([key, value]) => [key, options.locate(value)] as const,
+    );
+    this.environment = { ...imageEnvironment, ...Object.fromEntries(variables), ...settings };
     this.#log = openSync(logFile, "a");
     this.#ended = this.#run();
     const { startupProbe, readinessProbe, livenessProbe } = containerOf(set);
@@ -90,10 +97,12 @@ export class Pod {
       killed = true;
       this.#process?.kill("SIGKILL");
     }, terminationGracePeriodSeconds * 1_000);
-    await this.exec(containerOf(this.#options.set).lifecycle!.preStop!.exec!.command!);
+    const preStopCode = await this.exec(containerOf(this.#options.set).lifecycle!.preStop!.exec!.command!);
     this.#process?.kill("SIGTERM");
     await this.#ended;
     clearTimeout(killer);
+    // Kubernetes would only record an event.
+    if (preStopCode !== 0) throw new Error(`preStop of ${this.name} ended with ${preStopCode}`);
     return { ms: performance.now() - startedMs, killed };
   }
 
@@ -127,27 +136,31 @@ export class Pod {
   #spawn(program: string, args: readonly string[]): ChildProcess {
     const { network, host, name } = this.#options;
     const [enter, ...rest] = [...network.command(host), "sh", "-c", UNDER_NAME, name, program, ...args];
-    return spawn(enter!, rest, { env: this.#environment, stdio: ["ignore", this.#log, this.#log] });
+    return spawn(enter!, rest, { env: this.environment, stdio: ["ignore", this.#log, this.#log] });
   }
 
   /** `tell` hears of success at once, and of failure after as many failures in a row as the probe allows. */
   async #probe(probe: IProbe, isNeeded: () => boolean, tell: (ok: boolean) => void): Promise<void> {
-    const { periodSeconds = 10, timeoutSeconds = 1, failureThreshold = 3, httpGet } = probe;
-    const port = containerOf(this.#options.set).ports!.find(
-      ({ name }) => name === httpGet!.port,
-    )!.containerPort;
-    const url = `http://${await this.#options.gateway.to(this.host, port)}${httpGet!.path}`;
+    const { periodSeconds = 10, timeoutSeconds = 1, failureThreshold = 3, httpGet: page } = probe;
+    const port = containerOf(this.#options.set).ports!.find(({ name }) => name === page!.port)!.containerPort;
+    const url = `${page!.scheme ?? "HTTP"}://${await this.#options.gateway.to(this.host, port)}${page!.path}`;
     let failures = 0;
     while (!this.#isTerminating && isNeeded()) {
-      const ok = await fetch(url, {
-        signal: AbortSignal.timeout(timeoutSeconds * 1_000),
-        headers: { connection: "close" },
-      })
-        .then((response) => response.ok)
-        .catch(() => false);
+      const ok = await succeeds(new URL(url), timeoutSeconds * 1_000);
       failures = ok ? 0 : failures + 1;
       if (ok || failures >= failureThreshold) tell(ok);
       await sleep(periodSeconds * 1_000);
     }
   }
+}
+
+/** The kubelet accepts any certificate, and signs nothing. */
+function succeeds(url: URL, timeoutMs: number): Promise<boolean> {
+  const get = url.protocol === "https:" ? httpsGet : httpGet;
+  const options = { agent: false, rejectUnauthorized: false, signal: AbortSignal.timeout(timeoutMs) };
+  return new Promise((resolve) => {
+    get(url, options, (response) => resolve(response.resume().statusCode! < 400)).on("error", () =>
+      resolve(false),
+    );
+  });
 }

@@ -1,0 +1,77 @@
+/** Goal: however often an installation is repeated, its cluster secret is created once. */
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { parse } from "yaml";
+import { ClusterSecret, parseSecrets } from "../../access/secret/cluster-secret.js";
+import { ApiClient } from "../../cli/autoscale/kubernetes/api-client.js";
+import { provisionClusterSecret } from "../../cli/provision/cluster-secret.js";
+import { Objects } from "../../cli/provision/objects.js";
+import { KubernetesApi } from "../support/kubernetes-api.js";
+
+const SECRET = "secrets/covey-cluster-secret";
+
+let api: KubernetesApi;
+let directory: string;
+
+beforeEach(async () => {
+  api = await KubernetesApi.start({ name: "covey", namespace: "covey", replicas: 3 });
+  directory = mkdtempSync(join(tmpdir(), "covey-provision-"));
+});
+afterEach(async () => {
+  await api.stop();
+  rmSync(directory, { recursive: true });
+});
+
+function provision(options: { protect?: true } = {}): Promise<string> {
+  const objects = new Objects(new ApiClient({ url: api.url }), "covey");
+  return provisionClusterSecret(objects, { mounted: join(directory, "mounted"), ...options });
+}
+
+it("keeps a Secret, mounted or not yet, and publishes an authority for each of its lines", async () => {
+  await provision();
+  const created = api.stored.get(SECRET)!;
+  await expect(provision()).rejects.toThrow("has not appeared");
+  writeFileSync(
+    join(directory, "mounted"),
+    created.stringData!["cluster-secret"]! + new ClusterSecret().toLine(),
+  );
+  expect(await provision()).toMatch(/^kept/);
+  expect(api.stored.get(SECRET)).toBe(created);
+  expect(api.stored.get("configmaps/covey-ca")!.data!["ca.pem"]!.match(/BEGIN CERTIFICATE/g)).toHaveLength(2);
+});
+
+it("does not replace a Secret that was deleted", async () => {
+  await provision();
+  api.stored.delete(SECRET);
+  await expect(provision()).rejects.toThrow("restore it");
+  expect(api.stored.has(SECRET)).toBe(false);
+});
+
+it("blocks the Secret's deletion only if asked to", async () => {
+  await provision();
+  expect(api.stored.get(SECRET)!.metadata.finalizers).toEqual([]);
+  api.stored.clear();
+  await provision({ protect: true });
+  expect(api.stored.get(SECRET)!.metadata.finalizers).toHaveLength(1);
+});
+
+it("compose.yaml creates a secret once, for its owner only", () => {
+  const text = readFileSync(new URL("../../deploy/compose.yaml", import.meta.url), "utf8");
+  const { services } = parse(text.replaceAll("/etc/covey", directory)) as {
+    services: { provision: { command: [string]; environment: { COVEY_CLUSTER_SECRET_FILE: string } } };
+  };
+  const file = services.provision.environment.COVEY_CLUSTER_SECRET_FILE;
+  for (const volume of ["secret", "ca"]) mkdirSync(join(directory, volume));
+  const up = (): string => {
+    // `covey ca` has tests of its own, and would need a build.
+    execFileSync("sh", ["-ec", `covey() { :; }\n${services.provision.command[0]}`]);
+    return readFileSync(file, "utf8");
+  };
+  const first = up();
+  expect(parseSecrets(first)).toHaveLength(1);
+  expect(up()).toBe(first);
+  expect(statSync(file).mode & 0o777).toBe(0o600);
+});
