@@ -9,18 +9,23 @@ import {
   createCipheriv,
   createHmac,
   createSecretKey,
+  hash,
   hkdfSync,
   timingSafeEqual,
   type Cipher,
   type KeyObject,
 } from "node:crypto";
 
+const PAD_BYTES = 64;
+const HASH_BYTES = 32;
 const BLOCK_BYTES = 16;
 /** The last two bytes of a counter block count from 0. */
 const COUNTER_AT = 14;
 
 export class LookupKey {
-  readonly #ivKey: KeyObject;
+  /** The padded keys of HMAC, each with room for what is hashed behind it. */
+  #inner = Buffer.alloc(PAD_BYTES, 0x36);
+  readonly #outer = Buffer.alloc(PAD_BYTES + HASH_BYTES, 0x5c);
   readonly #digestKey: KeyObject;
   /** Encrypts counter blocks. Creating a CTR cipher for each IV would cost three times as much. */
   readonly #stream: Cipher;
@@ -31,7 +36,10 @@ export class LookupKey {
   constructor(key: Uint8Array) {
     const derive = (label: string): KeyObject =>
       createSecretKey(Buffer.from(hkdfSync("sha256", key, "covey", label, key.length)));
-    this.#ivKey = derive("iv");
+    for (const [i, byte] of derive("iv").export().entries()) {
+      this.#inner[i]! ^= byte;
+      this.#outer[i]! ^= byte;
+    }
     this.#digestKey = derive("digest");
     this.#stream = createCipheriv("aes-256-ecb", derive("stream"), null);
     this.#mask = createCipheriv("aes-256-ecb", derive("mask"), null);
@@ -68,9 +76,19 @@ export class LookupKey {
     return this.#mask.update(this.#block).readUInt32BE();
   }
 
-  /** As a string, the digest needs no memory outside the heap, which is faster. */
+  /** HMAC (RFC 2104) from two hashes into strings, which takes half the time of `createHmac`. */
   #writeIv(plain: Uint8Array, target: Buffer): void {
-    target.write(createHmac("sha256", this.#ivKey).update(plain).digest("binary"), 0, BLOCK_BYTES, "binary");
+    const length = PAD_BYTES + plain.length;
+    if (this.#inner.length < length) this.#inner = Buffer.alloc(2 * length, this.#inner);
+    this.#inner.set(plain, PAD_BYTES);
+    const inner = hash(
+      "sha256",
+      new Uint8Array(this.#inner.buffer, this.#inner.byteOffset, length),
+      "binary",
+    );
+    for (let i = 0; i < HASH_BYTES; i++) this.#outer[PAD_BYTES + i] = inner.charCodeAt(i);
+    const outer = hash("sha256", this.#outer, "binary");
+    for (let i = 0; i < BLOCK_BYTES; i++) target[i] = outer.charCodeAt(i);
   }
 
   #keyStream(iv: Uint8Array, length: number): Buffer {
