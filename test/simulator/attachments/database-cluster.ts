@@ -23,6 +23,8 @@ const FLIP_PLACES: readonly FlipPlace[] = [
   { gte: PROMISE_KEY, lt: Uint8Array.of(...PROMISE_KEY, 0), kind: "silent" },
 ];
 
+/** Lives that begin later do not rotate keys: the checks at the end need partitions that get no writes. */
+const ROTATING_LIVES_MS = 5_000;
 const CATALOG_LAG_MS = 2_500;
 /** What may wait for one target (X8): some dozens of rows. */
 const OUTBOX_BYTES = 4_000;
@@ -58,6 +60,7 @@ export class DatabaseCluster extends SimulatedCluster {
           catalogLagMs: random.next() < 0.15 ? nextBetween(random, 0, CATALOG_LAG_MS) : 0,
           outboxScale: REAL_OUTBOX_BYTES / OUTBOX_BYTES,
           secrets,
+          rotatesKeys: world.nowMs < ROTATING_LIVES_MS,
           others: () => this.nodes.map(({ nodeId }) => nodeId).filter((id) => id !== node.nodeId),
           peers: () =>
             this.nodes

@@ -37,6 +37,7 @@ export interface DatabaseLayerOptions {
   readonly others: () => readonly string[];
   /** Undefined: tables are not encrypted. */
   readonly secrets: ClusterSecrets | undefined;
+  readonly rotatesKeys: boolean;
   /** The other nodes that can be reached now. */
   readonly peers: () => readonly string[];
   /** The epoch of the last unsafe recovery; 0: there was none. */
@@ -106,7 +107,7 @@ export class DatabaseLayer implements NodeLayer {
       lastRecovery,
       secrets && { secrets, newKey: seededKeys(random) },
     );
-    if (secrets !== undefined)
+    if (secrets !== undefined && this.#options.rotatesKeys)
       clock.after(
         nextInteger(random, ROTATE_WITHIN_MS),
         () => void this.#rotate(replication, tables).catch(fail),
@@ -144,7 +145,7 @@ export class DatabaseLayer implements NodeLayer {
     clock.every(EXPIRE_MS, () => void expirer.expireDue().catch(fail));
   }
 
-  /** Once in each life, whatever the other nodes do. Those whose catalog lags meet rows before their key (E8). */
+  /** Once in a life, whatever the other nodes do. Those whose catalog lags meet rows before their key (E8). */
   async #rotate(partitions: ReplicationDriver, tables: TableCatalog): Promise<void> {
     const { clock, random, secrets, others } = this.#options;
     const membersBehind = (version: number): string[] =>
