@@ -130,7 +130,7 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     if (!render)
       return text(
         404,
-        `unknown path; pages:\n${[...Object.keys(pages), "/topology", "/drain", "/secret"].join("\n")}\n`,
+        `unknown path; pages:\n${[...Object.keys(pages), "/topology", "/drain", "/secret", "/keys"].join("\n")}\n`,
       );
     if (request.method !== "GET" && request.method !== "HEAD")
       return { ...text(405, "use GET\n"), allow: "GET, HEAD" };

@@ -66,7 +66,7 @@ it.each(["/", "/constructor", "/readyz/", "//"])("knows no page %s and lists tho
   const answer = await fetch(base + path);
   expect(answer.status).toBe(404);
   expect(await answer.text()).toBe(
-    "unknown path; pages:\n/livez\n/readyz\n/metrics\n/status\n/load\n/topology\n/drain\n",
+    "unknown path; pages:\n/livez\n/readyz\n/metrics\n/status\n/load\n/topology\n/drain\n/secret\n/keys\n",
   );
 });
 
