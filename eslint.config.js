@@ -12,7 +12,12 @@ const pure = [
   "cli/autoscale/rules",
 ];
 /** The only files of the layers below `node`, other than storage, that use sockets or files. */
-const worldly = ["gossip/resolver.ts", "gossip/sockets.ts", "cluster/founding/founding.ts"];
+const worldly = [
+  "gossip/resolver.ts",
+  "gossip/sockets.ts",
+  "cluster/founding/founding.ts",
+  "access/secret/secret-source.ts",
+];
 
 const noWorld = [
   {
@@ -50,9 +55,16 @@ export default tseslint.config(
   },
   {
     // Time, timers and randomness come in as arguments; core/system.ts is where the machine's own enter.
-    files: ["core", "gossip", "ring", "replication", "cluster", "database", "cli/autoscale/rules"].map(
-      (folder) => `${folder}/**/*.ts`,
-    ),
+    files: [
+      "core",
+      "gossip",
+      "ring",
+      "replication",
+      "cluster",
+      "access",
+      "database",
+      "cli/autoscale/rules",
+    ].map((folder) => `${folder}/**/*.ts`),
     ignores: ["core/system.ts", ...worldly],
     rules: {
       "no-restricted-globals": [
