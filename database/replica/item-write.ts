@@ -35,6 +35,7 @@ import { keyNames, type TableDefinition } from "../tables/table-definition.js";
 import { checkIndexKeys, checkUpdatedIndexKeys } from "../tables/index-keys.js";
 import { keyItemOf } from "../tables/table-key.js";
 import { expirySecond, feedAttachments } from "./attached-changes.js";
+import { checkEntrySize } from "./entry-size.js";
 import { localIndexChanges } from "./local-indexes.js";
 import type { OutboxBound } from "./outbox-bound.js";
 
@@ -80,7 +81,10 @@ export function evaluateItemWrite(
       return sealItemWrite(table, expired, row);
     }
     const write = new ItemWrite(command, table, stored);
-    return part.isCheck ? write.check() : sealItemWrite(table, write.evaluate(surroundings), row);
+    if (part.isCheck) return write.check();
+    const evaluation = sealItemWrite(table, write.evaluate(surroundings), row);
+    if (evaluation.kind === "write" && !part.isDecided) checkEntrySize(evaluation.effects);
+    return evaluation;
   } catch (error) {
     if (!(error instanceof CoveyError)) throw error;
     if (mustWait(error, part)) return { kind: "tooEarly" };
@@ -288,8 +292,10 @@ class ItemWrite {
   }
 
   #updatedItem(bound: BoundClauses): NewItem | undefined {
-    const updated = bound.update && applyUpdate(bound.update, this.#oldItem(), this.#keyItem());
-    const item = updated === undefined ? (this.#oldItem() ?? this.#keyItem()) : updated.item;
+    // Only a new item needs its key, which may have to be decrypted.
+    const start = this.#oldItem() ?? this.#keyItem();
+    const updated = bound.update && applyUpdate(bound.update, this.#oldItem(), start);
+    const item = updated === undefined ? start : updated.item;
     if (item === undefined) return undefined;
     const size = itemSize(item);
     if (size > ITEM_BYTES_MAX) {

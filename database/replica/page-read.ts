@@ -86,7 +86,8 @@ class PageUnderWay implements Page {
     this.bytes += sizeOfStored(row.value);
     if (item !== undefined) {
       if (this.#request.fetchItems) this.fetchedBytes += sizeOfStored(item.value);
-      this.#evaluate(jsonOfRow(this.#tables, item.key, item.value));
+      if (this.#request.countOnly && this.#bound.condition === undefined) this.count++;
+      else this.#evaluate(jsonOfRow(this.#tables, item.key, item.value));
     }
     const { limit, bytesMax } = this.#request;
     const isLast = this.scannedCount === limit || this.bytes + this.fetchedBytes >= bytesMax;

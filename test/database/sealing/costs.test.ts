@@ -1,0 +1,31 @@
+/** What encryption at rest adds to a request. */
+import { expect, it, vi } from "vitest";
+import { SingleNode } from "../../support/single-node.js";
+import { createTable } from "../../support/tables.js";
+
+const TableName = "Things";
+const Key = { pk: { S: "a" } };
+
+it("a write whose sealed index rows would not fit in a message between nodes is refused", async () => {
+  const put = async (encryptAtRest: boolean, character: string) => {
+    const node = new SingleNode({ partitionCount: 1, encryptAtRest });
+    const globalIndexes = Array.from({ length: 14 }, (_, i) => `index${i} color:S - ALL`);
+    await createTable(node, TableName, "pk:S", { globalIndexes });
+    const Item = { ...Key, color: { S: "red" }, text: { S: character.repeat(400_000) } };
+    return await node.run("PutItem", { TableName, Item });
+  };
+  // Six bytes in JSON: 36 MB in all, unless the rows share the item's bytes.
+  await expect(put(true, "\u0001")).rejects.toThrow("more than 24 MB");
+  expect([await put(false, "\u0001"), await put(true, "x")]).toEqual([{}, {}]);
+});
+
+it("a count decrypts no item, and an update no partition key", async () => {
+  const node = new SingleNode({ partitionCount: 1 });
+  await createTable(node, TableName, "pk:S");
+  await node.run("PutItem", { TableName, Item: Key });
+  const keyring = node.tables.usable(TableName).keyring!;
+  const [open, openLookup] = [vi.spyOn(keyring, "open"), vi.spyOn(keyring, "openLookup")];
+  expect(await node.run("Scan", { TableName, Select: "COUNT" })).toMatchObject({ Count: 1 });
+  await node.run("UpdateItem", { TableName, Key, UpdateExpression: "SET twin = pk" });
+  expect([open.mock.calls.length, openLookup.mock.calls.length]).toEqual([1, 0]);
+});
