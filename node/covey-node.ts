@@ -246,7 +246,7 @@ class CoveyNode implements RunningNode {
   #waitingFor(): string {
     if (this.#ready) {
       const complaint = this.#disk!.complaint || this.#nodeStore.complaint;
-      return complaint || (this.#drain.isDraining ? DRAINING : this.#participant!.startupCatchUp.complaint);
+      return complaint || (this.#drain.isDraining ? DRAINING : this.#participant!.startupComplaint);
     }
     if (this.#stopping) return "the node is stopping";
     if (this.#endedBecause !== "") return this.#endedBecause;

@@ -129,6 +129,11 @@ export class Participant {
     this.#openCatalog();
   }
 
+  /** Why this node is not ready although it has started, or "". */
+  get startupComplaint(): string {
+    return this.startupCatchUp.complaint || (this.#options.secretKeeper?.startupComplaint() ?? "");
+  }
+
   /** What answers requests. To be called once, after `start`. */
   startDatabase(): Database {
     const { clock, random, directory, endpoint, logger, meter } = this.#options;

@@ -40,6 +40,7 @@ export class SecretKeeper {
   #reloading: Promise<void> | undefined;
   /** Why the last reload was ignored: it is logged once. */
   #problem = "";
+  #hasHadAll = false;
 
   private constructor(options: SecretKeeperOptions, source: SecretSource, secrets: readonly ClusterSecret[]) {
     this.#options = options;
@@ -79,6 +80,18 @@ export class SecretKeeper {
     return { fingerprints: fingerprintsOf(this.secrets.all), inUse: [...new Set(inUse)] };
   }
 
+  /**
+   * Why the node is not ready, or "". Ask once the stored keys are loaded. It stops a rolling restart after a secret was dropped
+   * too early, while other nodes still have it in memory. Once empty it stays so: one bad key must not take all nodes out of service.
+   */
+  startupComplaint(): string {
+    if (this.#hasHadAll) return "";
+    const { fingerprints, inUse } = this.report();
+    const missing = inUse.find((one) => !fingerprints.includes(one));
+    this.#hasHadAll = missing === undefined;
+    return missing === undefined ? "" : stillNeeded(missing);
+  }
+
   /** Wraps all stored keys with the first secret. Resolves to how many changed. Throws CoveyError. */
   async rewrap(): Promise<number> {
     let count = 0;
@@ -103,10 +116,7 @@ export class SecretKeeper {
     const before = fingerprintsOf(this.secrets.all);
     if (fingerprints.join() === before.join()) return;
     const needed = this.report().inUse.find((one) => before.includes(one) && !fingerprints.includes(one));
-    if (needed !== undefined)
-      throw new Error(
-        `stored keys still need the secret ${needed}: put it back and run "covey secret rewrap"`,
-      );
+    if (needed !== undefined) throw new Error(stillNeeded(needed));
     await record(secrets, this.#options.directory);
     this.secrets.replace(secrets);
     this.#options.logger.info({ fingerprints }, "cluster secrets changed");
@@ -137,6 +147,10 @@ async function record(secrets: readonly ClusterSecret[], directory: DataDirector
       `${directory.path} needs the cluster secret with the fingerprint ${known.join(" or ")}, but the node was given ${given.join(" and ") || "none"}: set clusterSecretFile to a file that contains it`,
     );
   if (given.join() !== known.join()) await directory.recordSecrets(given);
+}
+
+function stillNeeded(fingerprint: string): string {
+  return `stored keys still need the secret ${fingerprint}: put it back and run "covey secret rewrap"`;
 }
 
 function fingerprintsOf(secrets: readonly ClusterSecret[]): string[] {

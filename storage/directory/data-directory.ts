@@ -32,12 +32,14 @@ export const DATA_FORMAT = 4;
 /** The same without sealed tables. It becomes the current format when opened: older builds would misread what follows. */
 const UNSEALED_FORMAT = 3;
 
+/** Kept when a retired directory is emptied: the rest of the cluster may have no other copy (K4, K5). */
+export const SECRET_FILE_NAME = "cluster-secret";
 const FILE_NAME = "covey.json";
 const STORE_NAME = "store";
 const BYTES_MAX = 64 * 1024;
 
-/** What may stand in a directory before its identity does: an interrupted format, the root of a file system. */
-const NOT_FOREIGN = new Set([LOCK_NAME, `${FILE_NAME}.new`, "lost+found"]);
+/** What may stand in a directory before its identity does: an interrupted format, the root of a file system, a secret. */
+const NOT_FOREIGN = new Set([LOCK_NAME, `${FILE_NAME}.new`, "lost+found", SECRET_FILE_NAME]);
 
 const identitySchema = z.object({
   format: z.literal([UNSEALED_FORMAT, DATA_FORMAT]),

@@ -46,6 +46,28 @@ describe("a node's secrets", () => {
     expect((await open())!.report()).toEqual(created);
   });
 
+  it("survive the removal of the node that created them", async () => {
+    const created = (await open())!.report();
+    await joinCluster();
+    await directory.retire();
+    await directory.close();
+    directory = await DataDirectory.open({ path: directory.path, durability: "fsync", newId });
+    expect((await open({ expect: 0 }))?.report()).toEqual(created);
+  });
+
+  it("keep a restarted node unready while one that stored keys need is missing", async () => {
+    const wrapped = (await open(give(OLD, NEW)))!.secrets.seal("wrap", Buffer.alloc(32), "table");
+    await joinCluster();
+    const keeper = (await open(give(NEW)))!;
+    keeper.protect({ wrappedKeys: () => [wrapped], rewrap: () => Promise.resolve(0) });
+    expect(keeper.startupComplaint()).toContain(OLD.fingerprint);
+    give(NEW, OLD);
+    await keeper.reload();
+    expect(keeper.startupComplaint()).toBe("");
+    wrapped.fill(0);
+    expect(keeper.startupComplaint()).toBe("");
+  });
+
   it("are not created where other nodes would lack them", async () => {
     expect(await open({ expect: 3 })).toBeUndefined();
     await joinCluster();
