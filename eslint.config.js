@@ -21,11 +21,16 @@ const worldly = [
 
 const noWorld = [
   {
+    selector:
+      "ImportDeclaration[source.value='node:net'] > .specifiers:not([imported.name=/^(isIP|BlockList)/])",
+    message: "Sockets belong to node.",
+  },
+  {
     selector: "NewExpression[callee.name='Date'][arguments.length=0]",
     message: "Use the Clock that this part is given.",
   },
   {
-    selector: "ImportDeclaration[source.value=/^node:(net|dgram|http|http2|fs|child_process|timers|os|dns)/]",
+    selector: "ImportDeclaration[source.value=/^node:(dgram|http|http2|fs|child_process|timers|os|dns)/]",
     message: "Sockets, files and processes belong to node and storage.",
   },
 ];
