@@ -4,13 +4,12 @@
  */
 import type { ChannelCredentials } from "@grpc/grpc-js";
 import type { Clock } from "../core/clock.js";
-import { CoveyError } from "../core/errors.js";
+import { CoveyError, isAccessRefusal } from "../core/errors.js";
 import type { NodeId } from "../core/ids.js";
 import { shuffle, type Random } from "../core/random.js";
 import { covey } from "../proto/generated/covey.js";
 import { clusterService } from "../proto/services.js";
 import type { CredentialsSource } from "./call-signer.js";
-import { isAccessRefusal } from "./errors.js";
 import { NodeConnection } from "./node-connection.js";
 import { RouteTable, type Topology } from "./route-table.js";
 import { Session } from "./session.js";

@@ -3,11 +3,11 @@
  * what certainly did not happen from what may have.
  */
 import type { Clock } from "../core/clock.js";
-import { CoveyError, refusalOfRetry, throttled } from "../core/errors.js";
+import { CoveyError, isAccessRefusal, refusalOfRetry, throttled } from "../core/errors.js";
 import type { NodeId } from "../core/ids.js";
 import type { Random } from "../core/random.js";
 import type { ClusterConnections } from "./cluster-connections.js";
-import { isAccessRefusal, UnknownOutcomeError } from "./errors.js";
+import { UnknownOutcomeError } from "./errors.js";
 import { retryDelayMs, type RetryPolicy } from "./retry-policy.js";
 
 export interface DispatcherOptions {
@@ -130,14 +130,19 @@ function isNodesTrouble(error: CoveyError): boolean {
 
 /** What the caller gets when the attempts are over. */
 function finalError(request: DispatchRequest, last: CoveyError, doubt: CoveyError | undefined): CoveyError {
+  // An attempt that was not let in says nothing of an earlier one, whether this call made it or another.
+  if (isAccessRefusal(last) && !request.changesNothing && (request.retry || doubt !== undefined))
+    return new UnknownOutcomeError(
+      `an earlier attempt at ${request.operation} may have taken effect, and this one was refused: ${last.message}`,
+      last,
+      last.code,
+    );
   // An answer about the request itself stands, whatever came before: it tells what the request met.
   const isAnswer = last.outcome === "none" && !isNodesTrouble(last) && last.code !== "ThrottlingException";
   // But of a transaction only a cancellation rules out that an earlier attempt commits (T11, T12).
   const leavesDoubt =
     doubt !== undefined && request.isTransaction && last.code !== "TransactionCanceledException";
-  // Nor does an attempt that was not let in say what became of an earlier one.
-  const wasKeptOut = doubt !== undefined && isAccessRefusal(last);
-  if (isAnswer && !leavesDoubt && !wasKeptOut) return last;
+  if (isAnswer && !leavesDoubt) return last;
   if (!doubt) {
     // Of what an earlier call with the same operation id did, the refusal of this one says nothing (R11).
     const refusal = request.retry ? refusalOfRetry(last) : last;

@@ -81,20 +81,6 @@ const CLASSES: Partial<Record<ErrorCode, typeof CoveyError>> = {
   TransactionCanceledException: TransactionCanceledError,
 };
 
-const ACCESS_REFUSALS: ReadonlySet<ErrorCode> = new Set([
-  "MissingAuthenticationTokenException",
-  "IncompleteSignatureException",
-  "InvalidSignatureException",
-  "UnrecognizedClientException",
-  "ExpiredTokenException",
-  "AccessDeniedException",
-]);
-
-/** The request was not let in, because of its credentials or a policy. */
-export function isAccessRefusal(error: unknown): boolean {
-  return error instanceof CoveyError && ACCESS_REFUSALS.has(error.code);
-}
-
 /** What a reply or the trailing metadata of a call says went wrong. */
 export function errorFromMessage(message: covey.v1.Error.$Properties): CoveyError {
   const code = (message.code || "InternalServerError") as ErrorCode;

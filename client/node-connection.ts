@@ -14,12 +14,12 @@ import {
   type ServiceError,
 } from "@grpc/grpc-js";
 import type { Clock } from "../core/clock.js";
-import { CoveyError } from "../core/errors.js";
+import { CoveyError, isAccessRefusal } from "../core/errors.js";
 import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
 import type { covey } from "../proto/generated/covey.js";
 import { MESSAGE_BYTES_MAX, pipelineMethod, type Method } from "../proto/services.js";
 import { signCall, type CredentialsSource } from "./call-signer.js";
-import { errorFromMessage, errorFromStatus, isAccessRefusal } from "./errors.js";
+import { errorFromMessage, errorFromStatus } from "./errors.js";
 import type { Written } from "./session.js";
 
 type Stream = ClientDuplexStream<covey.v1.PipelineRequest.$Properties, covey.v1.PipelineResponse.$Properties>;

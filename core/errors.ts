@@ -108,10 +108,14 @@ export function throttled(what: string): CoveyError {
 
 /**
  * What to tell a client about a write of which an earlier attempt may have taken effect, or be under way (R11): that this
- * one was refused because of the moment, and not because of the request, says nothing of the earlier one. Other errors stay.
+ * one was refused because of the moment, and not because of the request, says nothing of the earlier one. Nor does a
+ * refusal of access, which keeps its code: clients renew credentials by it, and must not repeat it blindly. Other errors stay.
  */
 export function refusalOfRetry(error: CoveyError): CoveyError {
-  if (error.outcome === "unknown" || !isPassing(error)) return error;
+  if (error.outcome === "unknown") return error;
+  if (isAccessRefusal(error))
+    return new CoveyError(error.code, error.message, { outcome: "unknown", cause: error });
+  if (!isPassing(error)) return error;
   return new CoveyError(
     "InternalServerError",
     `the outcome of the write is unknown: an earlier attempt may take effect, and this one was refused: ${error.message}`,
@@ -122,6 +126,20 @@ export function refusalOfRetry(error: CoveyError): CoveyError {
 /** A refusal because of the moment: the same request may be taken a little later. */
 export function isPassing({ code }: CoveyError): boolean {
   return code === "ThrottlingException" || code === "ServiceUnavailable";
+}
+
+const ACCESS_REFUSALS: ReadonlySet<ErrorCode> = new Set([
+  "MissingAuthenticationTokenException",
+  "IncompleteSignatureException",
+  "InvalidSignatureException",
+  "UnrecognizedClientException",
+  "ExpiredTokenException",
+  "AccessDeniedException",
+]);
+
+/** The request was not let in, because of its credentials or a policy. */
+export function isAccessRefusal(error: unknown): boolean {
+  return error instanceof CoveyError && ACCESS_REFUSALS.has(error.code);
 }
 
 /** The caller's mistake in DynamoDB's own words; the name that most of its messages carry. */

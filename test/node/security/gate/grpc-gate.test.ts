@@ -2,11 +2,11 @@ import { Metadata, type ServiceError } from "@grpc/grpc-js";
 import { once } from "node:events";
 import { connect } from "node:http2";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { errorFromStatus } from "../../../../client/errors.js";
+import { errorFromStatus, UnknownOutcomeError } from "../../../../client/errors.js";
 import { CoveyClient, type CredentialsSource } from "../../../../client/index.js";
 import type { SigningOptions } from "../../../../core/signature.js";
 import { gateInterceptor } from "../../../../node/security/grpc-gate.js";
-import { clusterService, databaseService } from "../../../../proto/services.js";
+import { clusterService, databaseService, OPERATION_ID_METADATA } from "../../../../proto/services.js";
 import { nodeView, startFixture, type Fixture } from "../../grpc/grpc-fixture.js";
 import { TestGate } from "./test-gate.js";
 
@@ -195,4 +195,25 @@ it("leaves a write in doubt if its retry is not let in", async () => {
     throw new Error("the outcome is lost");
   };
   await expect(clientWith(world.alice).raw("PutItem", {})).rejects.toMatchObject({ outcome: "unknown" });
+});
+
+it.each([
+  ["UnrecognizedClientException", () => world.known.clear()],
+  ["AccessDeniedException", () => world.user("alice", "s3:*")],
+])("does not report %s as certain for a write that its caller may have sent before", async (code, revoke) => {
+  revoke();
+  const client = clientWith(world.alice);
+  await expect(client.raw("PutItem", {})).rejects.toMatchObject({ code, outcome: "none" });
+  const repeated = client.raw("PutItem", {}, { operationId: "again" });
+  await expect(repeated).rejects.toMatchObject({ code, outcome: "unknown" });
+  await expect(repeated).rejects.toBeInstanceOf(UnknownOutcomeError);
+
+  const { path } = databaseService.PutItem;
+  const metadata = signed(path);
+  metadata.set(OPERATION_ID_METADATA, "again");
+  const same = (bytes: Buffer): Buffer => bytes;
+  const error = await new Promise<ServiceError | null>((resolve) =>
+    fixture.client.makeUnaryRequest(path, same, same, Buffer.alloc(0), metadata, resolve),
+  );
+  expect(errorFromStatus(error!, true)).toMatchObject({ code, outcome: "unknown" });
 });
