@@ -1,7 +1,8 @@
 /** Requests of the IAM and STS query API, which share the DynamoDB endpoint (I5). */
 import { iamErrorXml, type IamApi } from "../../access/iam/iam-api.js";
+import type { Authorize } from "../../access/need.js";
 import type { CoveyError } from "../../core/errors.js";
-import type { Pass } from "../security/pass.js";
+import { unrecognized, type Pass } from "../security/pass.js";
 import { RequestTooLarge } from "./request-body.js";
 import type { RequestHeaders } from "./request-headers.js";
 import type { Answer } from "./response.js";
@@ -21,10 +22,25 @@ export async function answerForm(
 ): Promise<Answer> {
   if (body.length > FORM_BYTES_MAX) throw new RequestTooLarge(FORM_BYTES_MAX);
   const form = new URLSearchParams(body.toString());
-  const outcome = await iam.handle({ form, requestId, caller: pass?.caller, authorize: pass?.authorize });
+  const outcome = await iam.handle({
+    form,
+    requestId,
+    caller: pass?.caller,
+    authorize: pass && renewing(pass),
+  });
   const { service, action: name, auditParameters: parameters, errorCode } = outcome;
   if (outcome.isChange) pass?.record({ service, name, parameters, errorCode });
   return xmlAnswer(outcome);
+}
+
+/** An action waits for the newest identities. With the rights that it arrived with, it could undo its caller's revocation (I6). */
+function renewing(pass: Pass): Authorize | undefined {
+  const { authorize } = pass;
+  if (authorize === undefined) return undefined;
+  return (need) => {
+    if (!pass.renew()) throw unrecognized();
+    authorize(need);
+  };
 }
 
 export function formFailure(error: CoveyError, requestId: string): Answer {

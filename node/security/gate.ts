@@ -13,7 +13,7 @@ import { Verifier, type Claim, type SignedHead } from "../../access/signatures/v
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, isPassing, type ErrorCode } from "../../core/errors.js";
 import type { Logger } from "../logging.js";
-import type { Change, Pass } from "./pass.js";
+import { unrecognized, type Change, type Pass } from "./pass.js";
 
 /** The setting `auth` (D3). */
 export type Authentication = "verify" | "warn" | "any" | "none";
@@ -223,13 +223,6 @@ export class Gate {
       "request would be refused",
     );
   }
-}
-
-function unrecognized(): CoveyError {
-  return new CoveyError(
-    "UnrecognizedClientException",
-    "The security token included in the request is invalid.",
-  );
 }
 
 /** A listener on `::` sees IPv4 clients as `::ffff:192.0.2.1`. */

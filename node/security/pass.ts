@@ -12,7 +12,7 @@ export interface Pass {
   /** Of its operation ids and transaction tokens (A5). */
   readonly scope?: string;
   readonly authorize?: Authorize;
-  /** For streams: takes up changed policies. False when the access key or session has ended (A6). */
+  /** For streams and for requests that wait: takes up changed policies. False when the access key or session has ended (A6). */
   renew(): boolean;
   /** Adds a change, or a failed attempt at one, to the audit log. */
   record(change: Change): void;
@@ -21,6 +21,13 @@ export interface Pass {
 /** Clients repeat the call on a new stream, whose opening either succeeds with new credentials or tells what is wrong. */
 export function passEnded(): CoveyError {
   return new CoveyError("ServiceUnavailable", "the credentials that opened this stream are no longer valid");
+}
+
+export function unrecognized(): CoveyError {
+  return new CoveyError(
+    "UnrecognizedClientException",
+    "The security token included in the request is invalid.",
+  );
 }
 
 const TABLE_CHANGES: ReadonlySet<string> = new Set([
