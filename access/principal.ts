@@ -22,6 +22,8 @@ export interface Principal {
   readonly policies: readonly string[];
   /** As JSON. If present, one of them must allow a request, too (P1). */
   readonly sessionPolicies?: readonly string[] | undefined;
+  /** The ids of the managed session policies, then the inline one. Fixed for the life of a session (A5). */
+  readonly sessionPolicySources?: readonly string[] | undefined;
 }
 
 /** Immutable, and the same object until something about it changes. */

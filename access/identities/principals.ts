@@ -43,6 +43,7 @@ export function sessionPrincipal(account: Account, session: Session): Principal 
     tags: new Map(role.tags),
     policies,
     sessionPolicies: sessionPolicies.length === 0 ? undefined : sessionPolicies,
+    sessionPolicySources: session.policyIds.concat(session.policy ?? []),
   };
 }
 

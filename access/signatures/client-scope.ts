@@ -17,9 +17,9 @@ const scopes = new WeakMap<Principal, string>();
 export function scopeOf(principal: Principal): string {
   let scope = scopes.get(principal);
   if (scope === undefined) {
-    // Tenants may have sessions of one role and name that differ only in policies or tags.
-    const session =
-      principal.kind === "session" ? [principal.sessionPolicies, [...principal.tags].sort()] : [];
+    // Tenants may have sessions of one role and name that differ only in policies. Nothing here may change between
+    // a write and its retry, as a role's tags and the text of a managed policy can.
+    const session = principal.sessionPolicySources ?? [];
     scope = hash("sha256", JSON.stringify([principal.id, session]), "base64url").slice(0, SCOPE_LENGTH);
     scopes.set(principal, scope);
   }

@@ -1,0 +1,69 @@
+/** The gate in front of real identities and the real IAM API. */
+import { beforeEach, expect, it, vi } from "vitest";
+import { IamApi } from "../../../../access/iam/iam-api.js";
+import { answerForm } from "../../../../node/http/form-requests.js";
+import { Gate } from "../../../../node/security/gate.js";
+import type { Pass } from "../../../../node/security/pass.js";
+import { allow, ARN, IamNode, trust, type Key } from "../../../access/iam/iam-node.js";
+import { TestGate } from "./test-gate.js";
+
+const UserName = "mallory";
+let node: IamNode;
+let mallory: Key;
+
+beforeEach(async () => {
+  node = new IamNode();
+  mallory = await node.createUser(UserName, allow("iam:*"));
+});
+
+async function passOf(key: Key): Promise<Pass> {
+  const world = new TestGate();
+  world.clock.nowMs = node.clock.nowMs;
+  const gate = new Gate({ ...world, keys: node.identities, authentication: "verify" });
+  const credentials = {
+    accessKeyId: key.AccessKeyId!,
+    secretAccessKey: key.SecretAccessKey!,
+    sessionToken: key.SessionToken,
+  };
+  const headers = world.sign(
+    { method: "POST", path: "/", headers: { host: "a" } },
+    { credentials, service: "iam" },
+  );
+  const rawHeaders = Object.entries(headers).flat();
+  const head = { method: "POST", url: "/", rawHeaders, services: ["iam"], connection: {}, name: "form" };
+  return gate.admit(head, await gate.check(head), new Uint8Array());
+}
+
+it.each([
+  ["AccessDenied", () => node.iam.deleteUserPolicy({ UserName, PolicyName: "own" })],
+  ["InvalidClientTokenId", () => node.iam.deleteAccessKey({ UserName, AccessKeyId: mallory.AccessKeyId })],
+])("answers %s to a change whose caller was revoked while it waited (I6)", async (code, revoke) => {
+  const pass = await passOf(mallory);
+  vi.spyOn(node.group, "refresh").mockImplementationOnce(async () => void (await revoke()));
+  const form = Buffer.from("Action=CreateAccessKey");
+  const { body } = await answerForm(new IamApi(node), form, { requestId: "r", pass });
+  expect(Buffer.from(body).toString()).toContain(`<Code>${code}</Code>`);
+});
+
+it("recognizes a session's retries after its role was tagged or its managed policy edited (A5)", async () => {
+  const RoleName = "tenant";
+  await node.iam.createRole({ RoleName, AssumeRolePolicyDocument: trust("user/mallory") });
+  const assume = async (more: object): Promise<Key> => {
+    const request = { RoleArn: `${ARN}:role/tenant`, RoleSessionName: "job", ...more };
+    return (await node.stsAs(mallory).assumeRole(request)).Credentials!;
+  };
+  const arn = await node.createPolicy("first");
+  const sessions = [
+    await assume({}),
+    await assume({ PolicyArns: [{ arn }] }),
+    await assume({ PolicyArns: [{ arn: await node.createPolicy("second", allow("dynamodb:Scan")) }] }),
+    await assume({ Policy: allow("dynamodb:Query") }),
+  ];
+  const scopes = () => Promise.all(sessions.map(async (key) => (await passOf(key)).scope));
+  const before = await scopes();
+  expect(new Set(before).size).toBe(sessions.length);
+
+  await node.iam.tagRole({ RoleName, Tags: [{ Key: "team", Value: "red" }] });
+  await node.iam.createPolicyVersion({ PolicyArn: arn, PolicyDocument: allow("*"), SetAsDefault: true });
+  expect(await scopes()).toEqual(before);
+});
