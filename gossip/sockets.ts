@@ -6,6 +6,7 @@
 import { createSocket, type Socket as DatagramSocket } from "node:dgram";
 import { connect, createServer, isIPv6, type Server, type Socket } from "node:net";
 import type { Clock } from "../core/clock.js";
+import { Strangers } from "../core/connections/strangers.js";
 import type { Address } from "./wire/member.js";
 import { FrameReader, frameLength } from "./wire/stream-frame.js";
 
@@ -27,6 +28,7 @@ export class Sockets {
   readonly #handlers: SocketHandlers;
   readonly #requestTimeoutMs: number;
   readonly #connections = new Set<Socket>();
+  readonly #strangers = new Strangers(CONNECTIONS_MAX);
   #datagrams: DatagramSocket | undefined;
   #server: Server | undefined;
   #exchangesOpen = 0;
@@ -102,7 +104,7 @@ export class Sockets {
 
   async #listen(port: number): Promise<Server> {
     const server = createServer((connection) => void this.#serve(connection));
-    server.maxConnections = CONNECTIONS_MAX;
+    this.#strangers.watch(server);
     await new Promise<void>((resolve, reject) => {
       server.once("error", (error) => reject(bindError("TCP", { host: this.#bind.host, port }, error)));
       server.listen({ host: this.#bind.host, port, exclusive: true }, resolve);
@@ -118,6 +120,7 @@ export class Sockets {
       connection.destroy();
       return;
     }
+    this.#strangers.trust(connection);
     connection.write(frameLength(answer));
     connection.end(answer);
     // The asker closes when it has read the answer; one that does not is cut off.

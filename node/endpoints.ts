@@ -125,6 +125,18 @@ export class Endpoints {
       memory,
       callsInFlightMax: requestsInFlightMax,
     });
+    const intake = new GrpcIntake({
+      clock,
+      memory: memory.messages,
+      receiveTimeoutMs: config.httpReceiveTimeoutMs,
+      sendTimeoutMs: config.httpSendTimeoutMs,
+      connectionsMax: config.grpcConnectionsMax,
+      hasGate: gate !== undefined,
+      isMember: (remote) => {
+        const nodeId = transport.peerFrom(remote);
+        return nodeId !== undefined && status.isMember(nodeId);
+      },
+    });
     const server = createGrpcServer({
       host: grpcHost,
       port: grpcPort,
@@ -136,18 +148,8 @@ export class Endpoints {
         stores,
       ],
       channelOptions: peerChannelOptions(DEFAULT_PEER_LIMITS),
-      gate: gate && gateInterceptor({ gate, clock, logger }),
-      intake: new GrpcIntake({
-        clock,
-        memory: memory.messages,
-        receiveTimeoutMs: config.httpReceiveTimeoutMs,
-        sendTimeoutMs: config.httpSendTimeoutMs,
-        connectionsMax: config.grpcConnectionsMax,
-        isMember: (remote) => {
-          const nodeId = transport.peerFrom(remote);
-          return nodeId !== undefined && status.isMember(nodeId);
-        },
-      }),
+      gate: gate && gateInterceptor({ gate, strangers: intake.strangers, clock, logger }),
+      intake,
       clock,
       shutdownGraceMs,
     });

@@ -5,7 +5,7 @@ import type { Gate } from "../security/gate.js";
 import type { Pass } from "../security/pass.js";
 import { failure, readBytes, requestFailure, type JsonAnswer } from "./json-request.js";
 
-const OPEN_PAGES: ReadonlySet<string> = new Set(["/livez", "/readyz", "/metrics"]);
+export const OPEN_PAGES: ReadonlySet<string> = new Set(["/livez", "/readyz", "/metrics"]);
 const SERVICES = ["covey"];
 const NAME_LENGTH_MAX = 300;
 const BODY_LENGTH_MAX = 4_096;

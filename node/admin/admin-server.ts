@@ -17,6 +17,7 @@
  */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Clock } from "../../core/clock.js";
+import { Strangers } from "../../core/connections/strangers.js";
 import type { KeyKeeper } from "../../database/sealing/key-keeper.js";
 import { closeServer, listen } from "../listener.js";
 import type { Logger } from "../logging.js";
@@ -25,7 +26,7 @@ import type { PageGuard, RequestSource } from "../page-guard.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import type { Drain } from "../composition/drain.js";
 import type { Gate } from "../security/gate.js";
-import { throughGate } from "./admin-gate.js";
+import { OPEN_PAGES, throughGate } from "./admin-gate.js";
 import { answerDrain } from "./drain-pages.js";
 import type { SecretKeeper } from "../security/secret-keeper.js";
 import { answerSecret } from "./secret-pages.js";
@@ -85,6 +86,7 @@ const STOP_GRACE_MS = 1_000;
 
 export function createAdminServer(options: AdminServerOptions): AdminServer {
   const { clock, logger, metrics, pageGuard, illness, readiness, drain, status, load, topology } = options;
+  const strangers = new Strangers(CONNECTIONS_MAX);
   const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
     "/livez": () => {
       const why = illness();
@@ -107,7 +109,11 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     const refusal = PROBES.has(path) ? undefined : pageGuard.refusal(sourceOf(request));
     if (refusal !== undefined)
       return json(403, { error: { code: "AccessDeniedException", message: refusal } });
-    const serve = (): Promise<Page> => admittedPage(path, request);
+    const { socket } = request;
+    const serve = (): Promise<Page> => {
+      if (!OPEN_PAGES.has(path)) strangers.trust(socket);
+      return admittedPage(path, request);
+    };
     if (options.gate === undefined) return await serve();
     return await throughGate(
       options.gate,
@@ -163,8 +169,8 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     { requestTimeout: REQUEST_TIMEOUT_MS, headersTimeout: REQUEST_TIMEOUT_MS },
     (request, response) => void answer(request, response),
   );
-  const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1");
-  server.maxConnections = CONNECTIONS_MAX;
+  const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1", strangers);
+  strangers.watch(server);
 
   return {
     start: async (host, port) => ({

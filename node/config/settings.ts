@@ -237,12 +237,12 @@ export const settings = z.strictObject({
   httpConnectionsMax: count(10_000, {
     range: [1, 1_000_000],
     summary: "Maximum number of open connections to the DynamoDB endpoint",
-    cost: "Connections beyond the limit are closed at once. Each costs about 20 KB and an open file; if the open file limit is too low, the node allows fewer connections and logs how many.",
+    cost: "At the limit, one that has not authenticated makes room; if there is none, new ones are closed at once. Each costs about 20 KB and an open file; if the open file limit is too low, the node allows fewer connections and logs how many.",
   }),
   grpcConnectionsMax: count(4_000, {
     range: [1, 1_000_000],
     summary: "Maximum number of open connections to the gRPC port, including those of other nodes",
-    cost: "One eighth is reserved for other nodes: when the rest is in use, each new connection closes the oldest one without a call, or is refused if there is none. A client needs one connection, another node at most two.",
+    cost: "Those that have not authenticated give way first. One eighth is reserved for other nodes: when the rest is in use, each new connection closes the oldest one without a call, or is refused if there is none. A client needs one connection, another node at most two.",
   }),
   httpHeadersTimeoutMs: milliseconds(10_000, {
     range: [100, 300_000],

@@ -2,14 +2,18 @@
  * The connections to the gRPC port. When few places are left, the oldest connection without a call makes room for the next,
  * so that connections that only stay open lock nobody out. Clients' calls get no more than their part of the places: the
  * other nodes of the cluster find one however many calls clients leave open.
+ *
+ * Only connections that have authenticated can make places scarce. The others give way by themselves (W5).
  */
 import type { ServerHttp2Session, ServerHttp2Stream } from "node:http2";
+import type { Strangers } from "../../core/connections/strangers.js";
 
 /** One in so many places stays free of clients' calls. */
 const NEWCOMERS_PART = 8;
 
 export interface ConnectionsOptions {
   readonly connectionsMax: number;
+  readonly strangers: Strangers;
   /** Whether a member of the cluster has an open peer stream on the connection. */
   readonly isMembers: (session: ServerHttp2Session) => boolean;
 }
@@ -34,8 +38,10 @@ export class GrpcConnections {
   }
 
   add(session: ServerHttp2Session): void {
-    if (this.#connections.size >= this.#placesMax) this.#closeOne();
-    if (this.#connections.size >= this.#options.connectionsMax) return session.destroy();
+    if (this.#isCrowded()) {
+      this.#closeOne();
+      if (this.#connections.size >= this.#options.connectionsMax) return session.destroy();
+    }
     this.#connections.set(session, { clients: 0, peers: 0 });
     session.once("close", () => this.#connections.delete(session));
   }
@@ -45,7 +51,7 @@ export class GrpcConnections {
     const calls = this.#connections.get(stream.session as ServerHttp2Session);
     if (calls === undefined) return true;
     const isFirst = from === "clients" && calls.clients === 0;
-    if (isFirst && this.#clients >= this.#placesMax) return false;
+    if (isFirst && this.#clients >= this.#placesMax && this.#isCrowded()) return false;
     if (isFirst) this.#clients++;
     calls[from]++;
     stream.once("close", () => {
@@ -53,6 +59,10 @@ export class GrpcConnections {
       if (from === "clients" && calls.clients === 0) this.#clients--;
     });
     return true;
+  }
+
+  #isCrowded(): boolean {
+    return this.#options.strangers.trusted >= this.#placesMax;
   }
 
   /** The oldest without a call; where there is none, the oldest of a node that is no member. */

@@ -16,6 +16,7 @@ import {
   type ServerHttp2Stream,
 } from "node:http2";
 import type { Clock } from "../../core/clock.js";
+import { Strangers } from "../../core/connections/strangers.js";
 import { throttled } from "../../core/errors.js";
 import { OPERATION_ID_METADATA } from "../../proto/services.js";
 import { errorOfAttempt, type Attempt } from "../attempt.js";
@@ -32,6 +33,8 @@ export interface IntakeOptions {
   readonly receiveTimeoutMs: number;
   readonly sendTimeoutMs: number;
   readonly connectionsMax: number;
+  /** Whether a gate tells `strangers` which connections have authenticated. Otherwise all count as such. */
+  readonly hasGate: boolean;
   /** Whether a member of the cluster has an open peer stream on the connection from `remote` ("address:port"). */
   readonly isMember: (remote: string) => boolean;
 }
@@ -47,6 +50,7 @@ const PEER_FIRST_BYTES_MAX = 64 * 1024;
 const SWEEP_MS = 1_000;
 
 export class GrpcIntake {
+  readonly strangers: Strangers;
   readonly #options: IntakeOptions;
   readonly #connections: GrpcConnections;
   readonly #streams = new Set<WatchedStream>();
@@ -56,15 +60,19 @@ export class GrpcIntake {
     this.#options = options;
     const { connectionsMax, isMember } = options;
     const isMembers = (session: Http2Session): boolean => isMember(remoteOf(session));
-    this.#connections = new GrpcConnections({ connectionsMax, isMembers });
+    // One more than are kept: the one for which another makes room.
+    this.strangers = new Strangers(connectionsMax + 1);
+    this.#connections = new GrpcConnections({ connectionsMax, isMembers, strangers: this.strangers });
   }
 
   /** Begins to watch a server that has just begun to listen. */
   start(server: Server): void {
     for (const http2Server of http2ServersOf(server)) {
-      // One more than are kept: the one for which another makes room.
-      http2Server.maxConnections = this.#options.connectionsMax + 1;
-      http2Server.on("session", (session) => this.#connections.add(session));
+      this.strangers.watch(http2Server);
+      http2Server.on("session", (session) => {
+        this.#connections.add(session);
+        if (!this.#options.hasGate && !session.destroyed) this.strangers.trust(session.socket);
+      });
       http2Server.on("stream", (stream, headers) => this.#watch(stream, headers));
     }
     const { clock, receiveTimeoutMs, sendTimeoutMs } = this.#options;
@@ -85,6 +93,8 @@ export class GrpcIntake {
     const { ":path": path = "" } = headers;
     const attempt = attemptOf(path, headers);
     const from = path.startsWith(PEER_PATHS) ? "peers" : "clients";
+    // Without TLS, nodes have no certificate to show.
+    if (from === "peers" && stream.session?.encrypted === false) this.strangers.trust(stream.session.socket);
     if (!this.#connections.begin(stream, from)) return refuse(stream, attempt, "open connections");
     const watched = new WatchedStream(stream, { kind: kindOf(path), attempt }, this.#options);
     this.#streams.add(watched);

@@ -84,8 +84,10 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     start: async () => {
       const bound = await bind(server, options);
       // Still in the turn of the event loop in which the port was bound, so no connection has been accepted.
-      const { tls } = options;
-      if (tls !== undefined) acceptors = http2ServersOf(server).map((one) => new TlsAcceptor(one, tls, "h2"));
+      const { tls, intake } = options;
+      if (tls !== undefined)
+        acceptors = http2ServersOf(server).map((one) => new TlsAcceptor(one, tls, "h2", intake?.strangers));
+      intake?.start(server);
       return bound;
     },
     // Whoever stops the server hears of a failure; a drain alone has nobody to tell.
@@ -100,7 +102,6 @@ function bind(server: Server, options: GrpcServerOptions): Promise<{ port: numbe
   return new Promise((resolve, reject) => {
     server.bindAsync(address, ServerCredentials.createInsecure(), (error, bound) => {
       if (!error) {
-        options.intake?.start(server);
         resolve({ port: bound });
         return;
       }

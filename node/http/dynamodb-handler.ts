@@ -10,6 +10,7 @@ import type { IamApi } from "../../access/iam/iam-api.js";
 import { UNVERIFIED_SCOPE } from "../../access/signatures/client-scope.js";
 import { requireSignature } from "../../access/signatures/signature-presence.js";
 import type { Clock } from "../../core/clock.js";
+import type { Strangers } from "../../core/connections/strangers.js";
 import { CoveyError, throttled } from "../../core/errors.js";
 import type { TracePart } from "../../core/request-trace.js";
 import type { Database, RequestContext } from "../../database/database.js";
@@ -50,6 +51,7 @@ export interface HandlerOptions {
   readonly limits: HttpLimits;
   /** What requests and answers are taken from. */
   readonly memory: MemoryAccount;
+  readonly strangers: Strangers;
   readonly authentication: Authentication;
   /** Required with `verify` and `warn`. */
   readonly gate?: Gate | undefined;
@@ -151,12 +153,13 @@ export class DynamoDbHandler {
   }
 
   #postFrom(request: IncomingMessage, headers: RequestHeaders): Promise<Reply | undefined> {
-    const { requestBytesMax } = this.#options.limits;
+    const { limits, strangers } = this.#options;
     return this.post({
       headers,
       url: request.url ?? "/",
       connection: request.socket,
-      readBody: (memory) => readBody(request, headers.contentLength, requestBytesMax, memory),
+      readBody: (memory) =>
+        readBody(request, headers.contentLength, limits.requestBytesMax, { memory, strangers }),
     });
   }
 
@@ -176,7 +179,7 @@ export class DynamoDbHandler {
       trace: this.#options.tracer?.begin(target?.operation ?? "unknown", requestId, headers.traceparent),
     };
     const recorder = target?.recorder ?? this.#targets.unknown;
-    const { memory, gate } = this.#options;
+    const { memory, gate, strangers } = this.#options;
     let bytesTaken = 0;
     let bytesUnpacked = 0;
     let heldBytes = 0;
@@ -193,6 +196,7 @@ export class DynamoDbHandler {
       let body = read instanceof Promise ? await read : read;
       bytesTaken = body.length;
       exchange.pass = head && gate.admit(head, claim, body);
+      strangers.trust(post.connection);
       if (headers.contentEncoding !== undefined) {
         const plain = await decodeBody(body, headers.contentEncoding, requestBytesMax, memory.unpacked);
         if (plain !== body) bytesUnpacked = plain.length;
@@ -342,11 +346,12 @@ export class DynamoDbHandler {
   }
 
   async #localNodes(request: IncomingMessage, headers: RequestHeaders, requestId: string): Promise<Answer> {
-    const { gate, liveNodes } = this.#options;
+    const { gate, strangers, liveNodes } = this.#options;
     const { method = "", url = "", rawHeaders, socket: connection } = request;
     try {
       const head = { method, url, rawHeaders, services: DYNAMODB, connection, name: url, requestId };
       gate?.admit(head, await gate.check(head), NO_BODY);
+      strangers.trust(connection);
       return text(200, "application/json", JSON.stringify(liveNodes()));
     } catch (thrown) {
       const error = thrown instanceof CoveyError ? thrown : this.#bug(requestId, headers, thrown);

@@ -3,6 +3,7 @@
  * keep slow, idle and too many connections away. What a request means is `dynamodb-handler.ts`'s.
  */
 import { createServer, type Server } from "node:http";
+import { Strangers } from "../../core/connections/strangers.js";
 import { closeServer, listen } from "../listener.js";
 import { figuresOf } from "../metrics/figures.js";
 import type { Metrics } from "../metrics/metrics.js";
@@ -12,7 +13,7 @@ import { answerUnreadableRequests } from "./unreadable-request.js";
 import type { NodeTls } from "../tls/node-tls.js";
 import { TlsAcceptor } from "../tls/tls-acceptor.js";
 
-export interface DynamoDbServerOptions extends Omit<HandlerOptions, "metrics"> {
+export interface DynamoDbServerOptions extends Omit<HandlerOptions, "metrics" | "strangers"> {
   readonly metrics: Metrics;
   /** Absent: plaintext. */
   readonly tls?: NodeTls | undefined;
@@ -30,7 +31,11 @@ export interface DynamoDbServer {
 
 export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbServer {
   const { clock, limits, metrics } = options;
-  const handler = new DynamoDbHandler({ ...options, metrics: metrics.requests });
+  // A signature can be verified only when its body is complete (W6).
+  const unverifiedBytesMax =
+    options.authentication === "verify" ? options.memory.requests.bytesMax / 2 : Infinity;
+  const strangers = new Strangers(limits.httpConnectionsMax, unverifiedBytesMax);
+  const handler = new DynamoDbHandler({ ...options, strangers, metrics: metrics.requests });
   const server = createServer(
     {
       headersTimeout: limits.httpHeadersTimeoutMs,
@@ -43,9 +48,9 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
   );
   answerUnreadableRequests(server);
   let handedOver = 0;
-  const fastPath = FastPath.before(server, { handler, clock, limits }, () => handedOver++);
-  const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1");
-  server.maxConnections = limits.httpConnectionsMax;
+  const fastPath = FastPath.before(server, { handler, strangers, clock, limits }, () => handedOver++);
+  const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1", strangers);
+  strangers.watch(server);
   registerFigures(metrics, server, handler, () => handedOver);
 
   return {

@@ -3,10 +3,13 @@
  * all of it before it reads gets to see the answer; one that goes on after that is cut off.
  */
 import type { IncomingMessage } from "node:http";
+import type { Strangers } from "../../core/connections/strangers.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 
 /** How much is read before the connection is cut, as a multiple of the bound. */
 const DISCARDED_FACTOR = 4;
+/** So many pieces are joined into one: each takes some 200 bytes that are not counted, even if it holds only one. */
+const PIECES_MAX = 256;
 
 const NO_BYTES = Buffer.alloc(0);
 
@@ -36,7 +39,7 @@ export function readBody(
   request: IncomingMessage,
   declaredBytes: number | undefined,
   bytesMax: number,
-  memory: MemoryShare,
+  { memory, strangers }: { readonly memory: MemoryShare; readonly strangers: Strangers },
 ): Promise<Buffer> {
   // It may have waited at the gate.
   if (request.destroyed) return Promise.reject(new RequestAborted());
@@ -45,7 +48,9 @@ export function readBody(
       reject(new RequestTooLarge(bytesMax));
       return;
     }
+    const { socket } = request;
     const chunks: Buffer[] = [];
+    let chunksJoined = 0;
     let bytesSeen = 0;
     let bytesTaken = 0;
     /** Why the body is thrown away. */
@@ -56,6 +61,7 @@ export function readBody(
       refusal = why;
       chunks.length = 0;
       memory.release(bytesTaken);
+      strangers.hold(socket, -bytesTaken);
       bytesTaken = 0;
     };
 
@@ -77,9 +83,13 @@ export function readBody(
       }
       bytesTaken += chunk.length;
       chunks.push(chunk);
+      if (chunks.length - chunksJoined === PIECES_MAX)
+        chunks.push(Buffer.concat(chunks.splice(chunksJoined++)));
+      strangers.hold(socket, chunk.length);
     });
     request.on("end", () => {
       complete = true;
+      strangers.hold(socket, -bytesTaken);
       if (refusal) reject(refusal);
       else resolve(chunks.length === 1 ? chunks[0]! : chunks.length === 0 ? NO_BYTES : Buffer.concat(chunks));
     });

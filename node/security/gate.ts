@@ -11,6 +11,7 @@ import { FailureCounts } from "../../access/signatures/failure-counts.js";
 import { identitiesUnavailable, SharedRefresh } from "../../access/signatures/shared-refresh.js";
 import { Verifier, type Claim, type SignedHead } from "../../access/signatures/verifier.js";
 import type { Clock } from "../../core/clock.js";
+import type { ConnectionEnds } from "../../core/connections/strangers.js";
 import { CoveyError, isPassing, type ErrorCode } from "../../core/errors.js";
 import type { Logger } from "../logging.js";
 import { unrecognized, type Change, type Pass } from "./pass.js";
@@ -29,8 +30,7 @@ export interface GateOptions {
 }
 
 /** A socket will do. The same object for all requests on it. */
-export interface Connection {
-  readonly remoteAddress?: string | undefined;
+export interface Connection extends ConnectionEnds {
   readonly encrypted?: boolean | undefined;
 }
 

@@ -11,6 +11,7 @@ import {
 } from "@grpc/grpc-js";
 import type { ServerHttp2Stream } from "node:http2";
 import type { Clock } from "../../core/clock.js";
+import type { Strangers } from "../../core/connections/strangers.js";
 import { CoveyError } from "../../core/errors.js";
 import {
   clusterService,
@@ -77,6 +78,8 @@ export function onPassEnd(call: { readonly metadata: Metadata }, end: () => void
 
 export interface GrpcGateOptions {
   readonly gate: Gate;
+  /** Told of each connection on which a call is let in. */
+  readonly strangers: Strangers;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -157,7 +160,7 @@ class GatedCall {
   }
 
   async #admit(metadata: Metadata): Promise<Pass> {
-    const { gate } = this.#options;
+    const { gate, strangers } = this.#options;
     const rawHeaders = ["host", this.#call.getHost()];
     for (const [name, values] of Object.entries(metadata.toJSON()))
       if (name !== "host") rawHeaders.push(name, values.join(","));
@@ -172,6 +175,7 @@ class GatedCall {
       name: this.#name,
     };
     const pass = gate.admit(request, await gate.check(request), NO_BODY);
+    strangers.trust(connection);
     const rule = RULES.get(this.#path);
     if (rule === undefined) throw new CoveyError("AccessDeniedException", `nobody may call ${this.#path}`);
     if (rule.action !== undefined) pass.authorize?.({ action: rule.action, resource: "*" });
@@ -220,7 +224,9 @@ const connections = new WeakMap<Connection, Connection>();
 
 /** A copy, made once: the socket of an HTTP/2 session throws when it is read after the session has ended. */
 function connectionOf(socket: Connection): Connection {
-  if (!connections.has(socket))
-    connections.set(socket, { remoteAddress: socket.remoteAddress, encrypted: socket.encrypted });
+  if (!connections.has(socket)) {
+    const { localAddress, remoteAddress, remotePort, encrypted } = socket;
+    connections.set(socket, { localAddress, remoteAddress, remotePort, encrypted });
+  }
   return connections.get(socket)!;
 }

@@ -1,10 +1,11 @@
 /**
  * Puts TLS in front of a plain HTTP/1.1 or HTTP/2 server. The server still listens and counts connections, but its handlers
- * get a socket only after the handshake. Until then the socket is watched here (C6): the TLS servers of Node.js would neither
- * make room for new connections nor close unfinished handshakes when they stop.
+ * get a socket only after the handshake. Until then the socket is watched here (C6): the TLS servers of Node.js would not
+ * close unfinished handshakes when they stop.
  */
 import type { Server, Socket } from "node:net";
 import { createSecureContext, createServer, type TLSSocket } from "node:tls";
+import { connectionKey, type Strangers } from "../../core/connections/strangers.js";
 import { ANY_NODE_NAME } from "../../access/tls/authority.js";
 import { describeCertificate, type IssuedCertificate } from "../../access/tls/node-certificates.js";
 import type { NodeTls } from "./node-tls.js";
@@ -12,8 +13,6 @@ import type { KeyPair } from "./operator-certificate.js";
 
 /** The first byte of every TLS connection. */
 const HANDSHAKE_RECORD = 0x16;
-/** One in so many places stays free as long as an unfinished handshake can make room. */
-const NEWCOMERS_PART = 16;
 /** Anyone can cause a refusal, so they are logged at most this often. */
 const REFUSAL_LOG_MS = 1_000;
 
@@ -35,19 +34,18 @@ interface Handshake {
 }
 
 export class TlsAcceptor {
-  readonly #server: Server;
+  readonly #strangers: Strangers | undefined;
   readonly #tls: NodeTls;
   readonly #protocol: Protocol;
   readonly #handOver: (socket: TLSSocket) => void;
-  /** By `addressesOf`, oldest first. */
+  /** By `connectionKey`, oldest first. */
   readonly #handshakes = new Map<string, Handshake>();
-  #connections = 0;
   #terminator: { own: IssuedCertificate; operator: KeyPair | undefined; server: Server } | undefined;
   #refusalLoggedMs = -Infinity;
 
   /** Takes over the `connection` listeners that `server` has now. It must not have accepted a connection yet. */
-  constructor(server: Server, tls: NodeTls, protocol: Protocol) {
-    this.#server = server;
+  constructor(server: Server, tls: NodeTls, protocol: Protocol, strangers?: Strangers) {
+    this.#strangers = strangers;
     this.#tls = tls;
     this.#protocol = protocol;
     const listeners = server.listeners("connection");
@@ -64,28 +62,16 @@ export class TlsAcceptor {
   #accept(socket: Socket): void {
     // The client has already reset the connection.
     if (socket.remotePort === undefined) return void socket.destroy();
-    const key = addressesOf(socket);
-    this.#connections++;
-    this.#makeRoom();
+    const key = connectionKey(socket);
     const cancelTimeout = this.#tls.clock.after(this.#tls.handshakeTimeoutMs, () => socket.destroy());
     this.#handshakes.set(key, { socket, cancelTimeout });
     // `close` follows, and nobody is left to tell.
     socket.on("error", () => undefined);
     socket.once("close", () => {
-      this.#connections--;
       cancelTimeout();
       if (this.#handshakes.get(key)?.socket === socket) this.#handshakes.delete(key);
     });
     socket.once("readable", () => this.#begin(socket));
-  }
-
-  #makeRoom(): void {
-    const { maxConnections = Infinity } = this.#server;
-    const [oldest] = this.#handshakes;
-    if (oldest === undefined || this.#connections <= maxConnections * (1 - 1 / NEWCOMERS_PART)) return;
-    const [key, { socket }] = oldest;
-    this.#handshakes.delete(key);
-    socket.destroy();
   }
 
   #begin(socket: Socket): void {
@@ -138,12 +124,15 @@ export class TlsAcceptor {
         socket,
         `${describeCertificate(foreign)} is not trusted: ${socket.authorizationError}`,
       );
-    const key = addressesOf(socket);
+    const key = connectionKey(socket);
     const handshake = this.#handshakes.get(key);
     const lacksHttp2 = this.#protocol === "h2" && socket.alpnProtocol !== "h2";
     if (handshake === undefined || foreign !== undefined || lacksHttp2) return void socket.destroy();
     handshake.cancelTimeout();
     this.#handshakes.delete(key);
+    this.#strangers?.wrap(socket);
+    // Node.js calls a resumed TLS 1.3 session authorized even if it never had a certificate.
+    if (socket.authorized && socket.getPeerCertificate().raw !== undefined) this.#strangers?.trust(socket);
     this.#handOver(socket);
   }
 
@@ -153,9 +142,4 @@ export class TlsAcceptor {
     this.#refusalLoggedMs = nowMs;
     this.#tls.logger.warn({ remoteAddress, reason }, "connection refused");
   }
-}
-
-/** The same for a TCP socket and the TLS socket around it. */
-function addressesOf({ localAddress, remoteAddress, remotePort }: Socket): string {
-  return `${localAddress} ${remoteAddress} ${remotePort}`;
 }

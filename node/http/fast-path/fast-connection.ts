@@ -9,6 +9,7 @@
  */
 import type { Socket } from "node:net";
 import type { Clock } from "../../../core/clock.js";
+import type { Strangers } from "../../../core/connections/strangers.js";
 import type { DynamoDbHandler } from "../dynamodb-handler.js";
 import type { HttpLimits } from "../limits.js";
 import { INCOMPLETE, OTHER, readHead, type RequestHead } from "./request-head.js";
@@ -16,6 +17,7 @@ import { closesConnection, writeAnswer, type Reply } from "../response.js";
 
 export interface FastPathOptions {
   readonly handler: DynamoDbHandler;
+  readonly strangers: Strangers;
   readonly clock: Clock;
   readonly limits: HttpLimits;
   /** Gives a socket, with what was read of it put back and paused, to `node:http`. */
@@ -61,11 +63,6 @@ export class FastConnection {
     socket.on("drain", this.#onDrain);
     socket.on("error", this.#onError);
     socket.on("close", this.#onClose);
-  }
-
-  /** Nothing has come on it yet. */
-  get isSilent(): boolean {
-    return !this.#answered && !this.#busy && this.#bytes.length === 0;
   }
 
   /** Closes the connection when nothing has come on it for too long. */
@@ -130,6 +127,7 @@ export class FastConnection {
     if (!memory.fits(more)) return false;
     memory.take(more);
     this.#bytesTaken = bytes;
+    this.#options.strangers.hold(this.#socket, more);
     return true;
   }
 
@@ -137,6 +135,7 @@ export class FastConnection {
   #release(): void {
     this.#head = undefined;
     this.#options.handler.memory.requests.release(this.#bytesTaken);
+    this.#options.strangers.hold(this.#socket, -this.#bytesTaken);
     this.#bytesTaken = 0;
   }
 

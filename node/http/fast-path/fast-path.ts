@@ -6,9 +6,6 @@ import type { Server } from "node:http";
 import type { Socket } from "node:net";
 import { FastConnection, type FastPathOptions } from "./fast-connection.js";
 
-/** Of the connections allowed, the part that stays free for newcomers as long as some connection has never said anything. */
-const NEWCOMERS_PART = 8;
-
 export class FastPath {
   readonly #options: FastPathOptions;
   readonly #connections = new Set<FastConnection>();
@@ -55,18 +52,6 @@ export class FastPath {
   #add(socket: Socket): void {
     const left = (connection: FastConnection): void => void this.#connections.delete(connection);
     this.#connections.add(new FastConnection(socket, this.#options, left));
-    const { httpConnectionsMax } = this.#options.limits;
-    if (this.#connections.size > httpConnectionsMax - Math.floor(httpConnectionsMax / NEWCOMERS_PART))
-      this.#closeSilent();
-  }
-
-  /** The oldest connection on which nothing ever came: a client that means to ask something does so at once. */
-  #closeSilent(): void {
-    for (const connection of this.#connections) {
-      if (!connection.isSilent) continue;
-      this.#connections.delete(connection);
-      return connection.close();
-    }
   }
 
   #sweepRegularly(): void {

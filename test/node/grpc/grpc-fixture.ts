@@ -10,6 +10,7 @@ import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { createGrpcServer, type GrpcServer, type GrpcServerOptions } from "../../../node/grpc/grpc-server.js";
 import type { OperationRunnerOptions } from "../../../node/grpc/operation-runner.js";
 import { PipelineHandler } from "../../../node/grpc/pipeline-service.js";
+import { gateInterceptor, type GrpcGateOptions } from "../../../node/security/grpc-gate.js";
 import type { covey } from "../../../proto/generated/covey.js";
 import { pipelineMethod, type Method } from "../../../proto/services.js";
 import { FakeDatabase, runnerFor } from "./fake-database.js";
@@ -78,7 +79,8 @@ export async function startFixture(
     operations?: string[];
     /** Default: none, as of a node without a cluster. */
     topology?: TopologyAdmin;
-    gate?: GrpcServerOptions["gate"];
+    gate?: Omit<GrpcGateOptions, "strangers">;
+    tls?: GrpcServerOptions["tls"];
     /** Beside those of a node. */
     services?: GrpcServerOptions["services"];
   } = {},
@@ -90,6 +92,16 @@ export async function startFixture(
   const { callsInFlightMax = 1024, shutdownGraceMs = 5_000 } = options;
   const memory = new MemoryAccount(options.memoryBytesMax ?? 512 * 1024 * 1024);
   const pipeline = new PipelineHandler({ runner, cluster, clock, memory, callsInFlightMax });
+  const intake = new GrpcIntake({
+    clock,
+    memory: memory.messages,
+    receiveTimeoutMs: 5_000,
+    sendTimeoutMs: 5_000,
+    connectionsMax: 100,
+    hasGate: options.gate !== undefined,
+    isMember: () => false,
+    ...options.intake,
+  });
   const server = createGrpcServer({
     host: "127.0.0.1",
     port: 0,
@@ -98,16 +110,9 @@ export async function startFixture(
       createClusterService(cluster, () => options.topology),
       ...(options.services ?? []),
     ],
-    gate: options.gate,
-    intake: new GrpcIntake({
-      clock,
-      memory: memory.messages,
-      receiveTimeoutMs: 5_000,
-      sendTimeoutMs: 5_000,
-      connectionsMax: 100,
-      isMember: () => false,
-      ...options.intake,
-    }),
+    gate: options.gate && gateInterceptor({ ...options.gate, strangers: intake.strangers }),
+    tls: options.tls,
+    intake,
     clock,
     shutdownGraceMs,
   });

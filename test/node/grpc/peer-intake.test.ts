@@ -32,6 +32,7 @@ async function startNode(
       receiveTimeoutMs: 60_000,
       sendTimeoutMs: 60_000,
       connectionsMax,
+      hasGate: false,
       isMember: (remote) => members.has(transport.peerFrom(remote) ?? ""),
     });
   const node = await PeerNode.start(nodeId, { intake });

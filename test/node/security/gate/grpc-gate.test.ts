@@ -5,7 +5,6 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { errorFromStatus, UnknownOutcomeError } from "../../../../client/errors.js";
 import { CoveyClient, type CredentialsSource } from "../../../../client/index.js";
 import type { SigningOptions } from "../../../../core/signature.js";
-import { gateInterceptor } from "../../../../node/security/grpc-gate.js";
 import { clusterService, databaseService, OPERATION_ID_METADATA } from "../../../../proto/services.js";
 import { nodeView, startFixture, type Fixture } from "../../grpc/grpc-fixture.js";
 import { TestGate } from "./test-gate.js";
@@ -20,7 +19,7 @@ beforeEach(async () => {
   const unlisted = { definition: { Method: UNLISTED }, implementation: {} };
   fixture = await startFixture({
     nodeId: "n",
-    gate: gateInterceptor(world),
+    gate: world,
     services: [unlisted],
     shutdownGraceMs: 10,
   });
