@@ -36,7 +36,8 @@ export async function throughGate<Page extends { readonly status: number }>(
   }
   if (isRead || path.endsWith("/plan")) return await serve();
   // These bodies are known to hold no secrets.
-  const isLogged = action === "covey:ChangeTopology" || path.startsWith("/keys/");
+  const isLogged =
+    action === "covey:ChangeTopology" || action === "covey:RecoverUnsafely" || path.startsWith("/keys/");
   const parameters = isLogged
     ? { body: body.toString().replace(/\s+/g, " ").slice(0, BODY_LENGTH_MAX) }
     : undefined;
@@ -52,6 +53,7 @@ export async function throughGate<Page extends { readonly status: number }>(
 
 function actionOf(path: string, isRead: boolean): string {
   if (/^\/(secret|keys)(\/|$)/.test(path)) return "covey:ManageKeys";
+  if (path.startsWith("/topology/recovery/")) return "covey:RecoverUnsafely";
   if (/^\/(status|load|topology|drain|undrain)(\/|$)/.test(path))
     return isRead ? "covey:Read" : "covey:ChangeTopology";
   return "covey:Administer";

@@ -35,6 +35,7 @@ interface Rule {
 const READ: Rule = { action: "covey:Read" };
 const PLAN: Rule = { action: "covey:ChangeTopology" };
 const CHANGE: Rule = { ...PLAN, isChange: true };
+const RECOVER: Rule = { action: "covey:RecoverUnsafely" };
 
 const RULES: ReadonlyMap<string, Rule> = new Map([
   // Their operations declare what they need.
@@ -44,10 +45,10 @@ const RULES: ReadonlyMap<string, Rule> = new Map([
   [clusterService.GetStatus.path, READ],
   [clusterService.GetTopologyProgress.path, READ],
   [clusterService.PlanTopology.path, PLAN],
-  [clusterService.PlanUnsafeRecovery.path, PLAN],
+  [clusterService.PlanUnsafeRecovery.path, RECOVER],
   [clusterService.CommitTopology.path, CHANGE],
   [clusterService.CancelTopology.path, CHANGE],
-  [clusterService.CommitUnsafeRecovery.path, CHANGE],
+  [clusterService.CommitUnsafeRecovery.path, { ...RECOVER, isChange: true }],
 ]);
 
 /** Nodes identify themselves by their certificates (C2). */

@@ -90,12 +90,16 @@ it("gives a principal without rights only the routes and an empty pipeline", asy
   expect(allowed).toEqual(["Pipeline", "GetTopology"]);
 });
 
-it("lets covey:Read read, covey:ChangeTopology do the rest, and records changes", async () => {
-  for (const action of ["Read", "ChangeTopology"]) {
+it("has one action each for reads, changes and unsafe recovery, and records changes", async () => {
+  for (const [action, methods] of Object.entries({
+    Read: /^Get/,
+    ChangeTopology: /Topology$/,
+    RecoverUnsafely: /Recovery$/,
+  })) {
     const credentials = world.user("operator", `covey:${action}`);
     for (const [name, { path }] of Object.entries(clusterService)) {
       const isAllowed = (await call(path, signed(path, { credentials }))) !== "AccessDeniedException";
-      expect(isAllowed, name).toBe(name === "GetTopology" || name.startsWith("Get") === (action === "Read"));
+      expect(isAllowed, name).toBe(name === "GetTopology" || methods.test(name));
     }
   }
   const changes = world.events.filter(({ errorCode }) => errorCode !== "AccessDeniedException");
