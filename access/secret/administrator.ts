@@ -6,7 +6,8 @@ export function administratorKey(secret: ClusterSecret): {
   readonly secretAccessKey: string;
 } {
   return {
-    accessKeyId: `AKIA${secret.fingerprint.toUpperCase()}`,
+    // Not the fingerprint, which is in every certificate: a known id gets a request's body read.
+    accessKeyId: `AKIA${secret.key("administrator id").toString("hex", 0, 8).toUpperCase()}`,
     // 40 characters, like those of AWS.
     secretAccessKey: secret.key("administrator").toString("base64", 0, 30),
   };

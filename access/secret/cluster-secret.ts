@@ -12,7 +12,7 @@ export const FINGERPRINT_BYTES = 8;
 const SECRET_LINE = /^[A-Za-z0-9+/]{43}=$/;
 
 /** What a derived key is for. */
-export type KeyLabel = "gossip" | "authority" | "wrap" | "session" | "administrator";
+export type KeyLabel = "gossip" | "authority" | "wrap" | "session" | "administrator" | "administrator id";
 
 export class ClusterSecret {
   /** Names the secret without revealing it: 16 hex digits. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { administratorKey } from "../../../access/secret/administrator.js";
 import { ClusterSecret, parseSecrets } from "../../../access/secret/cluster-secret.js";
 import { ClusterSecrets, sealerOf } from "../../../access/secret/cluster-secrets.js";
 import { readSecrets } from "../../../access/secret/secret-source.js";
@@ -59,4 +60,10 @@ describe("cluster secrets", () => {
       expect(secrets.open("wrap", sealed.subarray(0, i), "owner")).toBeUndefined();
     }
   });
+});
+
+it("does not give the administrator's access key id away with the fingerprint", () => {
+  const { accessKeyId } = administratorKey(OLD);
+  expect(accessKeyId).toMatch(/^AKIA[0-9A-F]{16}$/);
+  expect(accessKeyId.toLowerCase()).not.toContain(OLD.fingerprint);
 });
