@@ -2,8 +2,15 @@
  * Opening and closing of the TCP listeners of a node's HTTP servers: one place that turns what the operating system says
  * into one clear line, and one place that ends a server without cutting off answers or waiting for ever.
  */
-import type { Server } from "node:http";
-import type { AddressInfo } from "node:net";
+import {
+  createServer,
+  ServerResponse,
+  type IncomingMessage,
+  type RequestListener,
+  type Server,
+  type ServerOptions,
+} from "node:http";
+import type { AddressInfo, Socket } from "node:net";
 import type { Clock } from "../core/clock.js";
 import { StartError } from "../core/start-error.js";
 
@@ -14,6 +21,29 @@ export interface ListenAddress {
   /** What listens there, and the setting that moves it, for the message: "the DynamoDB endpoint", "--http-port". */
   readonly purpose: string;
   readonly flag: string;
+}
+
+const UNANSWERED_MAX = 32;
+const unanswered = new WeakMap<Socket, number>();
+
+/** Counts here, not in a listener, because `node:http` answers some requests by itself. */
+class CountedResponse<Request extends IncomingMessage> extends ServerResponse<Request> {
+  // `node:http` passes more arguments than its types say.
+  constructor(...parameters: [Request]) {
+    super(...parameters);
+    const [{ socket }] = parameters;
+    const count = (unanswered.get(socket) ?? 0) + 1;
+    unanswered.set(socket, count);
+    if (count > UNANSWERED_MAX) socket.destroy();
+    else this.on("finish", () => unanswered.set(socket, unanswered.get(socket)! - 1));
+  }
+}
+
+/** A server that closes a connection with too many pipelined requests (W7). `node:http` would start them all at once. */
+export function createHttpServer(options: ServerOptions, handle: RequestListener): Server {
+  return createServer({ ...options, ServerResponse: CountedResponse }, (request, response) => {
+    if (!request.socket.destroyed) handle(request, response);
+  });
 }
 
 /** Resolves to the port bound. Rejects with StartError when the address cannot be had. */

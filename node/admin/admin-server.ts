@@ -15,13 +15,14 @@
  * Web pages have no access (page-guard.ts). `/livez` and `/readyz` are for everyone: probes may use any host name, a refused
  * one would end a healthy node, and they tell nothing of the data.
  */
-import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Clock } from "../../core/clock.js";
 import { Strangers } from "../../core/connections/strangers.js";
 import type { KeyKeeper } from "../../database/sealing/key-keeper.js";
-import { closeServer, listen } from "../listener.js";
+import { closeServer, createHttpServer, listen } from "../listener.js";
 import type { Logger } from "../logging.js";
 import type { Metrics } from "../metrics/metrics.js";
+import { sharedScrape } from "../metrics/shared-scrape.js";
 import type { PageGuard, RequestSource } from "../page-guard.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import type { Drain } from "../composition/drain.js";
@@ -74,7 +75,7 @@ export interface AdminServer {
 interface Page {
   readonly status: number;
   readonly contentType: string;
-  readonly body: string;
+  readonly body: string | Buffer;
   readonly allow?: string | undefined;
 }
 
@@ -87,6 +88,7 @@ const STOP_GRACE_MS = 1_000;
 export function createAdminServer(options: AdminServerOptions): AdminServer {
   const { clock, logger, metrics, pageGuard, illness, readiness, drain, status, load, topology } = options;
   const strangers = new Strangers(CONNECTIONS_MAX);
+  const scrape = sharedScrape(metrics.registry, clock);
   const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
     "/livez": () => {
       const why = illness();
@@ -99,7 +101,7 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     "/metrics": async () => ({
       status: 200,
       contentType: metrics.registry.contentType,
-      body: await metrics.registry.metrics(),
+      body: await scrape(),
     }),
     "/status": () => json(200, status()),
     "/load": async () => json(200, await load()),
@@ -165,7 +167,7 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     response.end(page.body);
   };
 
-  const server = createServer(
+  const server = createHttpServer(
     { requestTimeout: REQUEST_TIMEOUT_MS, headersTimeout: REQUEST_TIMEOUT_MS },
     (request, response) => void answer(request, response),
   );

@@ -1,10 +1,9 @@
 /** What `covey sink` tells its operator: log lines, and figures for Prometheus. */
-import { createServer } from "node:http";
 import { Registry } from "prom-client";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { SinkFigures } from "../../sinks/index.js";
-import { listen } from "../listener.js";
+import { createHttpServer, listen } from "../listener.js";
 import type { Logger } from "../logging.js";
 import { figuresOf } from "../metrics/figures.js";
 
@@ -74,7 +73,7 @@ export async function serveSinkMetrics(
     "Age of the changes being delivered, in the shard that is furthest behind; 0 when all are delivered",
     () => figures().behindMs / 1_000,
   );
-  const server = createServer((request, response) => {
+  const server = createHttpServer({}, (request, response) => {
     if (request.url !== "/metrics") {
       response.writeHead(404).end();
       return;

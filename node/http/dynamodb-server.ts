@@ -2,9 +2,9 @@
  * The DynamoDB endpoint of a node: HTTP/1.1 on `node:http`, with a shorter way for what SDKs send (`fast-path.ts`). Bounds
  * keep slow, idle and too many connections away. What a request means is `dynamodb-handler.ts`'s.
  */
-import { createServer, type Server } from "node:http";
+import type { Server } from "node:http";
 import { Strangers } from "../../core/connections/strangers.js";
-import { closeServer, listen } from "../listener.js";
+import { closeServer, createHttpServer, listen } from "../listener.js";
 import { figuresOf } from "../metrics/figures.js";
 import type { Metrics } from "../metrics/metrics.js";
 import { DynamoDbHandler, type HandlerOptions } from "./dynamodb-handler.js";
@@ -36,7 +36,7 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
     options.authentication === "verify" ? options.memory.requests.bytesMax / 2 : Infinity;
   const strangers = new Strangers(limits.httpConnectionsMax, unverifiedBytesMax);
   const handler = new DynamoDbHandler({ ...options, strangers, metrics: metrics.requests });
-  const server = createServer(
+  const server = createHttpServer(
     {
       headersTimeout: limits.httpHeadersTimeoutMs,
       requestTimeout: limits.httpReceiveTimeoutMs,

@@ -9,7 +9,10 @@ import type { MemoryShare } from "../memory/memory-share.js";
 /** How much is read before the connection is cut, as a multiple of the bound. */
 const DISCARDED_FACTOR = 4;
 /** So many pieces are joined into one: each takes some 200 bytes that are not counted, even if it holds only one. */
-const PIECES_MAX = 256;
+const PIECES_JOINED = 256;
+/** Each piece costs CPU, too. A body may come in so many, and one more for every so many bytes (W7). */
+const PIECES_FREE = 8_192;
+const BYTES_PER_PIECE = 64;
 
 const NO_BYTES = Buffer.alloc(0);
 
@@ -51,6 +54,7 @@ export function readBody(
     const { socket } = request;
     const chunks: Buffer[] = [];
     let chunksJoined = 0;
+    let piecesSeen = 0;
     let bytesSeen = 0;
     let bytesTaken = 0;
     /** Why the body is thrown away. */
@@ -67,6 +71,7 @@ export function readBody(
 
     request.on("data", (chunk: Buffer) => {
       bytesSeen += chunk.length;
+      if (++piecesSeen > PIECES_FREE + bytesSeen / BYTES_PER_PIECE) return void request.destroy();
       if (refusal) {
         if (bytesSeen > bytesMax * DISCARDED_FACTOR) request.destroy();
         return;
@@ -83,7 +88,7 @@ export function readBody(
       }
       bytesTaken += chunk.length;
       chunks.push(chunk);
-      if (chunks.length - chunksJoined === PIECES_MAX)
+      if (chunks.length - chunksJoined === PIECES_JOINED)
         chunks.push(Buffer.concat(chunks.splice(chunksJoined++)));
       strangers.hold(socket, chunk.length);
     });

@@ -1,4 +1,4 @@
-/** Strangers give way on every port (W5, W6). */
+/** Strangers give way on every port (W5, W6), and cannot cause much work with few bytes (W7). */
 import { once } from "node:events";
 import { connect as connectHttp2, type ClientHttp2Session } from "node:http2";
 import { connect, type Socket } from "node:net";
@@ -7,10 +7,11 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { ClusterSecret } from "../../../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../../../access/secret/cluster-secrets.js";
 import { Sockets } from "../../../../gossip/sockets.js";
+import { createMetrics } from "../../../../node/metrics/metrics.js";
 import { clusterService } from "../../../../proto/services.js";
 import { startFixture } from "../../grpc/grpc-fixture.js";
 import { Endpoint, signedRequest } from "../../http/endpoint.js";
-import { rawRequest } from "../../http/raw-client.js";
+import { RawClient, rawRequest } from "../../http/raw-client.js";
 import { certificatesOf, tlsOf } from "../../tls/fixture.js";
 import { adminRequest, startAdmin } from "./admin-port.js";
 import { TestGate } from "./test-gate.js";
@@ -90,7 +91,7 @@ it.each([30_000, 100_000])("unfinished bodies of %i bytes leave memory for clien
   expect(await ask(client, " ")).toBe("200");
 });
 
-it("a body that comes byte by byte is not kept as one object per byte", async () => {
+it("a body that comes byte by byte is not kept as one object per byte, and is cut off if it goes on", async () => {
   const { port, database } = await startEndpoint({ authentication: "any", gate: undefined });
   const input = { numbers: Array.from({ length: 1_000 }, (_, i) => i) };
   const head = rawRequest("").toString().replace("content-length: 0", "transfer-encoding: chunked");
@@ -100,6 +101,7 @@ it("a body that comes byte by byte is not kept as one object per byte", async ()
   await ask(await open(port, {}), `${head}${chunks}0\r\n\r\n`);
   expect(database.calls).toMatchObject([{ input }]);
   expect(Math.max(...concat.mock.calls.map(([pieces]) => pieces.length))).toBeLessThan(500);
+  expect(await ask(await open(port, {}), `${head}${chunks.repeat(3)}0\r\n\r\n`)).toBe("closed");
 });
 
 it("the gRPC port keeps idle clients and nodes, but no stranger who resumes a TLS session", async () => {
@@ -145,4 +147,39 @@ it("gossip exchanges packets among idle connections", async () => {
   onTestFinished(() => sockets.stop());
   for (let i = 0; i < 70; i++) await open(port);
   expect(await sockets.exchange({ host, port }, Buffer.from("hi"), 60_000)).toEqual(Buffer.from("hi"));
+});
+
+it.each(["", "Expect: nothing\r\n"])(
+  "both HTTP ports close a connection that pipelines too much (%j)",
+  async (header) => {
+    for (const port of [await startAdmin(world), (await startEndpoint({ tls: undefined })).port]) {
+      const client = await RawClient.connect(port);
+      const request = `GET /livez HTTP/1.1\r\nHost: a\r\n${header}\r\n`;
+      for (const total of [32, 64]) {
+        client.write(request.repeat(32));
+        await expect.poll(() => client.unread().match(/HTTP\/1/g)?.length, PATIENT).toBe(total);
+      }
+      client.write(request.repeat(100));
+      await client.closed;
+      expect(client.unread().match(/HTTP\/1/g)!.length).toBeLessThan(100);
+    }
+  },
+);
+
+it("scrapes share a rendering, and the next waits for a rest", async () => {
+  const own = new TestGate();
+  const metrics = createMetrics({ processMetrics: false });
+  let renderings = 0;
+  metrics.registry.metrics = async () => {
+    own.clock.nowMs += 10;
+    return String(++renderings);
+  };
+  const client = await RawClient.connect(await startAdmin(own, { metrics }));
+  const request = "GET /metrics HTTP/1.1\r\nHost: a\r\n\r\n";
+  client.write(request.repeat(10));
+  for (let i = 0; i < 10; i++) expect((await client.answer()).text).toBe("1");
+  const after = vi.spyOn(own.clock, "after");
+  client.write(request);
+  expect((await client.answer()).text).toBe("2");
+  expect(after).toHaveBeenCalledWith(40, expect.any(Function));
 });

@@ -1,0 +1,26 @@
+/** Anyone may ask for metrics, and rendering them takes milliseconds. So scrapes share a rendering, and a rest follows each (W7). */
+import type { Registry } from "prom-client";
+import type { Clock } from "../../core/clock.js";
+
+/** As a multiple of the time that the rendering took. */
+const REST_FACTOR = 4;
+const REST_MS_MAX = 250;
+
+/** Returns a function that resolves to the text of a rendering that began after the call. */
+export function sharedScrape(registry: Pick<Registry, "metrics">, clock: Clock): () => Promise<Buffer> {
+  let next: Promise<Buffer> | undefined;
+  let restsUntilMs = -Infinity;
+
+  const render = async (): Promise<Buffer> => {
+    await new Promise<void>((resolve) => clock.atTurnEnd(resolve));
+    const restMs = restsUntilMs - clock.monotonicMs();
+    if (restMs > 0) await new Promise<void>((resolve) => clock.after(restMs, resolve));
+    next = undefined;
+    const startMs = clock.monotonicMs();
+    const text = Buffer.from(await registry.metrics());
+    const endMs = clock.monotonicMs();
+    restsUntilMs = endMs + Math.min(REST_FACTOR * (endMs - startMs), REST_MS_MAX);
+    return text;
+  };
+  return () => (next ??= render());
+}
