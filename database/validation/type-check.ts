@@ -18,6 +18,10 @@ const INTEGER_MAX: Readonly<Record<IntegerShape["javaType"], number>> = {
   Long: Number.MAX_SAFE_INTEGER,
 };
 
+/** Code that all operations share reads these. Where a shape lacks one, it is ignored, as the service ignores unknown members. */
+const SHARED_MEMBER =
+  /Expression|Filter$|^(Expected|ConditionalOperator|AttributeUpdates|AttributesToGet|KeyConditions)$/;
+
 /** Where a structure stands: the service words its errors differently for members and for elements of lists and maps. */
 type Place = "member" | "element";
 
@@ -77,13 +81,20 @@ function checkStructure(shape: StructureShape, value: unknown, place: Place, dee
     );
   }
   const members = value as Record<string, unknown>;
+  let checked = 0;
   for (const [name, member] of shape.members) {
     const found = members[name];
     if (found === undefined) continue;
+    checked++;
     if (found === null) members[name] = undefined;
     else if (member.kind === "integer") members[name] = integer(member, found);
     else check(member, found, "member", deep);
   }
+  const names = Object.keys(members);
+  if (names.length === checked) return;
+  for (const name of names)
+    if (!shape.members.some(([known]) => known === name) && SHARED_MEMBER.test(name))
+      members[name] = undefined;
 }
 
 function checkList(shape: ListShape, value: unknown, deep: boolean): void {
