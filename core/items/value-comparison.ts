@@ -8,15 +8,18 @@ import { compareNumbers } from "./decimal.js";
 const FIRST_SURROGATE = 0xd800;
 const AFTER_SURROGATES = 0xe000;
 
-/** True when both are values of one type and equal. Both must be canonical. */
-export function sameValue(a: AttributeValue, b: AttributeValue): boolean {
+/**
+ * True when both are values of one type and equal. Both must be canonical. To compare many values with one `b`, pass the
+ * same empty `sizes` each time: it keeps the number of members of the maps in `b`.
+ */
+export function sameValue(a: AttributeValue, b: AttributeValue, sizes?: Map<Item, number>): boolean {
   if (a.S !== undefined) return a.S === b.S;
   if (a.N !== undefined) return a.N === b.N;
   if (a.B !== undefined) return a.B === b.B;
   if (a.BOOL !== undefined) return a.BOOL === b.BOOL;
   if (a.NULL !== undefined) return b.NULL !== undefined;
-  if (a.M !== undefined) return b.M !== undefined && sameMap(a.M, b.M);
-  if (a.L !== undefined) return b.L !== undefined && sameList(a.L, b.L);
+  if (a.M !== undefined) return b.M !== undefined && sameMap(a.M, b.M, sizes);
+  if (a.L !== undefined) return b.L !== undefined && sameList(a.L, b.L, sizes);
   if (a.SS !== undefined) return b.SS !== undefined && sameSet(a.SS, b.SS);
   if (a.NS !== undefined) return b.NS !== undefined && sameSet(a.NS, b.NS);
   return b.BS !== undefined && sameSet(a.BS, b.BS);
@@ -50,23 +53,33 @@ function utf8Rank(unit: number): number {
   return unit >= FIRST_SURROGATE && unit < AFTER_SURROGATES ? unit + 0x10000 : unit;
 }
 
-function sameMap(a: Item, b: Item): boolean {
+function sameMap(a: Item, b: Item, sizes?: Map<Item, number>): boolean {
   let count = 0;
   for (const name in a) {
     const other = attributeOf(b, name);
-    if (other === undefined || !sameValue(a[name]!, other)) return false;
+    if (other === undefined || !sameValue(a[name]!, other, sizes)) return false;
     count++;
   }
-  return count === Object.keys(b).length;
+  const size = sizes?.get(b) ?? Object.keys(b).length;
+  sizes?.set(b, size);
+  return count === size;
 }
 
-function sameList(a: readonly AttributeValue[], b: readonly AttributeValue[]): boolean {
-  return a.length === b.length && a.every((element, index) => sameValue(element, b[index]!));
+function sameList(
+  a: readonly AttributeValue[],
+  b: readonly AttributeValue[],
+  sizes?: Map<Item, number>,
+): boolean {
+  return a.length === b.length && a.every((element, index) => sameValue(element, b[index]!, sizes));
 }
 
 /** Members are canonical texts and each stands once. */
 function sameSet(a: readonly string[], b: readonly string[]): boolean {
   if (a.length !== b.length) return false;
+  // These three lines decide for sorted sets, as stored ones are.
+  const differs = a.findIndex((member, i) => member !== b[i]);
+  if (differs < 0) return true;
+  if (!b.includes(a[differs]!, differs) || !a.includes(b[differs]!, differs)) return false;
   const members = new Set(b);
   return a.every((member) => members.has(member));
 }

@@ -5,6 +5,7 @@
 import type { AttributeType, AttributeValue, Item } from "../../core/items/attribute-value.js";
 import { typeOf } from "../../core/items/attribute-value.js";
 import { base64Size } from "../../core/items/base64.js";
+import { hasSubstring } from "../../core/items/substring.js";
 import { compareValues, sameValue } from "../../core/items/value-comparison.js";
 import { valueAt, type Path } from "./path.js";
 import type { Comparison, ConditionKind, Joined } from "./syntax.js";
@@ -130,10 +131,19 @@ function beginsWith(value: AttributeValue | undefined, prefix: AttributeValue | 
 /** A substring, a part of a binary, a member of a set, or an element of a list. */
 function contains(value: AttributeValue | undefined, part: AttributeValue | undefined): boolean {
   if (value === undefined || part === undefined) return false;
-  if (value.L !== undefined) return value.L.some((element) => sameValue(element, part));
-  if (part.S !== undefined) return value.S?.includes(part.S) ?? value.SS?.includes(part.S) ?? false;
+  if (value.L !== undefined) {
+    const sizes = new Map<Item, number>();
+    return value.L.some((element) => sameValue(element, part, sizes));
+  }
+  if (value.S !== undefined) return part.S !== undefined && hasSubstring(value.S, part.S);
+  if (part.S !== undefined) return value.SS?.includes(part.S) ?? false;
   if (part.N !== undefined) return value.NS?.includes(part.N) ?? false;
   if (part.B === undefined) return false;
-  if (value.B !== undefined) return Buffer.from(value.B, "base64").includes(Buffer.from(part.B, "base64"));
+  if (value.B !== undefined) return hasSubstring(byteString(value.B), byteString(part.B));
   return value.BS?.includes(part.B) ?? false;
+}
+
+/** One character for each byte. */
+function byteString(base64: string): string {
+  return Buffer.from(base64, "base64").toString("latin1");
 }
