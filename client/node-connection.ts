@@ -17,7 +17,7 @@ import type { Clock } from "../core/clock.js";
 import { CoveyError, isAccessRefusal } from "../core/errors.js";
 import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
 import type { covey } from "../proto/generated/covey.js";
-import { MESSAGE_BYTES_MAX, pipelineMethod, type Method } from "../proto/services.js";
+import { MESSAGE_BYTES_MAX, FRAME_CALLS_MAX, pipelineMethod, type Method } from "../proto/services.js";
 import { signCall, type CredentialsSource } from "./call-signer.js";
 import { errorFromMessage, errorFromStatus } from "./errors.js";
 import type { Written } from "./session.js";
@@ -62,8 +62,10 @@ interface Pending {
   cancelTimer: () => void;
 }
 
-/** A frame is closed when its calls' bodies reach this; one call may be larger. */
+/** A frame is closed when its calls reach this; one call may be larger. */
 const FRAME_BYTES = 1024 * 1024;
+/** About the size of one entry of a call's `written`. */
+const WRITTEN_BYTES = 16;
 
 /** After a failure the node counts as unreachable for so long, in milliseconds. */
 const REST_MS = 500;
@@ -276,8 +278,8 @@ export class NodeConnection {
       if (proposerOfPartition !== undefined) call.proposerOfPartition = proposerOfPartition;
       if (written.length > 0) call.written = [...written];
       calls.push(call);
-      bytes += body.length;
-      if (bytes >= FRAME_BYTES) {
+      bytes += body.length + WRITTEN_BYTES * written.length;
+      if (bytes >= FRAME_BYTES || calls.length === FRAME_CALLS_MAX) {
         this.#writable = stream.write({ calls });
         calls = [];
         bytes = 0;

@@ -20,6 +20,11 @@ const DATABASE = "database.json";
 
 const HEADER = "/* eslint-disable */\n// Made by `npm run proto` from the .proto files. Do not edit.\n";
 
+const NUMBER_READER_TYPE = `
+/** The only kind of reader that decode takes. */
+export class NumberReader extends $protobuf.BufferReader {}
+`;
+
 /** Takes the place of protobufjs's reader in the generated module. Integers beyond 2^53 are rounded. */
 const NUMBER_READER = `
 // Reads 64-bit integers as numbers.
@@ -63,6 +68,8 @@ class $Reader extends $protobuf.BufferReader {
     }
 }
 
+export { $Reader as NumberReader };
+
 function $number(value) {
     return typeof value === "number" ? value : value.toNumber();
 }
@@ -84,7 +91,7 @@ export async function generate(protoDirectory: string, outputDirectory: string):
 
     await mkdir(outputDirectory, { recursive: true });
     await writeFile(join(outputDirectory, MODULE), HEADER + withNumberReader(module));
-    await writeFile(join(outputDirectory, TYPES), HEADER + withoutLong(types));
+    await writeFile(join(outputDirectory, TYPES), HEADER + withoutLong(types) + NUMBER_READER_TYPE);
     const database = ["--target", "json", "--path", protoDirectory, "covey/v1/database.proto"];
     await runPbjs(["--out", join(outputDirectory, DATABASE), ...database]);
   } finally {

@@ -2,13 +2,13 @@
  * The services of the contracts, in the form that `@grpc/grpc-js` takes on both ends: paths, and how each message
  * becomes bytes. A test compares every method with the .proto files.
  */
-import { covey } from "./generated/covey.js";
+import { covey, NumberReader } from "./generated/covey.js";
 import type { Writer } from "protobufjs/minimal.js";
 
 /** A message class of the generated code. */
 interface MessageType<Message> {
   encode(message: Message): Writer;
-  decode(bytes: Uint8Array): Message;
+  decode(bytes: Uint8Array | NumberReader): Message;
 }
 
 export interface Method<Request, Response> {
@@ -19,6 +19,21 @@ export interface Method<Request, Response> {
   requestDeserialize(bytes: Buffer): Request;
   responseSerialize(message: Response): Buffer;
   responseDeserialize(bytes: Buffer): Response;
+}
+
+/** Decoding costs by fields, not by bytes, and comes before authorization (W8). A field takes at least two bytes. */
+const FIELDS_MAX = 1_000_000;
+
+/** The most calls in one frame of a pipeline (W8). */
+export const FRAME_CALLS_MAX = 4_096;
+
+class BoundedReader extends NumberReader {
+  #fields = 0;
+
+  override tag(): number {
+    if (++this.#fields > FIELDS_MAX) throw new RangeError(`the request has more than ${FIELDS_MAX} fields`);
+    return super.tag();
+  }
 }
 
 /** One request, one response. */
@@ -32,7 +47,8 @@ function unaryMethod<Request, Response>(
     requestStream: false,
     responseStream: false,
     requestSerialize: (message) => request.encode(message).finish() as Buffer,
-    requestDeserialize: (bytes) => request.decode(bytes),
+    requestDeserialize: (bytes) =>
+      request.decode(bytes.length > 2 * FIELDS_MAX ? new BoundedReader(bytes) : bytes),
     responseSerialize: (message) => response.encode(message).finish() as Buffer,
     responseDeserialize: (bytes) => response.decode(bytes),
   };

@@ -9,6 +9,7 @@ import type { ServerDuplexStream } from "@grpc/grpc-js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
 import type { covey } from "../../proto/generated/covey.js";
+import { FRAME_CALLS_MAX } from "../../proto/services.js";
 import { errorOfAttempt, type Attempt } from "../attempt.js";
 import { parseInput } from "../http/input.js";
 import { holdAnswer } from "../memory/held-answer.js";
@@ -18,7 +19,7 @@ import { passEnded, type Pass } from "../security/pass.js";
 import { CallSession } from "./call-session.js";
 import type { ClusterView } from "./cluster-view.js";
 import type { OperationRunner } from "./operation-runner.js";
-import { errorMessage } from "./status.js";
+import { errorMessage, serviceError } from "./status.js";
 
 type Frame = covey.v1.PipelineRequest.$Properties;
 type Replies = covey.v1.PipelineResponse.$Properties;
@@ -73,6 +74,7 @@ class PipelineStream {
   #heldBytes = 0;
   #heldForFrame = 0;
   #inFlight = 0;
+  #callsSincePause = 0;
   #flushScheduled = false;
   /** Why calls are refused: the server stops, or the credentials have ended. */
   #refusal: CoveyError | undefined;
@@ -106,7 +108,29 @@ class PipelineStream {
 
   #onFrame(frame: Frame): void {
     if (this.#pass?.renew() === false) this.#refusal ??= passEnded();
-    for (const call of frame.calls ?? []) this.#onCall(call);
+    const calls = frame.calls ?? [];
+    if (calls.length > FRAME_CALLS_MAX) {
+      // Calls of earlier frames lose their replies.
+      const message = `a frame has more than ${FRAME_CALLS_MAX} calls`;
+      this.#stream.emit(
+        "error",
+        serviceError(new CoveyError("ValidationException", message, { outcome: "unknown" })),
+      );
+      this.#stream.pause();
+      return;
+    }
+    for (const call of calls) this.#onCall(call);
+    this.#callsSincePause += Math.max(1, calls.length);
+    if (this.#callsSincePause >= FRAME_CALLS_MAX) this.#pauseForOthers();
+  }
+
+  /** One read from the socket can bring a million calls (W8). */
+  #pauseForOthers(): void {
+    this.#callsSincePause = 0;
+    this.#stream.pause();
+    this.#options.clock.atTurnEnd(() => {
+      if (!this.#stream.writableNeedDrain) this.#stream.resume();
+    });
   }
 
   #onCall(call: Call): void {

@@ -382,7 +382,7 @@ function inputOf(body: Buffer): Record<string, unknown> | undefined {
   try {
     return parseInput(body);
   } catch (error) {
-    if (error instanceof CoveyError) return undefined;
+    if (error instanceof CoveyError && error.code === "SerializationException") return undefined;
     throw error;
   }
 }

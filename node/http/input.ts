@@ -1,12 +1,21 @@
 /** From the bytes of a request to the value that the database validates. */
 import { isUtf8 } from "node:buffer";
-import { CoveyError } from "../../core/errors.js";
+import { CoveyError, validationError } from "../../core/errors.js";
 
-/** The request's members. Throws SerializationException unless `body` is the UTF-8 text of one JSON object. */
+/** Parsing costs by values, not by bytes, and comes before authorization (W8). Every item has fewer. */
+const VALUES_MAX = 1_000_000;
+const [QUOTE, BACKSLASH, COMMA, BRACE, BRACKET] = Buffer.from('"\\,{[');
+
+/**
+ * The request's members. Throws SerializationException unless `body` is the UTF-8 text of one JSON object, and
+ * ValidationException if it has too many values.
+ */
 export function parseInput(body: Buffer): Record<string, unknown> {
   if (body.length === 0) throw unreadable("The request has no body; it must be a JSON object");
   // Decoding would quietly replace what is not UTF-8, and store something else than what was sent.
   if (!isUtf8(body)) throw unreadable("The body is not valid UTF-8");
+  if (body.length > 2 * VALUES_MAX && hasTooManyValues(body))
+    throw validationError(`The request has more than ${VALUES_MAX} values; split it`);
   let input: unknown;
   try {
     input = JSON.parse(body.toString("utf8"));
@@ -17,6 +26,23 @@ export function parseInput(body: Buffer): Record<string, unknown> {
     throw unreadable("The body must be a JSON object");
   }
   return input as Record<string, unknown>;
+}
+
+/** A scalar attribute value takes one object and one comma. */
+function hasTooManyValues(json: Buffer): boolean {
+  let containers = 0;
+  let commas = 0;
+  for (let i = 0; i < json.length; i++) {
+    const byte = json[i];
+    if (byte === QUOTE) {
+      for (i++; i < json.length && json[i] !== QUOTE; i++) if (json[i] === BACKSLASH) i++;
+    } else if (byte === COMMA) {
+      if (++commas > VALUES_MAX) return true;
+    } else if (byte === BRACE || byte === BRACKET) {
+      if (++containers > VALUES_MAX) return true;
+    }
+  }
+  return false;
 }
 
 function unreadable(message: string, cause?: unknown): CoveyError {

@@ -16914,3 +16914,6 @@ export namespace google {
         }
     }
 }
+
+/** The only kind of reader that decode takes. */
+export class NumberReader extends $protobuf.BufferReader {}

@@ -46,6 +46,8 @@ class $Reader extends $protobuf.BufferReader {
     }
 }
 
+export { $Reader as NumberReader };
+
 function $number(value) {
     return typeof value === "number" ? value : value.toNumber();
 }

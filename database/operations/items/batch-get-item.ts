@@ -21,7 +21,14 @@ import {
   type ExpressionMembers,
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
-import { isUnprocessed, PARTITIONS_AT_ONCE, requestItems, tablesOf } from "./batch-members.js";
+import {
+  isUnprocessed,
+  PARTITIONS_AT_ONCE,
+  refuseTooManyTables,
+  requestItems,
+  tablesOf,
+  tooManyItems,
+} from "./batch-members.js";
 import { itemNeed, reading } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
@@ -85,6 +92,8 @@ export const batchGetItem: Operation<BatchGetItemRequest> = {
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
   }),
 
+  checkFirst: (input) => refuseTooManyTables("BatchGetItem", input, KEYS_MAX),
+
   needs(request, services) {
     const envelope = { capacity: request.ReturnConsumedCapacity };
     return Object.entries(request.RequestItems).map(([table, one]) =>
@@ -115,7 +124,7 @@ function validatedKeys(request: BatchGetItemRequest): readonly TableKeys[] {
     refuseDuplicates(keys);
     count += keys.length;
     if (count > KEYS_MAX) {
-      throw validationError("Too many items requested for the BatchGetItem call");
+      throw tooManyItems("BatchGetItem");
     }
     return { tableName, request: one, keys, clauses, projection };
   });

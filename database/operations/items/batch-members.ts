@@ -1,6 +1,6 @@
 /** What the two batch operations have in common. */
 import { createHash } from "node:crypto";
-import { CoveyError, isPassing } from "../../../core/errors.js";
+import { CoveyError, isPassing, validationError } from "../../../core/errors.js";
 import { OPERATION_ID_LENGTH_MAX, type OperationId } from "../../../core/ids.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { TABLE_NAMES } from "../../validation/constraint-check.js";
@@ -22,6 +22,17 @@ export function requestItems(of: Shape, javaType: string, more: Partial<MapShape
     keys: TABLE_NAMES,
     ...more,
   };
+}
+
+export function tooManyItems(operation: string): CoveyError {
+  return validationError(`Too many items requested for the ${operation} call`);
+}
+
+/** Each table has an item. Refusing early spares the validation and authorization of each. `input` is not validated yet. */
+export function refuseTooManyTables(operation: string, input: unknown, itemsMax: number): void {
+  const { RequestItems: tables } = (input ?? {}) as { readonly RequestItems?: unknown };
+  if (typeof tables !== "object" || tables === null || Array.isArray(tables)) return;
+  if (Object.keys(tables).length > itemsMax) throw tooManyItems(operation);
 }
 
 /** The tables of a batch, by the names that the request gives them. Throws ResourceNotFoundException. */

@@ -27,8 +27,10 @@ import {
   isUnprocessed,
   partOfOperation,
   PARTITIONS_AT_ONCE,
+  refuseTooManyTables,
   requestItems,
   tablesOf,
+  tooManyItems,
 } from "./batch-members.js";
 import { itemNeed, writing } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
@@ -89,6 +91,8 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
     { steps: "batchWrite" },
   ),
 
+  checkFirst: (input) => refuseTooManyTables("BatchWriteItem", input, WRITES_MAX),
+
   needs(request, services) {
     const envelope = { capacity: request.ReturnConsumedCapacity };
     return Object.entries(request.RequestItems).map(([table, writes]) => {
@@ -118,7 +122,7 @@ function validatedWrites(request: BatchWriteItemRequest): readonly BatchWrite[] 
     for (const writeRequest of requests) {
       writes.push(validated(tableName, writeRequest));
       if (writes.length > WRITES_MAX) {
-        throw validationError("Too many items requested for the BatchWriteItem call");
+        throw tooManyItems("BatchWriteItem");
       }
     }
   }

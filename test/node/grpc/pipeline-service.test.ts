@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
 import { covey } from "../../../proto/generated/covey.js";
+import { FRAME_CALLS_MAX } from "../../../proto/services.js";
 import { collectFrames, openPipeline, startFixture, type Fixture } from "./grpc-fixture.js";
 
 const { OUTCOME_NONE, OUTCOME_UNKNOWN } = covey.v1.Outcome;
@@ -31,6 +32,23 @@ describe("Database.Pipeline", () => {
       (reply) => [reply.id, JSON.parse(Buffer.from(reply.body!).toString())] as const,
     );
     expect(bodies).toEqual(Array.from({ length: 50 }, (_, i) => [i, { Item: { k: { S: `${i}` } } }]));
+  });
+
+  it("ends a stream with a frame of too many calls, and runs none of them", async () => {
+    fixture = await startFixture();
+    const stream = openPipeline(fixture.client);
+    stream.write({ calls: Array(FRAME_CALLS_MAX + 1).fill(call(1)) });
+    await expect(collectFrames(stream, 1)).rejects.toThrow(/more than 4096 calls/);
+    expect(fixture.database.executions).toEqual([]);
+  });
+
+  it("takes full frames one per turn of the event loop", async () => {
+    fixture = await startFixture();
+    const stream = openPipeline(fixture.client);
+    for (let i = 0; i < 2; i++) stream.write({ calls: Array(FRAME_CALLS_MAX).fill({}) });
+    const frames = await collectFrames(stream, 2 * FRAME_CALLS_MAX);
+    stream.end();
+    expect(Math.max(...frames.map(({ replies }) => replies!.length))).toBeLessThan(2 * FRAME_CALLS_MAX);
   });
 
   it("passes the operation id and the shorter deadline on", async () => {

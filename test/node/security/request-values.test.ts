@@ -1,0 +1,34 @@
+/** What a request may hold before it is authorized (W8). */
+import { expect, it, onTestFinished } from "vitest";
+import { batchGetItem } from "../../../database/operations/items/batch-get-item.js";
+import { batchWriteItem } from "../../../database/operations/items/batch-write-item.js";
+import { databaseService } from "../../../proto/services.js";
+import { Endpoint } from "../http/endpoint.js";
+
+const MANY = 1_000_001;
+
+it("refuses JSON with too many values, and counts nothing inside strings", async () => {
+  const endpoint = await new Endpoint({ limits: { requestBytesMax: 3 * MANY } }).start();
+  onTestFinished(() => endpoint.stop());
+  for (const value of [`[${"0,".repeat(MANY)}0]`, "[".repeat(MANY) + "]".repeat(MANY)])
+    expect((await endpoint.call("PutItem", `{"\\\\":${value}}`)).text).toMatch(
+      /ValidationException.*1000000 values/,
+    );
+  expect((await endpoint.call("PutItem", { a: `"${"{,".repeat(MANY)}` })).status).toBe(200);
+});
+
+it("refuses a gRPC message with too many fields, but not a long one", () => {
+  const { requestSerialize, requestDeserialize } = databaseService.PutItem;
+  expect(() => requestDeserialize(Buffer.alloc(2 * MANY, "0a00", "hex"))).toThrow(/1000000 fields/);
+  const tableName = "x".repeat(2 * MANY);
+  expect(requestDeserialize(requestSerialize({ tableName })).tableName).toBe(tableName);
+});
+
+it.each([
+  [100, batchGetItem],
+  [25, batchWriteItem],
+])("refuses a batch of over %i tables before all else", (max, batch) => {
+  const check = (length: number) => () => batch.checkFirst?.({ RequestItems: { ...Array.from({ length }) } });
+  expect(check(max)).not.toThrow();
+  expect(check(max + 1)).toThrow(`Too many items requested for the ${batch.name} call`);
+});
