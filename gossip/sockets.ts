@@ -28,7 +28,6 @@ export class Sockets {
   readonly #handlers: SocketHandlers;
   readonly #requestTimeoutMs: number;
   readonly #connections = new Set<Socket>();
-  readonly #strangers = new Strangers(CONNECTIONS_MAX);
   #datagrams: DatagramSocket | undefined;
   #server: Server | undefined;
   #exchangesOpen = 0;
@@ -67,7 +66,8 @@ export class Sockets {
   }
 
   send(to: Address, bytes: Uint8Array): void {
-    this.#datagrams?.send(bytes, to.port, to.host);
+    // A forged datagram can come from port 0, and Node.js throws when asked to send there.
+    if (to.port !== 0) this.#datagrams?.send(bytes, to.port, to.host);
   }
 
   /** One packet there, one back; `undefined` when none came, for whatever reason. Never rejects. */
@@ -104,7 +104,8 @@ export class Sockets {
 
   async #listen(port: number): Promise<Server> {
     const server = createServer((connection) => void this.#serve(connection));
-    this.#strangers.watch(server);
+    // None is ever trusted: a valid packet may be a recorded one.
+    new Strangers(CONNECTIONS_MAX).watch(server);
     await new Promise<void>((resolve, reject) => {
       server.once("error", (error) => reject(bindError("TCP", { host: this.#bind.host, port }, error)));
       server.listen({ host: this.#bind.host, port, exclusive: true }, resolve);
@@ -120,7 +121,6 @@ export class Sockets {
       connection.destroy();
       return;
     }
-    this.#strangers.trust(connection);
     connection.write(frameLength(answer));
     connection.end(answer);
     // The asker closes when it has read the answer; one that does not is cut off.
