@@ -1,4 +1,4 @@
-/** How much of a resource each holder has, grouped by the holders' addresses. */
+/** How much of a resource each holder has, in groups such as the holders' addresses. */
 
 interface Group<Holder> {
   total: number;
@@ -6,32 +6,40 @@ interface Group<Holder> {
   readonly amounts: Map<Holder, number>;
 }
 
-export class Holdings<Holder extends { readonly address: string }> {
+export class Holdings<Holder> {
   readonly #groups = new Map<string, Group<Holder>>();
+  readonly #groupOf: (holder: Holder) => string;
   #total = 0;
+
+  /** The group of a holder must not change while it holds anything. */
+  constructor(groupOf: (holder: Holder) => string) {
+    this.#groupOf = groupOf;
+  }
 
   get total(): number {
     return this.#total;
   }
 
-  /** A negative amount gives back. */
+  /** A negative amount gives back, but never more than is held. */
   add(holder: Holder, amount: number): void {
-    const group = this.#groups.get(holder.address) ?? { total: 0, amounts: new Map<Holder, number>() };
-    const held = (group.amounts.get(holder) ?? 0) + amount;
-    group.total += amount;
-    this.#total += amount;
+    const name = this.#groupOf(holder);
+    const group = this.#groups.get(name) ?? { total: 0, amounts: new Map<Holder, number>() };
+    const before = group.amounts.get(holder) ?? 0;
+    const held = Math.max(0, before + amount);
+    group.total += held - before;
+    this.#total += held - before;
     if (held === 0) group.amounts.delete(holder);
     else group.amounts.set(holder, held);
-    if (group.amounts.size === 0) this.#groups.delete(holder.address);
-    else this.#groups.set(holder.address, group);
+    if (group.amounts.size === 0) this.#groups.delete(name);
+    else this.#groups.set(name, group);
   }
 
   delete(holder: Holder): void {
-    const held = this.#groups.get(holder.address)?.amounts.get(holder);
+    const held = this.#groups.get(this.#groupOf(holder))?.amounts.get(holder);
     if (held !== undefined) this.add(holder, -held);
   }
 
-  /** The oldest holder of the address that holds most. Looks at every address. */
+  /** The oldest holder of the group that holds most. Looks at every group. */
   firstToGo(): Holder | undefined {
     let largest: Group<Holder> | undefined;
     for (const group of this.#groups.values()) if (group.total > (largest?.total ?? 0)) largest = group;

@@ -1,6 +1,8 @@
 /**
  * The connections to one port that have not authenticated yet (W5, W6). They may use what is free, but are closed when the
  * port runs out of places or they hold too much memory: the oldest of the address that holds most goes first.
+ *
+ * Principals cannot keep all places either: beyond their part, the one with most has its oldest treated as a stranger again.
  */
 import { Holdings } from "./holdings.js";
 
@@ -22,21 +24,26 @@ interface Server {
 }
 
 interface Place {
-  readonly key: string;
   readonly address: string;
   socket: Socket;
-  isTrusted: boolean;
+  state: "stranger" | "trusted" | "closed";
+  /** Who has authenticated on it: undefined if nobody has, empty if it was no principal. */
+  owner: string | undefined;
 }
+
+/** Of all places. */
+const PRINCIPALS_PART = 3 / 4;
 
 export class Strangers {
   readonly #connectionsMax: number;
   readonly #bytesMax: number;
   /** By `connectionKey`. */
-  readonly #strangers = new Map<string, Place>();
-  readonly #places = new Holdings<Place>();
-  readonly #bytes = new Holdings<Place>();
+  readonly #byKey = new Map<string, Place>();
   /** Spares every request but the first the building of a key. */
-  readonly #known = new WeakSet<ConnectionEnds>();
+  readonly #byObject = new WeakMap<ConnectionEnds, Place>();
+  readonly #places = new Holdings<Place>(({ address }) => address);
+  readonly #bytes = new Holdings<Place>(({ address }) => address);
+  readonly #owned = new Holdings<Place>(({ owner = "" }) => owner);
   #trusted = 0;
 
   /** `connectionsMax` is for all connections to the port, `bytesMax` for the strangers among them. */
@@ -45,7 +52,7 @@ export class Strangers {
     this.#bytesMax = bytesMax;
   }
 
-  /** The number of open connections that have authenticated. */
+  /** The number of open connections that do not give way. */
   get trusted(): number {
     return this.#trusted;
   }
@@ -62,56 +69,65 @@ export class Strangers {
     if (place !== undefined) place.socket = socket;
   }
 
-  /** The connection has authenticated, and no longer gives way. */
-  trust(connection: ConnectionEnds): void {
+  /** The connection has authenticated, and no longer gives way. `owner` names the principal, if it is one. */
+  trust(connection: ConnectionEnds, owner: string = ""): void {
     const place = this.#find(connection);
-    if (place === undefined) return;
-    this.#known.add(connection);
-    this.#forget(place);
-    place.isTrusted = true;
-    this.#trusted++;
+    if (place?.state !== "stranger") return;
+    place.owner = owner;
+    this.#move(place, "trusted");
+    if (this.#owned.total > PRINCIPALS_PART * this.#connectionsMax)
+      this.#move(this.#owned.firstToGo()!, "stranger");
+  }
+
+  /** Whether it ever has. */
+  hasAuthenticated(connection: ConnectionEnds): boolean {
+    return this.#find(connection)?.owner !== undefined;
   }
 
   /** Counts bytes that are kept for a connection; negative ones are given back. May close this connection or others. */
   hold(connection: ConnectionEnds, bytes: number): void {
     const place = this.#find(connection);
-    if (place === undefined) return;
+    if (place?.state !== "stranger") return;
     this.#bytes.add(place, bytes);
     while (this.#bytes.total > this.#bytesMax) this.#closeOne(this.#bytes);
   }
 
   #find(connection: ConnectionEnds): Place | undefined {
-    return this.#known.has(connection) ? undefined : this.#strangers.get(connectionKey(connection));
+    const known = this.#byObject.get(connection);
+    if (known !== undefined) return known;
+    const place = this.#byKey.get(connectionKey(connection));
+    if (place !== undefined) this.#byObject.set(connection, place);
+    return place;
   }
 
   #accept(socket: Socket): void {
     // The last place stays free: a full server drops new connections without asking.
     if (this.#trusted + this.#places.total + 1 >= this.#connectionsMax) this.#closeOne(this.#places);
-    const place = {
-      key: connectionKey(socket),
-      address: socket.remoteAddress ?? "",
-      socket,
-      isTrusted: false,
-    };
-    this.#strangers.set(place.key, place);
+    const key = connectionKey(socket);
+    const place: Place = { address: socket.remoteAddress ?? "", socket, state: "stranger", owner: undefined };
+    this.#byKey.set(key, place);
     this.#places.add(place, 1);
     socket.once("close", () => {
-      if (place.isTrusted) this.#trusted--;
-      else this.#forget(place);
+      if (this.#byKey.get(key) === place) this.#byKey.delete(key);
+      this.#move(place, "closed");
     });
   }
 
   #closeOne(holdings: Holdings<Place>): void {
     const place = holdings.firstToGo();
     if (place === undefined) return;
-    this.#forget(place);
+    this.#move(place, "closed");
     place.socket.destroy();
   }
 
-  #forget(place: Place): void {
-    if (this.#strangers.get(place.key) === place) this.#strangers.delete(place.key);
-    this.#places.delete(place);
-    this.#bytes.delete(place);
+  #move(place: Place, state: Place["state"]): void {
+    for (const holdings of [this.#places, this.#bytes, this.#owned]) holdings.delete(place);
+    if (place.state === "trusted") this.#trusted--;
+    place.state = state;
+    if (state === "stranger") this.#places.add(place, 1);
+    if (state !== "trusted") return;
+    this.#trusted++;
+    if (place.owner !== "") this.#owned.add(place, 1);
   }
 }
 

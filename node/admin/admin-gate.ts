@@ -14,7 +14,10 @@ const BODY_LENGTH_MAX = 4_096;
 export async function throughGate<Page extends { readonly status: number }>(
   gate: Gate,
   { path, request }: { readonly path: string; readonly request: IncomingMessage },
-  { serve, refuse }: { readonly serve: () => Promise<Page>; readonly refuse: (answer: JsonAnswer) => Page },
+  {
+    serve,
+    refuse,
+  }: { readonly serve: (pass?: Pass) => Promise<Page>; readonly refuse: (answer: JsonAnswer) => Page },
 ): Promise<Page> {
   if (OPEN_PAGES.has(path)) return await serve();
   const { method = "", url = "", rawHeaders, socket: connection } = request;
@@ -34,7 +37,7 @@ export async function throughGate<Page extends { readonly status: number }>(
     if (!(error instanceof CoveyError)) return refuse(requestFailure(error));
     return refuse(failure(isPassing(error) ? 503 : 403, error.code, error.message));
   }
-  if (isRead || path.endsWith("/plan")) return await serve();
+  if (isRead || path.endsWith("/plan")) return await serve(pass);
   // These bodies are known to hold no secrets.
   const isLogged =
     action === "covey:ChangeTopology" || action === "covey:RecoverUnsafely" || path.startsWith("/keys/");
@@ -43,7 +46,7 @@ export async function throughGate<Page extends { readonly status: number }>(
     : undefined;
   let status = 500;
   try {
-    const page = await serve();
+    const page = await serve(pass);
     status = page.status;
     return page;
   } finally {

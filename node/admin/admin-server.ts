@@ -27,6 +27,7 @@ import type { PageGuard, RequestSource } from "../page-guard.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import type { Drain } from "../composition/drain.js";
 import type { Gate } from "../security/gate.js";
+import { ownerOf, type Pass } from "../security/pass.js";
 import { OPEN_PAGES, throughGate } from "./admin-gate.js";
 import { answerDrain } from "./drain-pages.js";
 import type { SecretKeeper } from "../security/secret-keeper.js";
@@ -112,8 +113,8 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
     if (refusal !== undefined)
       return json(403, { error: { code: "AccessDeniedException", message: refusal } });
     const { socket } = request;
-    const serve = (): Promise<Page> => {
-      if (!OPEN_PAGES.has(path)) strangers.trust(socket);
+    const serve = (pass?: Pass): Promise<Page> => {
+      if (!OPEN_PAGES.has(path)) strangers.trust(socket, ownerOf(pass));
       return admittedPage(path, request);
     };
     if (options.gate === undefined) return await serve();

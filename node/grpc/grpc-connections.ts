@@ -10,6 +10,10 @@ import type { Strangers } from "../../core/connections/strangers.js";
 
 /** One in so many places stays free of clients' calls. */
 const NEWCOMERS_PART = 8;
+/** An open call takes about 8 KB. A connection gets more than this only while the node has fewer for each of its places. */
+const CALLS_PER_PLACE = 4;
+/** However few places there are. */
+const CALLS_MIN = 1_000;
 
 export interface ConnectionsOptions {
   readonly connectionsMax: number;
@@ -30,6 +34,7 @@ export class GrpcConnections {
   readonly #connections = new Map<ServerHttp2Session, Calls>();
   /** Connections with calls of clients. */
   #clients = 0;
+  #calls = 0;
 
   constructor(options: ConnectionsOptions) {
     this.#options = options;
@@ -46,6 +51,12 @@ export class GrpcConnections {
     session.once("close", () => this.#connections.delete(session));
   }
 
+  /** Whether a client's new call is one too many (W8). */
+  hasTooManyCalls({ session }: ServerHttp2Stream): boolean {
+    if (this.#calls < Math.max(CALLS_MIN, CALLS_PER_PLACE * this.#options.connectionsMax)) return false;
+    return (this.#connections.get(session as ServerHttp2Session)?.clients ?? 0) >= CALLS_PER_PLACE;
+  }
+
   /** Counts a call until its stream closes. False when clients' calls have all the places that they may have. */
   begin(stream: ServerHttp2Stream, from: keyof Calls): boolean {
     const calls = this.#connections.get(stream.session as ServerHttp2Session);
@@ -54,8 +65,10 @@ export class GrpcConnections {
     if (isFirst && this.#clients >= this.#placesMax && this.#isCrowded()) return false;
     if (isFirst) this.#clients++;
     calls[from]++;
+    this.#calls++;
     stream.once("close", () => {
       calls[from]--;
+      this.#calls--;
       if (from === "clients" && calls.clients === 0) this.#clients--;
     });
     return true;

@@ -21,6 +21,7 @@ import { throttled } from "../../core/errors.js";
 import { OPERATION_ID_METADATA } from "../../proto/services.js";
 import { errorOfAttempt, type Attempt } from "../attempt.js";
 import type { MemoryShare } from "../memory/memory-share.js";
+import { screenCalls } from "./call-screen.js";
 import { GrpcConnections } from "./grpc-connections.js";
 import { MessageFraming } from "./message-framing.js";
 import { serviceError } from "./status.js";
@@ -74,6 +75,7 @@ export class GrpcIntake {
         if (!this.#options.hasGate && !session.destroyed) this.strangers.trust(session.socket);
       });
       http2Server.on("stream", (stream, headers) => this.#watch(stream, headers));
+      screenCalls(http2Server, this.strangers, this.#options.clock);
     }
     const { clock, receiveTimeoutMs, sendTimeoutMs } = this.#options;
     const sweepMs = Math.min(SWEEP_MS, receiveTimeoutMs, sendTimeoutMs);
@@ -95,6 +97,8 @@ export class GrpcIntake {
     const from = path.startsWith(PEER_PATHS) ? "peers" : "clients";
     // Without TLS, nodes have no certificate to show.
     if (from === "peers" && stream.session?.encrypted === false) this.strangers.trust(stream.session.socket);
+    if (from === "clients" && this.#connections.hasTooManyCalls(stream))
+      return refuse(stream, attempt, "open calls");
     if (!this.#connections.begin(stream, from)) return refuse(stream, attempt, "open connections");
     const watched = new WatchedStream(stream, { kind: kindOf(path), attempt }, this.#options);
     this.#streams.add(watched);

@@ -21,7 +21,7 @@ import type { MemoryShare } from "../memory/memory-share.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
 import type { PageGuard } from "../page-guard.js";
 import type { Authentication, Connection, Gate, GateRequest } from "../security/gate.js";
-import { audited, type Pass } from "../security/pass.js";
+import { audited, ownerOf, type Pass } from "../security/pass.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 import { acceptedCoding } from "./accepted-coding.js";
 import { compressBody, decodeBody } from "./compression.js";
@@ -196,7 +196,7 @@ export class DynamoDbHandler {
       let body = read instanceof Promise ? await read : read;
       bytesTaken = body.length;
       exchange.pass = head && gate.admit(head, claim, body);
-      strangers.trust(post.connection);
+      strangers.trust(post.connection, ownerOf(exchange.pass));
       if (headers.contentEncoding !== undefined) {
         const plain = await decodeBody(body, headers.contentEncoding, requestBytesMax, memory.unpacked);
         if (plain !== body) bytesUnpacked = plain.length;
@@ -350,8 +350,8 @@ export class DynamoDbHandler {
     const { method = "", url = "", rawHeaders, socket: connection } = request;
     try {
       const head = { method, url, rawHeaders, services: DYNAMODB, connection, name: url, requestId };
-      gate?.admit(head, await gate.check(head), NO_BODY);
-      strangers.trust(connection);
+      const pass = gate?.admit(head, await gate.check(head), NO_BODY);
+      strangers.trust(connection, ownerOf(pass));
       return text(200, "application/json", JSON.stringify(liveNodes()));
     } catch (thrown) {
       const error = thrown instanceof CoveyError ? thrown : this.#bug(requestId, headers, thrown);

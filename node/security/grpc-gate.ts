@@ -24,7 +24,7 @@ import { errorOfAttempt } from "../attempt.js";
 import { serviceError } from "../grpc/status.js";
 import type { Logger } from "../logging.js";
 import type { Connection, Gate, GateRequest } from "./gate.js";
-import { passEnded, type Pass } from "./pass.js";
+import { ownerOf, passEnded, type Pass } from "./pass.js";
 
 interface Rule {
   /** Absent: any principal may open the call. */
@@ -147,6 +147,10 @@ class GatedCall {
             if (isChange) this.#change ??= message;
             next(message);
           },
+          // A unary call runs now, which may be long after its opening.
+          onReceiveHalfClose: (next) => {
+            if (this.#isStillAllowed()) next();
+          },
         }),
       // No status follows if the client has gone.
       sendMessage: (message, next) => {
@@ -176,14 +180,28 @@ class GatedCall {
       name: this.#name,
     };
     const pass = gate.admit(request, await gate.check(request), NO_BODY);
-    strangers.trust(connection);
+    strangers.trust(connection, ownerOf(pass));
     const rule = RULES.get(this.#path);
     if (rule === undefined) throw new CoveyError("AccessDeniedException", `nobody may call ${this.#path}`);
     if (rule.action !== undefined) pass.authorize?.({ action: rule.action, resource: "*" });
     return pass;
   }
 
-  #refuse(thrown: unknown, metadata: Metadata): void {
+  /** Refuses the call if not. Operations of the database are judged when they run. */
+  #isStillAllowed(): boolean {
+    const action = RULES.get(this.#path)?.action;
+    if (action === undefined) return true;
+    try {
+      if (this.#pass?.renew() !== true) throw passEnded();
+      this.#pass.authorize?.({ action, resource: "*" });
+      return true;
+    } catch (error) {
+      this.#refuse(error);
+      return false;
+    }
+  }
+
+  #refuse(thrown: unknown, metadata?: Metadata): void {
     const { gate, logger } = this.#options;
     const isBug = !(thrown instanceof CoveyError);
     if (isBug) logger.error({ err: thrown, path: this.#path }, "unhandled error in request");
@@ -191,7 +209,7 @@ class GatedCall {
       ? new CoveyError("InternalServerError", "the request failed because of an internal error")
       : thrown;
     const { session, headersSent } = this.#stream;
-    const operationId = metadata.get(OPERATION_ID_METADATA)[0]?.toString();
+    const operationId = metadata?.get(OPERATION_ID_METADATA)[0]?.toString();
     if (!headersSent)
       this.#call.sendStatus(
         serviceError(errorOfAttempt({ operation: this.#name, operationId, retry: true }, error)),

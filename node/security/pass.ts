@@ -18,6 +18,12 @@ export interface Pass {
   record(change: Change): void;
 }
 
+/** To whom its connection is counted (W5). All sessions of a role count as one, since their names are free. */
+export function ownerOf(pass: Pass | undefined): string | undefined {
+  const principal = pass?.caller?.principal;
+  return principal?.roleArn ?? principal?.arn;
+}
+
 /** Clients repeat the call on a new stream, whose opening either succeeds with new credentials or tells what is wrong. */
 export function passEnded(): CoveyError {
   return new CoveyError("ServiceUnavailable", "the credentials that opened this stream are no longer valid");

@@ -78,6 +78,14 @@ it("the DynamoDB endpoint serves old and new clients among refused strangers", a
   for (const each of [await open(port, {}), client]) expect(await ask(each, getItem())).toBe("200");
 });
 
+it("a principal cannot keep all connections", async () => {
+  const { port } = await startEndpoint({ tls: undefined, limits: { httpConnectionsMax: 8 } });
+  const client = await open(port);
+  await ask(client, getItem());
+  for (let i = 0; i < 12; i++) await ask(await open(port), getItem(2, world.user("hog", "s3:*")));
+  for (const each of [await open(port), client]) expect(await ask(each, getItem())).toBe("200");
+});
+
 it.each([30_000, 100_000])("unfinished bodies of %i bytes leave memory for clients", async (bytes) => {
   const limits = { requestBytesMax: bytes, httpReceiveTimeoutMs: 60_000 };
   const { port, memory } = await startEndpoint({ memoryBytesMax: 4 * 6 * bytes, limits });
@@ -140,11 +148,12 @@ it("the gRPC port keeps idle clients and nodes, but no stranger who resumes a TL
   expect([node.destroyed, client.destroyed]).toEqual([false, false]);
 });
 
-it("gossip exchanges packets among idle connections", async () => {
+it("gossip exchanges packets among idle connections, and survives an answer to port 0", async () => {
   const handlers = { datagram: () => undefined, request: (bytes: Uint8Array) => bytes };
   const sockets = new Sockets(world.clock, { bind: { host, port: 0 }, handlers, requestTimeoutMs: 60_000 });
   const port = await sockets.start();
   onTestFinished(() => sockets.stop());
+  sockets.send({ host, port: 0 }, Buffer.from("hi"));
   for (let i = 0; i < 70; i++) await open(port);
   expect(await sockets.exchange({ host, port }, Buffer.from("hi"), 60_000)).toEqual(Buffer.from("hi"));
 });

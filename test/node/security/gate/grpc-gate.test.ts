@@ -69,6 +69,8 @@ function clientWith(credentials: CredentialsSource | undefined): CoveyClient {
 }
 
 it("refuses every method without a signature, or with one for another method or port", async () => {
+  // Keeps the connection open (W7), and must do nothing for the calls that follow.
+  await call(clusterService.GetStatus.path, signed(clusterService.GetStatus.path));
   for (const { path } of Object.values({ ...databaseService, ...clusterService })) {
     world.clock.nowMs += 1_000;
     expect(await call(path), path).toBe("MissingAuthenticationTokenException");
@@ -108,6 +110,24 @@ it("has one action each for reads, changes and unsafe recovery, and records chan
     "CancelTopology",
     "CommitUnsafeRecovery",
   ]);
+});
+
+it.each([
+  ["policy", "AccessDeniedException"],
+  ["key", "ServiceUnavailable"],
+])("refuses a change whose %s ends after the call is opened", async (what, code) => {
+  const { path } = clusterService.CancelTopology;
+  const same = (bytes: Buffer): Buffer => bytes;
+  const stream = fixture.client.makeBidiStreamRequest(path, same, same, signed(path)).resume();
+  stream.write(Buffer.alloc(0));
+  await vi.waitFor(() => expect(world.gate.counts.verified).toBe(1), 10_000);
+  if (what === "key") world.known.clear();
+  else world.user("alice", "covey:Read");
+  const [error] = await once(stream.end(), "error");
+  expect(errorFromStatus(error, true)).toMatchObject({
+    code,
+    message: expect.stringMatching(/not authorized|no longer valid/),
+  });
 });
 
 it("refuses a method that it has no rule for", async () => {

@@ -1,0 +1,42 @@
+/** Stands between an HTTP/2 server and grpc-js, which does much for a call before any gate sees it (W7). */
+import type { Http2Server, Http2Session, IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
+import type { Clock } from "../../core/clock.js";
+import type { Strangers } from "../../core/connections/strangers.js";
+
+/** Calls on a connection before it has authenticated. */
+const STRANGER_CALLS_MAX = 64;
+/** More than a client may have open at once. */
+const BURST_CALLS_MAX = 1_024;
+
+/** Takes over the `stream` listeners that `server` has now. */
+export function screenCalls(server: Http2Server, strangers: Strangers, clock: Clock): void {
+  const listeners = server.listeners("stream");
+  const counts = new WeakMap<Http2Session, number>();
+
+  const letIn = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {
+    // No method takes binary metadata, and the library would make a Buffer for each comma in it.
+    for (const name in headers) if (name.endsWith("-bin")) headers[name] = undefined;
+    for (const listener of listeners) listener.call(server, stream, headers);
+  };
+
+  server.removeAllListeners("stream");
+  server.on("stream", (stream, headers) => {
+    // `close` follows, and nobody is left to tell.
+    stream.on("error", ignore);
+    const { session } = stream;
+    if (session === undefined || session.destroyed) return;
+    if (strangers.hasAuthenticated(session.socket)) return letIn(stream, headers);
+    const count = (counts.get(session) ?? 0) + 1;
+    counts.set(session, count);
+    if (count <= STRANGER_CALLS_MAX) return letIn(stream, headers);
+    if (count > BURST_CALLS_MAX) return session.destroy();
+    // A client's first calls may all arrive before the gate has judged one.
+    clock.atTurnEnd(() => {
+      if (session.destroyed) return;
+      if (!strangers.hasAuthenticated(session.socket)) session.destroy();
+      else if (!stream.destroyed) letIn(stream, headers);
+    });
+  });
+}
+
+function ignore(): void {}

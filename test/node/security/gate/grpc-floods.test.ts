@@ -1,0 +1,79 @@
+/** Floods of gRPC calls (W5, W7, W8). */
+import { Metadata } from "@grpc/grpc-js";
+import { once } from "node:events";
+import { connect, type ClientHttp2Session, type ClientHttp2Stream } from "node:http2";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { clusterService, pipelineMethod } from "../../../../proto/services.js";
+import { startFixture, type Fixture } from "../../grpc/grpc-fixture.js";
+import { TestGate } from "./test-gate.js";
+
+const world = new TestGate();
+let fixture: Fixture;
+beforeEach(async () => {
+  fixture = await startFixture({ gate: world, intake: { connectionsMax: 16 }, shutdownGraceMs: 10 });
+});
+afterEach(() => fixture.stop());
+
+function session(): ClientHttp2Session {
+  const opened = connect(`http://${fixture.address}`, { peerMaxConcurrentStreams: 1_000 });
+  onTestFinished(() => opened.destroy());
+  return opened.on("error", () => opened.destroy());
+}
+
+function open(on: ClientHttp2Session, path: string, more = {}): ClientHttp2Stream {
+  const headers = world.sign(
+    { method: "POST", path, headers: { host: fixture.address } },
+    { service: "covey-grpc" },
+  );
+  const stream = on.request({
+    ...headers,
+    ...more,
+    ":method": "POST",
+    ":path": path,
+    "content-type": "application/grpc",
+  });
+  return stream.on("error", () => stream.destroy()).resume();
+}
+
+/** Resolves to the gRPC status. */
+async function getStatus(on: ClientHttp2Session, more = {}): Promise<string> {
+  const stream = open(on, clusterService.GetStatus.path, more).end(Buffer.alloc(5));
+  let status = "none";
+  for (const event of ["response", "trailers"])
+    stream.on(event, (headers) => (status = headers["grpc-status"]));
+  await once(stream, "close");
+  return status;
+}
+
+it("binary metadata is not decoded", async () => {
+  const add = vi.spyOn(Metadata.prototype, "add");
+  onTestFinished(() => add.mockRestore());
+  expect(await getStatus(session(), { "a-bin": ",,," })).toBe("0");
+  expect(add).not.toHaveBeenCalledWith("a-bin", expect.anything());
+});
+
+it("a burst of calls closes a connection, unless they authenticate it", async () => {
+  const [stranger, client] = [session(), session()];
+  for (let i = 0; i < 100; i++) open(stranger, "/unknown");
+  expect(await Promise.all(Array.from({ length: 100 }, () => getStatus(client)))).toEqual(
+    Array(100).fill("0"),
+  );
+  await expect.poll(() => stranger.destroyed, { timeout: 10_000 }).toBe(true);
+});
+
+it("a principal's idle pipelines keep no new connection out", async () => {
+  for (let i = 0; i < 20; i++) {
+    const next = session();
+    open(next, pipelineMethod.path);
+    expect(await getStatus(next)).toBe("0");
+  }
+});
+
+it("too many open calls are refused to the connections that have many", async () => {
+  for (const status of ["0", "8"]) {
+    const hog = session();
+    for (let i = 0; i < 500; i++) open(hog, pipelineMethod.path);
+    expect(await getStatus(hog)).toBe(status);
+  }
+  expect(await getStatus(session())).toBe("0");
+});
