@@ -13,6 +13,8 @@ import { FrameReader, frameLength } from "./wire/stream-frame.js";
 const RECEIVE_BUFFER_BYTES = 1_048_576;
 const CONNECTIONS_MAX = 64;
 const EXCHANGES_MAX = 32;
+/** TCP connections, accepted and opened. */
+export const GOSSIP_CONNECTIONS_MAX = CONNECTIONS_MAX + EXCHANGES_MAX;
 /** How often another port is tried when port 0 gave one that is free for UDP and taken for TCP. */
 const PORT_ATTEMPTS_MAX = 10;
 

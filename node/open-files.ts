@@ -6,8 +6,11 @@
  */
 import type { NodeConfig } from "./config/settings.js";
 import { StartError } from "../core/start-error.js";
+import { GOSSIP_CONNECTIONS_MAX } from "../gossip/sockets.js";
 
-/** Logs, listeners, streams to peers, the admin port: nearly all of them are there once, whatever the load. */
+/** A handful of probes and scrapers, never clients. */
+export const ADMIN_CONNECTIONS_MAX = 100;
+/** Logs, listeners, streams to peers: nearly all of them are there once, whatever the load. */
 const OWN_FILES = 128;
 /** What must remain: enough for the store to work, slowly, and for some connections. */
 const SHARED_FILES_MIN = 256;
@@ -39,7 +42,7 @@ export function openFilesLimit(): number {
  */
 export function shareOpenFiles(limit: number, wanted: Wanted): OpenFiles {
   const { httpConnectionsMax: http, grpcConnectionsMax: grpc, partitions } = wanted;
-  const rest = limit - OWN_FILES - partitions;
+  const rest = limit - OWN_FILES - ADMIN_CONNECTIONS_MAX - GOSSIP_CONNECTIONS_MAX - partitions;
   if (rest < SHARED_FILES_MIN)
     throw new StartError(
       "open-files",

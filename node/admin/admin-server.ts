@@ -23,6 +23,7 @@ import { closeServer, createHttpServer, listen } from "../listener.js";
 import type { Logger } from "../logging.js";
 import type { Metrics } from "../metrics/metrics.js";
 import { sharedScrape } from "../metrics/shared-scrape.js";
+import { ADMIN_CONNECTIONS_MAX } from "../open-files.js";
 import type { PageGuard, RequestSource } from "../page-guard.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import type { Drain } from "../composition/drain.js";
@@ -80,15 +81,13 @@ interface Page {
   readonly allow?: string | undefined;
 }
 
-/** A handful of probes and scrapers, never clients. */
-const CONNECTIONS_MAX = 100;
 const PROBES: ReadonlySet<string> = new Set(["/livez", "/readyz"]);
 const REQUEST_TIMEOUT_MS = 10_000;
 const STOP_GRACE_MS = 1_000;
 
 export function createAdminServer(options: AdminServerOptions): AdminServer {
   const { clock, logger, metrics, pageGuard, illness, readiness, drain, status, load, topology } = options;
-  const strangers = new Strangers(CONNECTIONS_MAX);
+  const strangers = new Strangers(ADMIN_CONNECTIONS_MAX);
   const scrape = sharedScrape(metrics.registry, clock);
   const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
     "/livez": () => {

@@ -2,23 +2,24 @@ import { expect, it } from "vitest";
 import { openFilesLimit, shareOpenFiles } from "../../node/open-files.js";
 
 const CONNECTIONS = { httpConnectionsMax: 10_000, grpcConnectionsMax: 4_000 };
+const ADMIN_AND_GOSSIP = 100 + 96;
 const WANTED = { ...CONNECTIONS, partitions: 128 };
 
 it("gives connections what they are configured to, and the store the rest", () => {
   expect(shareOpenFiles(1_048_576, WANTED)).toEqual({
     ...CONNECTIONS,
-    storeFilesMax: 1_048_576 - 256 - 14_000,
+    storeFilesMax: 1_048_576 - 256 - ADMIN_AND_GOSSIP - 14_000,
   });
   expect(shareOpenFiles(Infinity, WANTED)).toEqual({ ...CONNECTIONS, storeFilesMax: Infinity });
 });
 
 it("leaves a third to the store when there are too few", () => {
   const { httpConnectionsMax, grpcConnectionsMax, storeFilesMax } = shareOpenFiles(1_024, WANTED);
-  expect([httpConnectionsMax, grpcConnectionsMax, storeFilesMax]).toEqual([365, 147, 256]);
+  expect([httpConnectionsMax, grpcConnectionsMax, storeFilesMax]).toEqual([272, 109, 191]);
 });
 
 it("refuses to start with fewer than any node needs, and says what to do", () => {
-  expect(() => shareOpenFiles(256, WANTED)).toThrow(/can open 256 files but needs at least 512: raise/);
+  expect(() => shareOpenFiles(256, WANTED)).toThrow(/can open 256 files but needs at least 708: raise/);
 });
 
 it("reads the limit that holds for this process", () => {
