@@ -92,6 +92,11 @@ export class Strangers {
     while (this.#bytes.total > this.#bytesMax) this.#closeOne(this.#bytes);
   }
 
+  /** Closes every connection, authenticated or not. */
+  closeAll(): void {
+    for (const { socket } of this.#byKey.values()) socket.destroy();
+  }
+
   #find(connection: ConnectionEnds): Place | undefined {
     const known = this.#byObject.get(connection);
     if (known !== undefined) return known;

@@ -116,7 +116,11 @@ function bind(server: Server, options: GrpcServerOptions): Promise<{ port: numbe
 function shutDown(server: Server, options: GrpcServerOptions): Promise<void> {
   for (const service of options.services) service.drain?.();
   return new Promise((resolve, reject) => {
-    const cancel = options.clock.after(options.shutdownGraceMs, () => server.forceShutdown());
+    const cancel = options.clock.after(options.shutdownGraceMs, () => {
+      server.forceShutdown();
+      // The socket of a session that has ended stays open until the other end closes it.
+      options.intake?.strangers.closeAll();
+    });
     server.tryShutdown((error) => {
       cancel();
       options.intake?.stop();

@@ -42,15 +42,6 @@ describe("Database.Pipeline", () => {
     expect(fixture.database.executions).toEqual([]);
   });
 
-  it("takes full frames one per turn of the event loop", async () => {
-    fixture = await startFixture();
-    const stream = openPipeline(fixture.client);
-    for (let i = 0; i < 2; i++) stream.write({ calls: Array(FRAME_CALLS_MAX).fill({}) });
-    const frames = await collectFrames(stream, 2 * FRAME_CALLS_MAX);
-    stream.end();
-    expect(Math.max(...frames.map(({ replies }) => replies!.length))).toBeLessThan(2 * FRAME_CALLS_MAX);
-  });
-
   it("passes the operation id and the shorter deadline on", async () => {
     fixture = await startFixture({ runner: { requestTimeoutMs: 60_000 } });
     const stream = openPipeline(fixture.client);

@@ -192,3 +192,14 @@ it("scrapes share a rendering, and the next waits for a rest", async () => {
   expect((await client.answer()).text).toBe("2");
   expect(after).toHaveBeenCalledWith(40, expect.any(Function));
 });
+
+it("gossip exchanges packets among connections that have replayed one and stay open", async () => {
+  const handlers = { datagram: () => undefined, request: (bytes: Uint8Array) => bytes };
+  const sockets = new Sockets(world.clock, { bind: { host, port: 0 }, handlers, requestTimeoutMs: 60_000 });
+  const port = await sockets.start();
+  onTestFinished(() => sockets.stop());
+  for (let i = 0; i < 70; i++) {
+    const socket = Object.assign(await open(port), { allowHalfOpen: true });
+    expect(await ask(socket, "\0\0\0\x01x")).not.toBe("closed");
+  }
+});

@@ -2,8 +2,10 @@
 import { Metadata } from "@grpc/grpc-js";
 import { once } from "node:events";
 import { connect, type ClientHttp2Session, type ClientHttp2Stream } from "node:http2";
+import { createConnection } from "node:net";
+import { buffer } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { clusterService, pipelineMethod } from "../../../../proto/services.js";
+import { clusterService, FRAME_CALLS_MAX, pipelineMethod } from "../../../../proto/services.js";
 import { startFixture, type Fixture } from "../../grpc/grpc-fixture.js";
 import { TestGate } from "./test-gate.js";
 
@@ -76,4 +78,29 @@ it("too many open calls are refused to the connections that have many", async ()
     expect(await getStatus(hog)).toBe(status);
   }
   expect(await getStatus(session())).toBe("0");
+});
+
+it("a stranger who never closes does not hold up a stop", async () => {
+  const port = Number(fixture.address.split(":")[1]);
+  const socket = createConnection({ host: "127.0.0.1", port, allowHalfOpen: true });
+  onTestFinished(() => void socket.destroy());
+  await once(
+    socket.on("error", () => socket.destroy()),
+    "data",
+  );
+  await expect(fixture.stop()).resolves.toBeUndefined();
+});
+
+it("a pipeline takes no further frame in the turn in which it took a full one", async () => {
+  const frames = [FRAME_CALLS_MAX, 1].map((count) => {
+    const frame = Buffer.concat([
+      Buffer.alloc(5),
+      pipelineMethod.requestSerialize({ calls: Array(count).fill({}) }),
+    ]);
+    frame.writeUInt32BE(frame.length - 5, 1);
+    return frame;
+  });
+  const bytes = await buffer(open(session(), pipelineMethod.path).end(Buffer.concat(frames)));
+  const { replies } = pipelineMethod.responseDeserialize(bytes.subarray(5, 5 + bytes.readUInt32BE(1)));
+  expect(replies!.length).toBe(FRAME_CALLS_MAX);
 });
