@@ -118,7 +118,7 @@ async function agreedFingerprints(
     agreed ??= view.fingerprints;
     if (view.fingerprints.join() !== agreed.join())
       throw new CommandError(
-        `${name} has the secrets [${view.fingerprints.join(" ")}], not [${agreed.join(" ")}]: wait until it has read them, or see its log`,
+        `${name} has secrets with the fingerprints [${view.fingerprints.join(" ")}], not [${agreed.join(" ")}]: if that lasts, check its secret file and its log`,
       );
   }
   return agreed!;

@@ -98,7 +98,10 @@ export class KeyKeeper implements WrappedKeys {
     await this.#untilEverywhere(tables.described(name).version);
     await tables.changeKeys(table, (keyring) => {
       if (!keyring.ids.includes(id))
-        throw new CoveyError("ServiceUnavailable", "an unsafe recovery has undone the rotation");
+        throw new CoveyError(
+          "ServiceUnavailable",
+          "an unsafe recovery has undone the rotation: rotate the key again",
+        );
       return keyring.currentId < id ? keyring.withCurrent(id) : keyring;
     });
     return stateOf(this.#sealedTable(name).keyring);
