@@ -14,9 +14,10 @@ import type { Member } from "../gossip/wire/member.js";
 import type { PeerMessage } from "../replication/messages.js";
 import { STORE_TOPIC, type StorePeer } from "../cluster/store-memory.js";
 import { hasHandedOver, memberOf, type Topology } from "../ring/topology.js";
+import { markCorrupt } from "../storage/directory/corrupt-store.js";
 import type { DataDirectory } from "../storage/directory/data-directory.js";
 import { DiskHeartbeat } from "../storage/directory/disk-heartbeat.js";
-import { isDiskFailure, StorageError, StoreFailedError } from "../storage/errors.js";
+import { isDiskFailure, StorageError, StoreCorruptError, StoreFailedError } from "../storage/errors.js";
 import type { Store } from "../storage/store.js";
 import { ControlMessages } from "./composition/control-messages.js";
 import { DiskWatch } from "./composition/disk-watch.js";
@@ -322,7 +323,7 @@ class CoveyNode implements RunningNode {
     const { name, dataDirectory } = this.#config;
     this.#refuseToGoOn(
       problem,
-      `${name} ${why}; the cluster no longer uses ${dataDirectory}: to join again, start the node with an empty data directory`,
+      `${name} ${why}; the cluster no longer uses ${dataDirectory}: to join again, start the node with an empty data directory (but keep the file cluster-secret, if it is there)`,
     );
   }
 
@@ -472,6 +473,7 @@ class CoveyNode implements RunningNode {
     }
     const isDisk = !(error instanceof StorageError) && isDiskFailure(error);
     setImmediate(() => {
+      if (error instanceof StoreCorruptError) markCorrupt(this.#directory.storePath, error.message);
       throw isDisk ? new StoreFailedError(error) : error;
     });
   }

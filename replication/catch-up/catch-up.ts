@@ -8,6 +8,7 @@
 import { BALLOT_NONE, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { nextInteger } from "../../core/random.js";
+import { StoreCorruptError } from "../../storage/errors.js";
 import type { Mutation, Row } from "../../storage/store.js";
 import type {
   CatchUpRequest,
@@ -26,6 +27,7 @@ import {
   compareEnds,
   encodeApplied,
   INSTALLING_KEY,
+  isCorrupt,
   LOG_END,
   LOG_START,
   STATE_RANGES,
@@ -45,6 +47,8 @@ const ANSWER_MS = 3_000;
 const SHORT_MS = 3_000;
 /** A learner copies from the replica that its move names unless that one is so much behind another. Log entries. */
 const SOURCE_LAG_MAX = 1_000;
+/** Copies in a row that cannot be read back, before the whole store is given up. */
+const UNREADABLE_COPIES_MAX = 3;
 
 const NOTHING: Applied = { index: 0, ballot: BALLOT_NONE };
 
@@ -87,6 +91,7 @@ export class CatchUp {
   #shortSinceMs: number | undefined;
   #installing: Installing | undefined;
   #lastTransferId = 0;
+  #unreadableCopies = 0;
   readonly #source: TransferSource;
   /** It has had its share for now. */
   #resting = false;
@@ -380,6 +385,7 @@ export class CatchUp {
       { sync: "always" },
     );
     handoff.transfersFinished++;
+    this.#unreadableCopies = 0;
     this.#installing = undefined;
     this.#transferWanted = false;
     this.#accepted = NOTHING;
@@ -388,11 +394,18 @@ export class CatchUp {
     this.#finishAsking();
   }
 
-  /** What was corrupt as soon as it was written is asked for anew; anything else ends the node (R15). */
+  /**
+   * What was corrupt as soon as it was written is asked for anew; anything else ends the node (R15). So does a bad block that no
+   * copy gets rid of: RocksDB still reads the block at the end of a deleted range.
+   */
   #installFailed(error: unknown): void {
     this.#installing = undefined;
     this.#finishAsking();
-    this.#replica.readFailed(error);
+    if (isCorrupt(error) && ++this.#unreadableCopies >= UNREADABLE_COPIES_MAX)
+      this.#context.fail(
+        new StoreCorruptError(`the store of partition ${this.#replica.consensus.partition}`, error),
+      );
+    else this.#replica.readFailed(error);
   }
 
   /**

@@ -98,11 +98,13 @@ export class Scrub {
       return;
     }
     if (this.#context.settings.scrubIntervalMs === 0) return;
+    // The most overdue first: if a round takes longer than the interval, the last partitions would never have their turn.
+    let next: { readonly replica: ScrubbedReplica; readonly dueMs: number } | undefined;
     for (const replica of this.#replicas()) {
-      if (nowMs < this.#dueOf(replica.partition, nowMs) || !this.#asks(replica)) continue;
-      void this.scrub(replica);
-      return;
+      const dueMs = this.#dueOf(replica.partition, nowMs);
+      if (dueMs <= (next?.dueMs ?? nowMs) && this.#asks(replica)) next = { replica, dueMs };
     }
+    if (next !== undefined) void this.scrub(next.replica);
   }
 
   /**

@@ -70,18 +70,32 @@ describe("a flipped bit", () => {
     const victim = 2;
     await write();
     await intoTables(victim);
-    const before = flipInTable(victim, 1);
+    const before = flipInTable(victim, "log entry");
     nodes().launch(victim);
     await expectFound(victim, before);
     await expectHealed(victim);
   });
+
+  it.runIf(LONG)(
+    "in the last item, whose block is still read after a copy: the store is rebuilt",
+    async () => {
+      const victim = 0;
+      await write();
+      await intoTables(victim);
+      const before = flipInTable(victim, "last item");
+      nodes().launch(victim);
+      await expectFound(victim, before);
+      await expectHealed(victim);
+      expect(nodes().log(victim).slice(before)).toContain("replacing corrupt store");
+    },
+  );
 
   // Last: after it was healed, a compaction may still meet the old block, and end the node.
   it("in a stored item: the next scrub finds it, and the partition is copied anew", async () => {
     const victim = 1;
     await write();
     await intoTables(victim);
-    const before = flipInTable(victim, 0);
+    const before = flipInTable(victim, "item");
     nodes().launch(victim);
     await expectFound(victim, before);
     await expectHealed(victim);
@@ -159,10 +173,10 @@ describe("a flipped bit", () => {
   }
 
   /**
-   * In a message that is stored: 0, where items are; 1, further on, where entries of the log are. Returns how long the log is.
+   * In a message, which a table holds first as an item and then in a log entry. Returns how long the log is.
    * Every table that has the message is changed: a node that is killed during a compaction leaves the old or the new one unused.
    */
-  function flipInTable(i: number, occurrence: number): number {
+  function flipInTable(i: number, place: "item" | "last item" | "log entry"): number {
     const tables = readdirSync(database(i))
       .filter((name) => name.endsWith(".sst"))
       .map((name) => join(database(i), name));
@@ -171,14 +185,13 @@ describe("a flipped bit", () => {
         const bytes = readFileSync(path);
         const first = bytes.indexOf(`message ${id}`);
         const second = first < 0 ? -1 : bytes.indexOf(`message ${id}`, first + 1);
-        return second < 0 ? [] : [{ path, at: occurrence === 0 ? first : second }];
+        return second < 0 ? [] : [{ path, at: place === "log entry" ? second : first }];
       });
-    for (const id of acknowledged) {
-      const places = placesOf(id);
-      for (const { path, at } of places) flip(path, at);
-      if (places.length > 0) return nodes().log(i).length;
-    }
-    throw new Error("no table holds both an item and its log entry");
+    const messages = acknowledged.map(placesOf).filter((places) => places.length > 0);
+    const chosen = messages.sort((a, b) => a[0]!.at - b[0]!.at).at(place === "last item" ? -1 : 0);
+    if (chosen === undefined) throw new Error("no table holds both an item and its log entry");
+    for (const { path, at } of chosen) flip(path, at);
+    return nodes().log(i).length;
   }
 });
 

@@ -2,7 +2,7 @@
  * Replication's own records, corrupted on one node's disk while it is down or up: the replica must lose its vote, be
  * copied anew from a peer that has everything it may have accepted, and only then vote again.
  */
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { BALLOT_NONE } from "../../../core/ballot.js";
 import {
   APPLIED_KEY,
@@ -15,6 +15,7 @@ import {
   PROMISE_KEY,
 } from "../../../replication/log/records.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
+import type { Store } from "../../../storage/store.js";
 import { SimulatedCluster } from "../../simulator/cluster.js";
 import type { SimulatedNode } from "../../simulator/node.js";
 import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
@@ -88,6 +89,19 @@ describe("a corrupt record, found when its node starts", () => {
       expect(replicaOf(victim).canVote).toBe(true);
     });
   }
+
+  test("a block that is still read after each copy ends the node, instead of being copied over for ever", async () => {
+    const { world, cluster, nodes } = await threeNodes(1);
+    const victim = nodes[2];
+    victim.crash({ powerCut: false });
+    const opened = vi.spyOn(victim.disk, "open");
+    await cluster.startNode(victim);
+    const corruption = new Error("block checksum mismatch");
+    vi.spyOn((await opened.mock.results[0]!.value) as Store, "scan").mockRejectedValue(corruption);
+    victim.driver.replicaOf(0)!.readFailed(corruption);
+    await world.run(world.nowMs + 10_000);
+    expect(victim.isUp).toBe(false);
+  });
 
   test("a replica that had accepted more than anybody has applied waits, and the others commit without it", async () => {
     const fixture = await threeNodes(2);

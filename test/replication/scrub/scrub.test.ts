@@ -2,7 +2,7 @@
  * Scrubs in whole simulated clusters. Corruption is written into a node's disk behind its back; what a run must show is
  * that it is found, counted and put right, and that nothing else ever is.
  */
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { LOG_START } from "../../../replication/log/records.js";
 import type { ScrubReport } from "../../../replication/scrub/scrub.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
@@ -112,6 +112,21 @@ describe("a scrub of healthy replicas", () => {
     // Two partitions and the system group, about three times each.
     expect(total).toBeGreaterThanOrEqual(6);
     expect(total).toBeLessThanOrEqual(12);
+  });
+
+  test("reaches every partition when a round takes longer than the interval", async () => {
+    const world = new World(3);
+    const settings = { scrubIntervalMs: 500 };
+    const cluster = new SimulatedCluster(world, {
+      nodeCount: 3,
+      partitionCount: 12,
+      replicationFactor: 3,
+      settings,
+    });
+    await cluster.start();
+    const asked = cluster.partitions.map(({ replicas }) => vi.spyOn(replicas[0]!.replica.scrub, "answer"));
+    await world.run(world.nowMs + 15_000);
+    for (const spy of asked) expect(spy).toHaveBeenCalled();
   });
 
   test("leaves out a node that is down and still compares the others", async () => {
