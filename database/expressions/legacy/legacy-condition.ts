@@ -93,10 +93,13 @@ function combined(
   conditionalOperator: unknown,
 ): BoundCondition {
   const junction = conditionalOperator === "OR" ? "or" : "and";
-  let root: Condition | undefined;
-  for (const [, condition] of conditions) {
-    root = root === undefined ? condition : { kind: junction, left: root, right: condition };
-  }
+  // Their number has no limit and evaluation is recursive, so the tree must be balanced.
+  const join = (start: number, end: number): Condition => {
+    if (end - start === 1) return conditions[start]![1];
+    const middle = Math.ceil((start + end) / 2);
+    return { kind: junction, left: join(start, middle), right: join(middle, end) };
+  };
+  const root = conditions.length === 0 ? undefined : join(0, conditions.length);
   return { kind, root, paths: conditions.map(([name]) => [name]) };
 }
 

@@ -231,3 +231,8 @@ describe("mixing expressions with the parameters before them", () => {
     );
   });
 });
+
+it("evaluates more conditions than the stack has room for, to the last one", () => {
+  const many = Object.fromEntries(Array.from({ length: 30_000 }, (_, i) => [`a${i}`, { Exists: false }]));
+  expect([expected(many), expected({ ...many, n: { Exists: false } })]).toEqual([true, false]);
+});
