@@ -6,18 +6,29 @@ import type { Shape, StructureShape } from "./shape.js";
 
 const ATTRIBUTE_TYPES = ["S", "N", "B", "SS", "NS", "BS", "M", "L", "NULL", "BOOL"] as const;
 
-export function renderValue(shape: Shape, value: unknown): string {
+/** In all lists and maps of a value: the text of an element can be a hundred times as long as its JSON. */
+const ELEMENTS_MAX = 1_000;
+
+interface Budget {
+  elements: number;
+}
+
+export function renderValue(
+  shape: Shape,
+  value: unknown,
+  budget: Budget = { elements: ELEMENTS_MAX },
+): string {
   if (value === undefined || value === null) return "null";
   switch (shape.kind) {
     case "list":
-      return `[${(value as readonly unknown[]).map((element) => renderValue(shape.of, element)).join(", ")}]`;
+      return `[${renderEach(value as readonly unknown[], budget, (element) => renderValue(shape.of, element, budget))}]`;
     case "map":
       if (shape.shownAsJson === true) return JSON.stringify(value);
-      return renderEntries(value, (element) => renderValue(shape.of, element));
+      return renderEntries(value, budget, (element) => renderValue(shape.of, element, budget));
     case "structure":
-      return renderStructure(shape, value as Readonly<Record<string, unknown>>);
+      return renderStructure(shape, value as Readonly<Record<string, unknown>>, budget);
     case "attributes":
-      return renderEntries(value, renderAttribute);
+      return renderEntries(value, budget, renderAttribute);
     case "value":
       return renderAttribute(value);
     default:
@@ -25,14 +36,28 @@ export function renderValue(shape: Shape, value: unknown): string {
   }
 }
 
-function renderEntries(value: unknown, render: (element: unknown) => string): string {
-  const entries = Object.entries(value as object).map(([name, element]) => `${name}=${render(element)}`);
-  return `{${entries.join(", ")}}`;
+function renderEach<T>(elements: readonly T[], budget: Budget, render: (element: T) => string): string {
+  const texts: string[] = [];
+  for (const element of elements) {
+    if (budget.elements-- <= 0) return [...texts, "..."].join(", ");
+    texts.push(render(element));
+  }
+  return texts.join(", ");
 }
 
-function renderStructure(shape: StructureShape, value: Readonly<Record<string, unknown>>): string {
+function renderEntries(value: unknown, budget: Budget, render: (element: unknown) => string): string {
+  const members = value as Readonly<Record<string, unknown>>;
+  return `{${renderEach(Object.keys(members), budget, (name) => `${name}=${render(members[name])}`)}}`;
+}
+
+function renderStructure(
+  shape: StructureShape,
+  value: Readonly<Record<string, unknown>>,
+  budget: Budget,
+): string {
   const members = shape.members.map(
-    ([name, member]) => `${name.charAt(0).toLowerCase()}${name.slice(1)}=${renderValue(member, value[name])}`,
+    ([name, member]) =>
+      `${name.charAt(0).toLowerCase()}${name.slice(1)}=${renderValue(member, value[name], budget)}`,
   );
   return `${shape.javaType}(${members.join(", ")})`;
 }

@@ -1,4 +1,5 @@
 /** Stands between an HTTP/2 server and grpc-js, which does much for a call before any gate sees it (W7). */
+import { status } from "@grpc/grpc-js";
 import type { Http2Server, Http2Session, IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
 import type { Clock } from "../../core/clock.js";
 import type { Strangers } from "../../core/connections/strangers.js";
@@ -7,6 +8,8 @@ import type { Strangers } from "../../core/connections/strangers.js";
 const STRANGER_CALLS_MAX = 64;
 /** More than a client may have open at once. */
 const BURST_CALLS_MAX = 1_024;
+/** gRPC allows eight digits and a unit. The library searches a longer text slowly. */
+const TIMEOUT_LENGTH_MAX = 16;
 
 /** Takes over the `stream` listeners that `server` has now. */
 export function screenCalls(server: Http2Server, strangers: Strangers, clock: Clock): void {
@@ -14,6 +17,12 @@ export function screenCalls(server: Http2Server, strangers: Strangers, clock: Cl
   const counts = new WeakMap<Http2Session, number>();
 
   const letIn = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {
+    const { "grpc-encoding": encoding = "identity", "grpc-timeout": timeout = "" } = headers;
+    // The library would inflate any number of messages at once, outside of the memory account.
+    if (encoding !== "identity")
+      return refuse(stream, status.UNIMPLEMENTED, "messages must not be compressed");
+    if (timeout.length > TIMEOUT_LENGTH_MAX)
+      return refuse(stream, status.INVALID_ARGUMENT, "grpc-timeout is too long");
     // No method takes binary metadata, and the library would make a Buffer for each comma in it.
     for (const name in headers) if (name.endsWith("-bin")) headers[name] = undefined;
     for (const listener of listeners) listener.call(server, stream, headers);
@@ -37,6 +46,13 @@ export function screenCalls(server: Http2Server, strangers: Strangers, clock: Cl
       else if (!stream.destroyed) letIn(stream, headers);
     });
   });
+}
+
+function refuse(stream: ServerHttp2Stream, code: status, message: string): void {
+  if (stream.closed || stream.destroyed) return;
+  const headers = { "grpc-status": code, "grpc-message": message, "grpc-accept-encoding": "identity" };
+  stream.respond({ "content-type": "application/grpc+proto", ...headers }, { endStream: true });
+  stream.resume().close();
 }
 
 function ignore(): void {}

@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { batchGetItem } from "../../../database/operations/items/batch-get-item.js";
 import { batchWriteItem } from "../../../database/operations/items/batch-write-item.js";
+import { renderValue } from "../../../database/validation/render.js";
 import { databaseService } from "../../../proto/services.js";
 import { Endpoint } from "../http/endpoint.js";
 
@@ -31,4 +32,13 @@ it.each([
   const check = (length: number) => () => batch.checkFirst?.({ RequestItems: { ...Array.from({ length }) } });
   expect(check(max)).not.toThrow();
   expect(check(max + 1)).toThrow(`Too many items requested for the ${batch.name} call`);
+});
+
+it("shows only the first thousand elements in a validation message, however they are nested", () => {
+  const shown = renderValue(
+    { kind: "list", of: { kind: "list", of: { kind: "string" } } },
+    Array(100).fill(Array(99).fill("x")),
+  );
+  expect(shown.match(/x/g)).toHaveLength(990);
+  expect(shown).toMatch(/x\], \.\.\.\]$/);
 });

@@ -104,3 +104,12 @@ it("a pipeline takes no further frame in the turn in which it took a full one", 
   const { replies } = pipelineMethod.responseDeserialize(bytes.subarray(5, 5 + bytes.readUInt32BE(1)));
   expect(replies!.length).toBe(FRAME_CALLS_MAX);
 });
+
+it.each([
+  ["grpc-encoding", "identity", "0"],
+  ["grpc-encoding", "gzip", "12"],
+  ["grpc-timeout", "99999999m", "0"],
+  ["grpc-timeout", "99999999999999999999m", "3"],
+])("a call with %s: %s gets status %s", async (name, value, status) => {
+  expect(await getStatus(session(), { [name]: value })).toBe(status);
+});
