@@ -14,6 +14,7 @@ import { addressOfLocalIndexKey, itemKey, keyAfter } from "../records/record-key
 import { sizeOfStored } from "../records/stored-item.js";
 import { jsonOfRow } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
+import { affordableRows } from "./page-work.js";
 
 /** Rows of the first batch when nothing limits the page: a short Query is one small read. */
 const BATCH_ROWS_FIRST = 32;
@@ -56,6 +57,7 @@ class PageUnderWay implements Page {
   readonly #request: PageRequest;
   readonly #tables: TableLookup;
   readonly #bound: BoundClauses;
+  readonly #rowsMax: number;
   readonly items: Uint8Array[] = [];
   count = 0;
   scannedCount = 0;
@@ -67,6 +69,7 @@ class PageUnderWay implements Page {
     this.#tables = tables;
     this.#request = request;
     this.#bound = bindTrusted(request.clauses, "FilterExpression");
+    this.#rowsMax = Math.min(request.limit || Infinity, affordableRows(this.#bound));
   }
 
   /** How many rows to read next: all that the row limit leaves, or about what the byte limit leaves. */
@@ -89,8 +92,8 @@ class PageUnderWay implements Page {
       if (this.#request.countOnly && this.#bound.condition === undefined) this.count++;
       else this.#evaluate(jsonOfRow(this.#tables, item.key, item.value));
     }
-    const { limit, bytesMax } = this.#request;
-    const isLast = this.scannedCount === limit || this.bytes + this.fetchedBytes >= bytesMax;
+    const { bytesMax } = this.#request;
+    const isLast = this.scannedCount === this.#rowsMax || this.bytes + this.fetchedBytes >= bytesMax;
     if (isLast) this.lastKey = row.key;
     return isLast;
   }

@@ -39,6 +39,20 @@ describe("Scan", () => {
     expect(answer.LastEvaluatedKey).toBeUndefined();
   });
 
+  const names = Array.from({ length: 10_000 }, (_, i) => `id-${i}`);
+  const values = names.map((S) => ({ S }));
+  it.each([
+    { ScanFilter: { pk: { ComparisonOperator: "IN", AttributeValueList: values } } },
+    { ScanFilter: Object.fromEntries(names.map((name) => [name, { ComparisonOperator: "NULL" }])) },
+    { FilterExpression: "contains(:v, pk)", ExpressionAttributeValues: { ":v": { L: values } } },
+  ])("ends a page early if each row costs much, and misses no item (%#)", async (huge) => {
+    node = new SingleNode({ partitionCount: 1 });
+    await createTable(node, "Things", "pk:S");
+    for (const pk of values.slice(0, ITEMS)) await node.run("PutItem", { TableName: "Things", Item: { pk } });
+    expect((await scan(huge)).ScannedCount).toBeLessThan(ITEMS);
+    expect(await walk(huge)).toEqual(await walk({}));
+  });
+
   it("answers an empty table", async () => {
     await createTable(node, "Empty", "pk:S");
     expect(await node.run("Scan", { TableName: "Empty" })).toEqual({ Items: [], Count: 0, ScannedCount: 0 });
