@@ -16,11 +16,13 @@ import { uniteSets } from "../../core/items/canonical-set.js";
 import { addNumbers, subtractNumbers } from "../../core/items/decimal.js";
 import { validationError } from "../../core/errors.js";
 import { checkNesting } from "../../core/items/item-codec.js";
+import { ITEM_BYTES_MAX, valueSize } from "../../core/items/item-size.js";
 import { valueAt, type Path } from "./path.js";
 import { addPath, pathTree, sortedByIndex, type PathTree } from "./path-tree.js";
 import { project, projectionOf } from "./projection.js";
 
 export const INCORRECT_OPERAND = "An operand in the update expression has an incorrect data type";
+export const UPDATE_TOO_LARGE = "Item size to update has exceeded the maximum allowed size";
 const NO_ATTRIBUTE = "The provided expression refers to an attribute that does not exist in the item";
 const INVALID_PATH = "The document path provided in the update expression is invalid for update";
 
@@ -66,6 +68,8 @@ type Change =
 
 const DROP: Change = { kind: "drop" };
 const KEEP: Change = { kind: "keep" };
+/** The first actions of an update are not measured: most updates have no more, and the caller measures the item. */
+const UNMEASURED_ACTIONS = 8;
 
 /**
  * The item after the update. `item` is not changed, but shares values with the result. `key` begins an item that does not
@@ -82,7 +86,7 @@ export function applyUpdate(update: BoundUpdate, item: Item | undefined, key: It
 
 function changedItem(update: BoundUpdate, item: Item | undefined, key: Item): Item | undefined {
   const old = item ?? key;
-  const changes = update.actions.map((action) => changeOf(action, old, update.mismatch));
+  const changes = changesOf(update, old);
   const isFlat = update.paths.every((path) => path.length === 1);
   if (item === undefined) {
     if (changes.length > 0 && changes.every((change) => change.kind !== "put")) return undefined;
@@ -98,6 +102,17 @@ function changedItem(update: BoundUpdate, item: Item | undefined, key: Item): It
   );
   if (!isFlat) checkNesting(made);
   return made;
+}
+
+/** Gives up when the new values alone are too large: each of hundreds of actions can copy the whole item. */
+function changesOf({ actions, mismatch }: BoundUpdate, old: Item): Change[] {
+  let bytes = 0;
+  return actions.map((action, i) => {
+    const change = changeOf(action, old, mismatch);
+    if (i >= UNMEASURED_ACTIONS && change.kind === "put") bytes += valueSize(change.value);
+    if (bytes > ITEM_BYTES_MAX) throw validationError(UPDATE_TOO_LARGE);
+    return change;
+  });
 }
 
 function treeOf(

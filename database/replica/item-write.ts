@@ -20,6 +20,7 @@ import {
   type BoundCondition,
   type Updated,
 } from "../expressions/expressions.js";
+import { UPDATE_TOO_LARGE } from "../expressions/update.js";
 import { addressOfItemKey, collectionKey, statisticsKey } from "../records/record-key.js";
 import { jsonOfStored, sizeOfStored, storedItem } from "../records/stored-item.js";
 import {
@@ -299,7 +300,7 @@ class ItemWrite {
     if (item === undefined) return undefined;
     const size = itemSize(item);
     if (size > ITEM_BYTES_MAX) {
-      throw validationError("Item size to update has exceeded the maximum allowed size");
+      throw validationError(UPDATE_TOO_LARGE);
     }
     checkUpdatedIndexKeys(this.#table, this.#oldItem(), item);
     return { size, json: encodeItem(item), item: () => item, ...(updated && { updated }) };

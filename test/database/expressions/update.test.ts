@@ -1,5 +1,11 @@
 import { describe, expect, it } from "vitest";
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
+import {
+  applyUpdate,
+  bindUpdate,
+  parseUpdate,
+  Substitutions,
+} from "../../../database/expressions/expressions.js";
 import { refusal, update, type Attributes } from "./request.js";
 
 const INVALID = "Invalid UpdateExpression: ";
@@ -332,4 +338,15 @@ describe("what an update shows", () => {
     expect(shown("REMOVE a.c[1]")).toEqual([{ a: { M: { c: list(2) } } }, { a: { M: { c: list(3) } } }]);
     expect(shown("REMOVE a.c[1], a.c[3]")[0]).toEqual({ a: { M: { c: list(2) } } });
   });
+});
+
+it("gives up on an update that is too large before it has worked out all actions", () => {
+  const copies = Array.from({ length: 100 }, (_, i) => `b${i} = list_append(a, a)`);
+  const bound = bindUpdate(
+    parseUpdate(`SET ${copies.join()}, c = nothere`),
+    Substitutions.trusted(undefined, undefined),
+  );
+  const apply = (bytes: number) => () => applyUpdate(bound, { a: { L: [{ S: "x".repeat(bytes) }] } }, key);
+  expect(apply(2_000)).toThrow(NO_ATTRIBUTE);
+  expect(apply(100_000)).toThrow("Item size to update has exceeded");
 });
