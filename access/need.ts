@@ -20,5 +20,5 @@ export interface Need {
   readonly refusal?: string | undefined;
 }
 
-/** Decides for one caller. Throws CoveyError AccessDeniedException. */
-export type Authorize = (need: Need) => void;
+/** Decides for one caller. `needCount` is that of the whole request, 1 by default (P6). Throws CoveyError AccessDeniedException. */
+export type Authorize = (need: Need, needCount?: number) => void;

@@ -12,10 +12,20 @@ const POLICY_NAMES: Readonly<Record<Source, string>> = {
   trust: "a role trust policy",
 };
 
+/** A caller may write both the request and a policy, and must not be able to stall the node (P6). */
+const NEED_STEPS_MAX = 1_000_000;
+const REQUEST_STEPS_MAX = 4_000_000;
+
 /** The message of the AccessDeniedException; undefined if the request is allowed. `nowMs` is since the epoch. */
-export function refusalOf(caller: Caller, need: Need, nowMs: number): string | undefined {
+export function refusalOf(
+  caller: Caller,
+  need: Need,
+  nowMs: number,
+  needCount: number = 1,
+): string | undefined {
   if (caller.principal.kind === "administrator") return undefined;
-  const reason = reasonToRefuse({ caller, need, nowMs, steps: 0 });
+  const stepsLeft = Math.min(NEED_STEPS_MAX, Math.floor(REQUEST_STEPS_MAX / needCount));
+  const reason = reasonToRefuse({ caller, need, nowMs, stepsLeft });
   if (reason === undefined) return undefined;
   return (
     need.refusal ??

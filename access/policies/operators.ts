@@ -17,6 +17,8 @@ export interface Operator {
 
 type Entry = readonly [name: string, operator: Operator];
 
+/** A subnet is checked in native code, and the call is slow. */
+const SUBNET_PASSES = 8;
 const ISO_TIME = /^\d{4}-\d\d(?:-\d\d(T\d\d:\d\d(?::\d\d(?:\.\d+)?)?)?)?(Z|[+-]\d\d:?\d\d)?$/;
 
 export const OPERATORS: ReadonlyMap<string, Operator> = new Map([
@@ -86,13 +88,16 @@ function typed<T>(
   parse: (text: string) => T | undefined,
   fits: (given: T, wanted: T) => boolean,
 ): Operator {
+  // One value of a request is compared with all those of a policy in turn.
+  let last: { readonly text: string; readonly given: T | undefined } | undefined;
   return {
     takesVariables: false,
     matcherOf(pieces) {
       const wanted = parse(textOf(pieces));
       if (wanted === undefined) throw new MalformedPolicy(`Invalid ${type} value: ${textOf(pieces)}.`);
       return (text) => {
-        const given = parse(text);
+        if (last?.text !== text) last = { text, given: parse(text) };
+        const { given } = last;
         return given !== undefined && fits(given, wanted);
       };
     },
@@ -121,7 +126,7 @@ function inSubnet(pieces: readonly Piece[]): Matcher {
   if (version === 0 || bits > bitsMax) throw new MalformedPolicy(`Invalid IP address: ${textOf(pieces)}.`);
   const subnet = new BlockList();
   subnet.addSubnet(address, bits, family);
-  return (text) => isIP(text) === version && subnet.check(text, family);
+  return withPasses(SUBNET_PASSES, (text) => isIP(text) === version && subnet.check(text, family));
 }
 
 /** Numbers are compared as DynamoDB's, with 38 digits: as doubles, neighbouring keys would be equal. */

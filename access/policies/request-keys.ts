@@ -6,8 +6,8 @@ export interface PolicyRequest {
   readonly caller: Caller;
   readonly need: Need;
   readonly nowMs: number;
-  /** Spent on matching so far. */
-  steps: number;
+  /** How much more work matching may take (P6). */
+  stepsLeft: number;
 }
 
 export type KeyReader = (request: PolicyRequest) => ConditionValue;

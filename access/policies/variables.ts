@@ -7,8 +7,6 @@ import type { Matcher, Piece } from "./wildcard.js";
 export type Template = (request: PolicyRequest) => Matcher | null;
 
 const NOTHING: Matcher = () => false;
-/** For one need. A caller may write both the request and a session policy, and must not be able to stall the node. */
-const STEPS_MAX = 1_000_000;
 
 /** A pattern with a variable that has no value matches nothing. Throws MalformedPolicy. */
 export function compileTemplate(
@@ -63,8 +61,8 @@ export function matchesAny(
   let result: false | null = false;
   for (const template of templates) {
     const matches = template(request);
-    request.steps += 1 + text.length * (matches?.passes ?? 1);
-    if (request.steps > STEPS_MAX) return null;
+    request.stepsLeft -= 1 + text.length * (matches?.passes ?? 1);
+    if (request.stepsLeft < 0) return null;
     if (matches === null) result = null;
     else if (matches(text)) return true;
   }

@@ -42,7 +42,7 @@ interface CachedSigner extends Signer {
 }
 
 /** A3. */
-const SKEW_MS = 5 * 60_000;
+export const SKEW_MS = 5 * 60_000;
 const SIGNATURE_LENGTH = 64;
 /** About 2 KB each. */
 const SIGNERS_MAX = 4_096;

@@ -9,7 +9,7 @@ import type { AccessKey, AccessKeys, Caller } from "../../access/principal.js";
 import { scopeOf } from "../../access/signatures/client-scope.js";
 import { FailureCounts } from "../../access/signatures/failure-counts.js";
 import { identitiesUnavailable, SharedRefresh } from "../../access/signatures/shared-refresh.js";
-import { Verifier, type Claim, type SignedHead } from "../../access/signatures/verifier.js";
+import { SKEW_MS, Verifier, type Claim, type SignedHead } from "../../access/signatures/verifier.js";
 import type { Clock } from "../../core/clock.js";
 import type { ConnectionEnds } from "../../core/connections/strangers.js";
 import { CoveyError, isPassing, type ErrorCode } from "../../core/errors.js";
@@ -95,7 +95,7 @@ export class Gate {
     if (claim === undefined) return this.#anonymousPass(request);
     try {
       const key = this.#find(claim);
-      if (key === undefined) throw unrecognized();
+      if (key === undefined || this.#isFromFuture(key)) throw unrecognized();
       if (this.#isExpired(key))
         throw new CoveyError(
           "ExpiredTokenException",
@@ -130,6 +130,11 @@ export class Gate {
     return this.#options.keys?.find(signer.accessKeyId, sessionToken);
   }
 
+  /** A node whose clock is ahead issues sessions that would last too long, and escape a revocation (I4). */
+  #isFromFuture({ principal: { issuedAtMs } }: AccessKey): boolean {
+    return issuedAtMs !== undefined && issuedAtMs > this.#options.clock.wallMs() + SKEW_MS;
+  }
+
   #isExpired({ expiresAtMs }: AccessKey): boolean {
     return expiresAtMs !== undefined && this.#options.clock.wallMs() >= expiresAtMs;
   }
@@ -145,8 +150,8 @@ export class Gate {
     return {
       caller,
       scope: scopeOf(principal),
-      authorize: (need) => {
-        this.#authorize(request, caller, need);
+      authorize: (need, needCount) => {
+        this.#authorize(request, caller, need, needCount);
         wasAllowed = true;
       },
       renew: () => {
@@ -174,8 +179,8 @@ export class Gate {
     this.#options.audit?.changed({ ...change, ...caller, requestId });
   }
 
-  #authorize({ requestId }: GateRequest, caller: Caller, need: Need): void {
-    const message = refusalOf(caller, need, this.#options.clock.wallMs());
+  #authorize({ requestId }: GateRequest, caller: Caller, need: Need, needCount?: number): void {
+    const message = refusalOf(caller, need, this.#options.clock.wallMs(), needCount);
     if (message === undefined) return;
     const [service = "", name = ""] = need.action.split(":");
     const errorMessage = message.slice(0, MESSAGE_LENGTH_MAX);

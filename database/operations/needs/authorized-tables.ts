@@ -80,7 +80,7 @@ export class AuthorizedTables implements Tables {
   }
 
   #allow(needs: readonly OperationNeed[]): void {
-    for (const need of needs) this.#authorize(need);
+    for (const need of needs) this.#authorize(need, needs.length);
     this.#allowedGeneration = this.generation;
   }
 }

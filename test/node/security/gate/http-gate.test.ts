@@ -3,6 +3,8 @@ import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { IamApi } from "../../../../access/iam/iam-api.js";
 import type { SigningOptions } from "../../../../core/signature.js";
+import { AuthorizedTables } from "../../../../database/operations/needs/authorized-tables.js";
+import type { Tables } from "../../../../database/operations/operation.js";
 import type { Authentication } from "../../../../node/security/gate.js";
 import { Endpoint, WAYS, type Reply } from "../../http/endpoint.js";
 import { RawClient, rawRequest } from "../../http/raw-client.js";
@@ -102,6 +104,37 @@ describe("with verify", () => {
       expect(await outcome(request)).toMatch(/^IncompleteSignature.*must be a 'SignedHeader'/);
     },
   );
+
+  it.each([
+    [300_000, "served"],
+    [300_001, INVALID],
+  ])("answers a session issued %i ms ahead: %s", async (aheadMs, expected) => {
+    const principal = {
+      ...world.known.get(world.alice.accessKeyId)!.principal,
+      issuedAtMs: world.clock.nowMs + aheadMs,
+    };
+    expect(await outcome(signed({ credentials: world.user("session", "*", { principal }) }))).toBe(expected);
+  });
+
+  it.each([
+    [1, /^served/],
+    [100, /explicit deny/],
+  ])("shares the steps of a policy among a request's %i needs", async (count, expected) => {
+    const numbers = (from: number) => Array.from({ length: 200 }, (_, i) => String(from + i));
+    const Condition = { "ForAnyValue:NumericEquals": { "dynamodb:Attributes": numbers(0) } };
+    const resourcePolicy = JSON.stringify({
+      Statement: { Effect: "Deny", Principal: "*", Action: "*", Resource: "*", Condition },
+    });
+    const need = {
+      action: "dynamodb:PutItem",
+      resource: "*",
+      resourcePolicy,
+      values: { "dynamodb:attributes": () => numbers(200) },
+    };
+    endpoint.database.answer = ({ context }) =>
+      new AuthorizedTables({} as Tables, () => Array(count).fill(need), context.authorize!).admit() ?? {};
+    expect(await outcome(signed())).toMatch(expected);
+  });
 
   it("refuses a second target before the signed one", async () => {
     const { headers, body } = signed();
