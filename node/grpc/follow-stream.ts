@@ -10,6 +10,7 @@ import type { covey } from "../../proto/generated/covey.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { passOf } from "../security/grpc-gate.js";
+import { ownerOf } from "../security/pass.js";
 import type { OperationRunner } from "./operation-runner.js";
 import { serviceError } from "./status.js";
 
@@ -28,6 +29,8 @@ const PAGES_AT_ONCE = 4;
 /** How long a shard without new records is left alone: doubled with each empty page. */
 const PAUSE_MS_MIN = 20;
 const PAUSE_MS_MAX = 1_000;
+/** Pauses grow in proportion when a principal follows more shards at this node, so that its idle polling has a bound (W8). */
+const PROMPT_SHARDS_MAX = 1_024;
 /** The shard is read again later. */
 const PASSING: ReadonlySet<ErrorCode> = new Set([
   "ThrottlingException",
@@ -52,10 +55,14 @@ interface Description {
   };
 }
 
+/** How many shards are followed, by `ownerOf`. */
+type ShardCounts = Map<string | undefined, number>;
+
 /** All calls of a server. */
 export class StreamFollowers {
   readonly #options: FollowerOptions;
   readonly #followers = new Set<Follower>();
+  readonly #shardCounts: ShardCounts = new Map();
 
   constructor(options: FollowerOptions) {
     this.#options = options;
@@ -63,7 +70,7 @@ export class StreamFollowers {
 
   /** Takes a new call; bound, so that it can be handed to the gRPC library. */
   readonly handle = (call: Call): void => {
-    const follower = new Follower(call, this.#options);
+    const follower = new Follower(call, this.#options, this.#shardCounts);
     this.#followers.add(follower);
     void follower.run().finally(() => this.#followers.delete(follower));
   };
@@ -77,11 +84,15 @@ export class StreamFollowers {
 class Follower {
   readonly #call: Call;
   readonly #options: FollowerOptions;
+  readonly #shardCounts: ShardCounts;
+  readonly #owner: string | undefined;
   #isStopped = false;
   /** Ends the wait that is under way. */
   #wake: () => void = () => undefined;
 
-  constructor(call: Call, options: FollowerOptions) {
+  constructor(call: Call, options: FollowerOptions, shardCounts: ShardCounts) {
+    this.#shardCounts = shardCounts;
+    this.#owner = ownerOf(passOf(call));
     this.#call = call;
     this.#options = options;
     call.on("drain", () => this.#wake());
@@ -94,8 +105,11 @@ class Follower {
   }
 
   async run(): Promise<void> {
+    let counted = 0;
     try {
       let shards = await this.#shards();
+      counted = shards.length;
+      this.#count(counted);
       while (shards.length > 0 && !this.#isStopped) {
         const closed = await this.#readSome(shards);
         shards = shards.filter((shard) => !closed.has(shard));
@@ -105,7 +119,15 @@ class Follower {
     } catch (error) {
       if (!(error instanceof CoveyError)) throw error;
       if (!this.#call.cancelled) this.#call.emit("error", serviceError(error));
+    } finally {
+      this.#count(-counted);
     }
+  }
+
+  #count(shards: number): void {
+    const count = (this.#shardCounts.get(this.#owner) ?? 0) + shards;
+    if (count === 0) this.#shardCounts.delete(this.#owner);
+    else this.#shardCounts.set(this.#owner, count);
   }
 
   async #shards(): Promise<Shard[]> {
@@ -190,7 +212,8 @@ class Follower {
     } catch (error) {
       if (!(error instanceof CoveyError) || !PASSING.has(error.code)) throw error;
     }
-    shard.dueMs = clock.monotonicMs() + shard.pauseMs;
+    const slowdown = Math.max(1, (this.#shardCounts.get(this.#owner) ?? 0) / PROMPT_SHARDS_MAX);
+    shard.dueMs = clock.monotonicMs() + slowdown * shard.pauseMs;
     shard.pauseMs = Math.min(2 * shard.pauseMs, PAUSE_MS_MAX);
     return undefined;
   }
