@@ -51,11 +51,14 @@ export function keyRangesOf(
     keys = keys.flatMap((key) => sorted.map((value) => [...key, value]));
     if (keys.length > RANGES_MAX) throw tooManyReads();
   }
+  let rangeCount = 0;
   const partitions = keys.map((key) => {
     const collection = new Collection(table, index, key);
-    return collection.select(all!).map((range) => ({ ...range, token: collection.all.token }));
+    const ranges = collection.select(all!);
+    rangeCount += ranges.length;
+    if (rangeCount > RANGES_MAX) throw tooManyReads();
+    return ranges.map((range) => ({ ...range, token: collection.all.token }));
   });
-  if (partitions.flat().length > RANGES_MAX) throw tooManyReads();
   return {
     partitionKeys: keys,
     partitions,
@@ -214,12 +217,16 @@ function nonEmpty(ranges: readonly KeyRange[]): readonly KeyRange[] {
   return ranges.filter(({ gte, lt }) => compareBytes(gte, lt) < 0);
 }
 
+/** Each list is in order and without overlaps. */
 function intersection(a: readonly KeyRange[], b: readonly KeyRange[]): readonly KeyRange[] {
   const later = (x: Uint8Array, y: Uint8Array): Uint8Array => (compareBytes(x, y) < 0 ? y : x);
-  const earlier = (x: Uint8Array, y: Uint8Array): Uint8Array => (compareBytes(x, y) < 0 ? x : y);
-  return nonEmpty(
-    a.flatMap((one) => b.map((two) => ({ gte: later(one.gte, two.gte), lt: earlier(one.lt, two.lt) }))),
-  );
+  const common: KeyRange[] = [];
+  for (let i = 0, j = 0; i < a.length && j < b.length;) {
+    const gte = later(a[i]!.gte, b[j]!.gte);
+    const endsFirst = compareBytes(a[i]!.lt, b[j]!.lt) < 0 ? a[i++]! : b[j++]!;
+    common.push({ gte, lt: endsFirst.lt });
+  }
+  return nonEmpty(common);
 }
 
 /** Ranges that overlap become one. */

@@ -286,6 +286,12 @@ describe("SELECT", () => {
     );
   });
 
+  it("stops planning at too many reads, before it gets to a key that is too long", async () => {
+    const values = Array.from({ length: 50 }, (_, i) => i).join(", ");
+    const where = `pk IN ['a', 'b', '${"z".repeat(3_000)}'] AND sk IN [${values}]`;
+    expect(await error(`SELECT * FROM Things WHERE ${where}`)).toMatch(/Too many decomposed/);
+  });
+
   it("refuses too many reads, and strong ones of a global index", async () => {
     const values = Array.from({ length: 51 }, (_, i) => i).join(", ");
     expect(await error(`SELECT * FROM Things WHERE pk = 'a' AND sk IN [${values}]`)).toBe(
