@@ -16,7 +16,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: "core/errors.ts",
-        from: 'if (error.outcome === "unknown" || !isPassing(error)) return error;',
+        from: "if (!isPassing(error)) return error;",
         to: "if (isPassing(error) || error !== undefined) return error;",
       },
     ],
