@@ -1,6 +1,6 @@
 /**
  * Writing answers: the head as one flat list, and head and body in one write. Each of these is a measured part
- * of what a request costs (see bench/http.ts).
+ * of what a request costs (see bench/parts/http.ts).
  *
  * Every body comes with its CRC32, of the bytes as sent: SDKs compare it and take a wrong one for a broken connection.
  */

@@ -3,7 +3,7 @@
  * turn from one process to another over loopback, and acknowledged once a turn; and what writing and reading the frames
  * takes of it.
  *
- *     node dist/bench/peer.js [--seconds 3]
+ *     node dist/bench/parts/peer.js [--seconds 3]
  */
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
@@ -11,15 +11,15 @@ import { setImmediate } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { Server, ServerCredentials } from "@grpc/grpc-js";
-import { SystemClock, systemRandom } from "../core/system.js";
-import { createLogger } from "../node/logging.js";
-import { readFrame } from "../node/peer/frame-reader.js";
-import { FrameWriter } from "../node/peer/frame-writer.js";
-import { DEFAULT_PEER_LIMITS } from "../node/peer/peer-limits.js";
-import { peerChannelOptions } from "../node/peer/peer-service.js";
-import { PeerTransport } from "../node/peer/peer-transport.js";
-import { RememberedStrings } from "../node/peer/remembered-strings.js";
-import type { Accept, PeerMessage } from "../replication/messages.js";
+import { SystemClock, systemRandom } from "../../core/system.js";
+import { createLogger } from "../../node/logging.js";
+import { readFrame } from "../../node/peer/frame-reader.js";
+import { FrameWriter } from "../../node/peer/frame-writer.js";
+import { DEFAULT_PEER_LIMITS } from "../../node/peer/peer-limits.js";
+import { peerChannelOptions } from "../../node/peer/peer-service.js";
+import { PeerTransport } from "../../node/peer/peer-transport.js";
+import { RememberedStrings } from "../../node/peer/remembered-strings.js";
+import type { Accept, PeerMessage } from "../../replication/messages.js";
 
 const SENDER = "00000000000000aa";
 const RECEIVER = "00000000000000bb";

@@ -1,11 +1,11 @@
-/** What the gate costs a request: signature, key lookup and pass, without policies. `node dist/bench/signatures.js` */
-import type { AccessKey } from "../access/principal.js";
-import type { Claim } from "../access/signatures/verifier.js";
-import { signRequest } from "../core/signature.js";
-import { SystemClock } from "../core/system.js";
-import { readHead, type RequestHead } from "../node/http/fast-path/request-head.js";
-import { createLogger } from "../node/logging.js";
-import { Gate } from "../node/security/gate.js";
+/** What the gate costs a request: signature, key lookup and pass, without policies. `node dist/bench/parts/signatures.js` */
+import type { AccessKey } from "../../access/principal.js";
+import type { Claim } from "../../access/signatures/verifier.js";
+import { signRequest } from "../../core/signature.js";
+import { SystemClock } from "../../core/system.js";
+import { readHead, type RequestHead } from "../../node/http/fast-path/request-head.js";
+import { createLogger } from "../../node/logging.js";
+import { Gate } from "../../node/security/gate.js";
 import { report } from "./microseconds.js";
 
 const credentials = { accessKeyId: "AKIA0000000000000000", secretAccessKey: "s".repeat(40) };

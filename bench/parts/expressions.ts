@@ -1,10 +1,10 @@
 /**
  * What expressions cost: parsing when the text is new and when it is known, binding, and evaluation.
  *
- *     node dist/bench/expressions.js
+ *     node dist/bench/parts/expressions.js
  */
-import type { Item } from "../core/items/attribute-value.js";
-import { parseConditionText } from "../database/expressions/condition-parser.js";
+import type { Item } from "../../core/items/attribute-value.js";
+import { parseConditionText } from "../../database/expressions/condition-parser.js";
 import {
   applyUpdate,
   bindCondition,
@@ -16,9 +16,9 @@ import {
   parseUpdate,
   project,
   Substitutions,
-} from "../database/expressions/expressions.js";
-import { parseProjectionText } from "../database/expressions/projection-parser.js";
-import { parseUpdateText } from "../database/expressions/update-parser.js";
+} from "../../database/expressions/expressions.js";
+import { parseProjectionText } from "../../database/expressions/projection-parser.js";
+import { parseUpdateText } from "../../database/expressions/update-parser.js";
 import { report } from "./microseconds.js";
 
 const item: Item = {

@@ -3,20 +3,20 @@
  * machine, over a memory store and without replication, network or HTTP. The request is given as JSON text and parsed
  * within the measurement, as an endpoint does.
  *
- *     node dist/bench/database.js [--seconds 2] [--plain]
+ *     node dist/bench/parts/database.js [--seconds 2] [--plain]
  */
 import { randomUUID } from "node:crypto";
 import { parseArgs } from "node:util";
-import { randomTableKey } from "../access/sealing/table-keyring.js";
-import { ClusterSecret } from "../access/secret/cluster-secret.js";
-import { ClusterSecrets } from "../access/secret/cluster-secrets.js";
-import { SeededRandom } from "../core/random.js";
-import { SystemClock } from "../core/system.js";
-import { createDatabase } from "../database/create-database.js";
-import { createMachine } from "../database/machine.js";
-import { TableCatalog } from "../database/tables/table-catalog.js";
-import { MemoryStore } from "../test/support/memory-store.js";
-import { LocalPartitions, LocalSystemGroup } from "../test/support/single-node.js";
+import { randomTableKey } from "../../access/sealing/table-keyring.js";
+import { ClusterSecret } from "../../access/secret/cluster-secret.js";
+import { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
+import { SeededRandom } from "../../core/random.js";
+import { SystemClock } from "../../core/system.js";
+import { createDatabase } from "../../database/create-database.js";
+import { createMachine } from "../../database/machine.js";
+import { TableCatalog } from "../../database/tables/table-catalog.js";
+import { MemoryStore } from "../../test/support/memory-store.js";
+import { LocalPartitions, LocalSystemGroup } from "../../test/support/single-node.js";
 
 const ITEMS = 10_000;
 const ROWS_PER_QUERY = 10;

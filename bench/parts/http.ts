@@ -3,19 +3,19 @@
  * at once. Client and server are separate processes, so that the figure is the server's alone. The client speaks raw
  * HTTP/1.1 on keep-alive connections, because an SDK costs twenty times what is measured here.
  *
- *     node dist/bench/http.js [--connections 64] [--seconds 5]
+ *     node dist/bench/parts/http.js [--connections 64] [--seconds 5]
  */
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { SystemClock } from "../core/system.js";
-import { createDynamoDbServer } from "../node/http/dynamodb-server.js";
-import { createLogger } from "../node/logging.js";
-import { MemoryAccount } from "../node/memory/memory-account.js";
-import { createMetrics } from "../node/metrics/metrics.js";
-import { PageGuard } from "../node/page-guard.js";
+import { SystemClock } from "../../core/system.js";
+import { createDynamoDbServer } from "../../node/http/dynamodb-server.js";
+import { createLogger } from "../../node/logging.js";
+import { MemoryAccount } from "../../node/memory/memory-account.js";
+import { createMetrics } from "../../node/metrics/metrics.js";
+import { PageGuard } from "../../node/page-guard.js";
 
 const BODY_BYTES = 600;
 

@@ -1,13 +1,13 @@
 /**
  * What the store costs: CPU microseconds and wall time per operation, for the shapes that replication and the database
- * make. `node dist/bench/storage.js [directory]`; the directory decides which disk is measured.
+ * make. `node dist/bench/parts/storage.js [directory]`; the directory decides which disk is measured.
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { SystemClock } from "../core/system.js";
-import { openRocksStore } from "../storage/rocks/open-rocks-store.js";
-import type { Mutation, Store, Sync } from "../storage/store.js";
+import { SystemClock } from "../../core/system.js";
+import { openRocksStore } from "../../storage/rocks/open-rocks-store.js";
+import type { Mutation, Store, Sync } from "../../storage/store.js";
 
 const PARTITION_COUNT = 128;
 const ROWS_PER_PARTITION = 1000;

@@ -1,12 +1,12 @@
 /**
  * What attribute values cost: validation, normalisation, size and JSON of items; numbers; keys.
  *
- *     node dist/bench/values.js
+ *     node dist/bench/parts/values.js
  */
-import { addNumbers, compareNumbers, normalizeNumber, numberSize } from "../core/items/decimal.js";
-import { canonicalItem, decodeItem, encodeItem } from "../core/items/item-codec.js";
-import { itemSize } from "../core/items/item-size.js";
-import { decodeKeyValue, encodeKeyValue, KeyReader, KeyWriter } from "../core/items/key-encoding.js";
+import { addNumbers, compareNumbers, normalizeNumber, numberSize } from "../../core/items/decimal.js";
+import { canonicalItem, decodeItem, encodeItem } from "../../core/items/item-codec.js";
+import { itemSize } from "../../core/items/item-size.js";
+import { decodeKeyValue, encodeKeyValue, KeyReader, KeyWriter } from "../../core/items/key-encoding.js";
 import { report } from "./microseconds.js";
 
 /** Eleven attributes; `padding` makes up the size. */

@@ -3,7 +3,7 @@
  * operation, against a database that answers at once. The server is a process of its own, so that its CPU is told from the
  * client's. Items have 11 attributes, about 400 bytes as JSON.
  *
- *     node dist/bench/grpc.js [--seconds 2] [--in-flight 256]
+ *     node dist/bench/parts/grpc.js [--seconds 2] [--in-flight 256]
  */
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
@@ -11,18 +11,18 @@ import { parseArgs } from "node:util";
 import { Client, credentials } from "@grpc/grpc-js";
 import { pino } from "pino";
 import { Registry } from "prom-client";
-import { CoveyClient } from "../client/index.js";
-import { toWire } from "../client/request-shape.js";
-import { SystemClock } from "../core/system.js";
-import { createClusterService } from "../node/grpc/cluster-service.js";
-import type { ClusterView, NodeView } from "../node/grpc/cluster-view.js";
-import { createDatabaseService } from "../node/grpc/database-service.js";
-import { createGrpcServer } from "../node/grpc/grpc-server.js";
-import { OperationRunner } from "../node/grpc/operation-runner.js";
-import { PipelineHandler } from "../node/grpc/pipeline-service.js";
-import { MemoryAccount } from "../node/memory/memory-account.js";
-import { RequestMetrics } from "../node/metrics/request-metrics.js";
-import { databaseMethods, pipelineMethod } from "../proto/services.js";
+import { CoveyClient } from "../../client/index.js";
+import { toWire } from "../../client/request-shape.js";
+import { SystemClock } from "../../core/system.js";
+import { createClusterService } from "../../node/grpc/cluster-service.js";
+import type { ClusterView, NodeView } from "../../node/grpc/cluster-view.js";
+import { createDatabaseService } from "../../node/grpc/database-service.js";
+import { createGrpcServer } from "../../node/grpc/grpc-server.js";
+import { OperationRunner } from "../../node/grpc/operation-runner.js";
+import { PipelineHandler } from "../../node/grpc/pipeline-service.js";
+import { MemoryAccount } from "../../node/memory/memory-account.js";
+import { RequestMetrics } from "../../node/metrics/request-metrics.js";
+import { databaseMethods, pipelineMethod } from "../../proto/services.js";
 
 const { values } = parseArgs({
   options: {
