@@ -14,12 +14,14 @@ import type { DynamoDbHandler } from "../dynamodb-handler.js";
 import type { HttpLimits } from "../limits.js";
 import { INCOMPLETE, OTHER, readHead, type RequestHead } from "./request-head.js";
 import { closesConnection, writeAnswer, type Reply } from "../response.js";
+import type { ResponseWriter, WriteGather } from "./write-gather.js";
 
 export interface FastPathOptions {
   readonly handler: DynamoDbHandler;
   readonly strangers: Strangers;
   readonly clock: Clock;
   readonly limits: HttpLimits;
+  readonly writes: WriteGather;
   /** Gives a socket, with what was read of it put back and paused, to `node:http`. */
   readonly handOver: (socket: Socket) => void;
 }
@@ -31,7 +33,7 @@ const PIECES_MAX = 8;
 
 const NO_BYTES = Buffer.alloc(0);
 
-export class FastConnection {
+export class FastConnection implements ResponseWriter {
   readonly #socket: Socket;
   readonly #options: FastPathOptions;
   readonly #left: (connection: FastConnection) => void;
@@ -45,6 +47,8 @@ export class FastConnection {
   /** A request is worked on, its answer is still to be taken by the client, or no further one is to be read. */
   #busy = false;
   #answered = false;
+  /** Ready, and not written yet. */
+  #reply: Reply | undefined;
   /** The client has not taken all of the last answer yet; so much of it counts as held. */
   #sending = false;
   #heldBytes = 0;
@@ -157,6 +161,15 @@ export class FastConnection {
       },
     });
     if (reply === undefined) return;
+    this.#reply = reply;
+    // A long response gains nothing by waiting, and would hold memory that the next one needs.
+    if (reply.heldBytes > 0) this.writeResponse();
+    else this.#options.writes.add(this);
+  }
+
+  writeResponse(): void {
+    const reply = this.#reply!;
+    this.#reply = undefined;
     if (this.#socket.writable) this.#send(reply);
     else this.#options.handler.memory.answers.release(reply.heldBytes);
   }
