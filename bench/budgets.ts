@@ -6,6 +6,7 @@
 import type { OperationName } from "./load/operations.js";
 
 export const BUDGET_SOURCE = "prototype";
+export const BUDGET_CONNECTIONS = 64;
 
 export interface Budget {
   readonly lowMicroseconds: number;
@@ -28,7 +29,7 @@ export function budgetOf(options: {
     case "PutItem":
       if (nodes === 1) return exactly(durability === "fsync" ? 57 : 49);
       return durability === "fsync" ? between(162, 204) : between(120, 150);
-    case "Query":
+    default:
       return undefined;
   }
 }

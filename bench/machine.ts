@@ -66,5 +66,19 @@ function commit(): string {
 
 /** CPU time that everything on the machine has taken so far, in microseconds. */
 export function busyMicroseconds(): number {
+  if (process.platform === "linux") return machineTimesIn(readFileSync("/proc/stat", "utf8")).busy;
   return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0) * 1000;
+}
+
+/** CPU time that a hypervisor has given to other machines so far, in microseconds. Only Linux tells. */
+export function stolenMicroseconds(): number {
+  return process.platform === "linux" ? machineTimesIn(readFileSync("/proc/stat", "utf8")).stolen : 0;
+}
+
+/** Microseconds, from the text of proc_stat(5), which counts hundredths of a second. */
+export function machineTimesIn(stat: string): { busy: number; stolen: number } {
+  const [, user, nice, system, , , irq, softIrq, steal] = stat
+    .split(/\s+/, 9)
+    .map((ticks) => Number(ticks) * 10_000);
+  return { busy: user! + nice! + system! + irq! + softIrq!, stolen: steal! };
 }

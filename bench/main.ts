@@ -3,20 +3,27 @@
  * and CPU per operation. See README.md for what is measured how.
  */
 import { mkdir, writeFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { BUDGET_SOURCE } from "./budgets.js";
 import { BenchCluster } from "./cluster/bench-cluster.js";
 import { fillTable } from "./cluster/bench-table.js";
+import { withServers } from "./cluster/with-servers.js";
 import { describeMachine } from "./machine.js";
 import { measure, type Measured, type Measurement } from "./measurement.js";
-import { parseOptions, UsageError, USAGE, type BenchOptions } from "./options.js";
+import {
+  loadName,
+  loadsOf,
+  parseOptions,
+  securityOf,
+  UsageError,
+  USAGE,
+  type BenchOptions,
+} from "./options.js";
 import { profileLines } from "./profile/profile-report.js";
 import { machineLines, measurementLines } from "./report.js";
 
 const SAMPLING_MICROSECONDS = 250;
-const SIGNALS = ["SIGINT", "SIGTERM"] as const;
-const EXIT_INTERRUPTED = 130;
 const BUILT = fileURLToPath(new URL("../", import.meta.url));
 const SOURCES = resolve(BUILT, "..");
 
@@ -37,10 +44,10 @@ async function main(options: BenchOptions): Promise<void> {
   for (const nodes of options.nodes) measurements.push(...(await measureCluster(nodes, options)));
   console.log("");
   for (const line of measurementLines(measurements)) console.log(line);
-  const { connections, durability, firstWarmUpMs, warmUpMs, measureMs } = options;
+  const { items, keys, encryptAtRest, durability, firstWarmUpMs, warmUpMs, measureMs } = options;
   const results = {
     machine,
-    ...{ connections, durability, firstWarmUpMs, warmUpMs, measureMs },
+    ...{ items, keys, encryptAtRest, durability, firstWarmUpMs, warmUpMs, measureMs },
     budgetSource: BUDGET_SOURCE,
     measurements,
   };
@@ -54,29 +61,24 @@ async function measureCluster(nodes: number, options: BenchOptions): Promise<Mea
   const measured: Measured[] = [];
   if (profiles !== undefined) await mkdir(profiles, { recursive: true });
   console.log(`\nstarting ${nodes} node${nodes === 1 ? "" : "s"}`);
-  const cluster = await BenchCluster.start({
+  const starting = BenchCluster.start({
     nodes,
+    ...securityOf(options),
     nodeFlags:
       profiles === undefined
         ? []
         : ["--cpu-prof", `--cpu-prof-dir=${profiles}`, `--cpu-prof-interval=${SAMPLING_MICROSECONDS}`],
   });
-  const onSignal = () => void cluster.stop().finally(() => process.exit(EXIT_INTERRUPTED));
-  for (const signal of SIGNALS) process.once(signal, onSignal);
-  try {
-    await fillTable(cluster.grpcAddresses);
-    for (const protocol of options.protocols) {
-      for (const [i, operation] of options.operations.entries()) {
-        const warmUpMs = i === 0 ? options.firstWarmUpMs : options.warmUpMs;
-        const one = await measure(cluster, { nodes, protocol, operation }, { ...options, warmUpMs });
-        measured.push(one);
-        console.log(progressOf(one.measurement));
-      }
+  await withServers([starting], async ([cluster]) => {
+    await fillTable(cluster!.grpcAddresses, {}, options.items);
+    for (const load of loadsOf(options)) {
+      const isFirst = measured.at(-1)?.measurement.protocol !== load.protocol;
+      const warmUpMs = isFirst ? options.firstWarmUpMs : options.warmUpMs;
+      const one = await measure(cluster!, { nodes, ...load }, { ...options, warmUpMs });
+      measured.push(one);
+      console.log(progressOf(one.measurement));
     }
-  } finally {
-    for (const signal of SIGNALS) process.off(signal, onSignal);
-    await cluster.stop();
-  }
+  });
   if (profiles !== undefined) {
     for (const line of await profileLines(profiles, measured, { built: BUILT, sources: SOURCES }))
       console.log(line);
@@ -84,13 +86,9 @@ async function measureCluster(nodes: number, options: BenchOptions): Promise<Mea
   return measured.map(({ measurement }) => measurement);
 }
 
-function progressOf({
-  protocol,
-  operation,
-  operationsPerSecond,
-  serverCpuMicroseconds,
-}: Measurement): string {
-  return `${join(protocol, operation)}: ${operationsPerSecond} operations/s, ${serverCpuMicroseconds} µs of server CPU each`;
+function progressOf(measurement: Measurement): string {
+  const { protocol, operationsPerSecond, serverCpuMicroseconds } = measurement;
+  return `${protocol}, ${loadName(measurement)}: ${operationsPerSecond} operations/s, ${serverCpuMicroseconds} µs of server CPU each`;
 }
 
 /** Figures with errors in them are no figures. */

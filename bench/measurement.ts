@@ -1,17 +1,15 @@
 /** One operation over one protocol on a running cluster. */
-import { budgetOf, type Budget } from "./budgets.js";
+import { randomInt } from "node:crypto";
+import { BUDGET_CONNECTIONS, budgetOf, type Budget } from "./budgets.js";
 import type { BenchCluster } from "./cluster/bench-cluster.js";
+import { runWindow } from "./cluster/window.js";
 import { LoadProcess } from "./load/load-process.js";
 import type { LoadResult } from "./load/load.js";
-import type { OperationName, Protocol } from "./load/operations.js";
-import { busyMicroseconds } from "./machine.js";
-import type { BenchOptions } from "./options.js";
+import type { BenchOptions, Load } from "./options.js";
 import { threadTimes } from "./profile/thread-times.js";
 
-export interface Scenario {
+export interface Scenario extends Load {
   readonly nodes: number;
-  readonly protocol: Protocol;
-  readonly operation: OperationName;
 }
 
 export interface Measurement extends Scenario {
@@ -55,33 +53,37 @@ export async function measure(
   scenario: Scenario,
   options: BenchOptions,
 ): Promise<Measured> {
-  const { protocol, operation, nodes } = scenario;
+  const { protocol, operation, nodes, connections, rate } = scenario;
   const load = await LoadProcess.start(protocol, {
     operation,
     addresses: protocol === "http" ? cluster.httpAddresses : cluster.grpcAddresses,
-    workers: options.connections,
+    workers: connections,
+    rate,
+    items: options.items,
+    keys: options.keys,
+    seed: randomInt(2 ** 31),
   });
   try {
-    await load.run(options.warmUpMs);
-    const cpuBefore = await cluster.cpuMicroseconds();
+    await runWindow({ cluster, load }, options.warmUpMs);
     const threadsBefore = threadTimes(cluster.processIds);
-    const busyBefore = busyMicroseconds();
     const fromMicroseconds = nowMicroseconds();
-    const result = await load.run(options.measureMs);
+    const result = await runWindow({ cluster, load }, options.measureMs);
     const toMicroseconds = nowMicroseconds();
-    const busy = busyMicroseconds() - busyBefore;
     const threads = timesSince(threadsBefore, threadTimes(cluster.processIds));
-    const cpu = (await cluster.cpuMicroseconds()) - cpuBefore;
-    const { operations, elapsedMs, latencyMs, cpuMicroseconds, errors, firstError } = result;
+    const cpu = result.serverCpuMicroseconds;
+    const { operations, chargedMs, latencyMs, cpuMicroseconds, errors, firstError } = result;
     const measurement = {
       ...scenario,
       operations,
-      operationsPerSecond: Math.round((operations / elapsedMs) * 1000),
+      operationsPerSecond: Math.round((operations / chargedMs) * 1000),
       latencyMs,
       serverCpuMicroseconds: rounded(cpu / operations),
       clientCpuMicroseconds: rounded(cpuMicroseconds / operations),
-      otherCores: rounded(Math.max(0, busy - cpu - cpuMicroseconds) / (toMicroseconds - fromMicroseconds)),
-      budget: budgetOf({ nodes, operation, durability: options.durability }) ?? null,
+      otherCores: rounded(result.otherCores),
+      budget:
+        (connections === BUDGET_CONNECTIONS &&
+          budgetOf({ nodes, operation, durability: options.durability })) ||
+        null,
       errors,
       ...(firstError !== undefined && { firstError }),
       verifiedItems: await load.verify(),

@@ -1,12 +1,20 @@
-/** The command line of the benchmark. */
+/** The command line of the benchmarks of whole clusters. */
 import { parseArgs } from "node:util";
-import { PARTITION_KEYS } from "./load/items.js";
+import { ITEM_COUNT, ITEM_COUNT_MAX, ITEMS_PER_KEY } from "./load/items.js";
+import { DISTRIBUTIONS, type Distribution } from "./load/keys.js";
 import { OPERATIONS, PROTOCOLS, type OperationName, type Protocol } from "./load/operations.js";
 
 export const USAGE = `npm run bench -- [--quick] [--nodes 1,3] [--protocols ${PROTOCOLS.join(",")}] [--operations ${OPERATIONS.join(",")}]
-               [--connections 64] [--durability fsync|os] [--json FILE] [--profile DIRECTORY]`;
+               [--connections 1,3,64] [--rates 500,1500] [--keys zipfian|uniform] [--items ${ITEM_COUNT}]
+               [--encrypt-at-rest] [--durability fsync|os] [--json FILE] [--profile DIRECTORY]`;
 
 const NODES_MAX = 32;
+const CONNECTIONS_MAX = 1_000;
+const RATE_MAX = 1_000_000;
+const ROUNDS_MAX = 1_000;
+const RATE_CONNECTIONS = 32;
+/** Flags that not every program has. */
+const SPECIAL_FLAGS = ["quick", "profile", "protocols", "with", "rounds", "warm-up", "svg", "docs"] as const;
 const DURABILITIES = ["fsync", "os"] as const;
 
 export interface BenchOptions {
@@ -15,7 +23,22 @@ export interface BenchOptions {
   readonly protocols: readonly Protocol[];
   readonly operations: readonly OperationName[];
   /** Operations in flight, and with HTTP connections. */
-  readonly connections: number;
+  readonly connections: readonly number[];
+  /** Fixed rates, in operations per second. */
+  readonly rates: readonly number[];
+  /** What runs at these rates. */
+  readonly rateOperations: readonly OperationName[];
+  readonly keys: Distribution;
+  readonly items: number;
+  readonly encryptAtRest: boolean;
+  /** Of a comparison: how many windows each server gets for each load, and before the first load. */
+  readonly rounds: number;
+  readonly warmUpRounds: number;
+  /** The `dist` folder to compare with. */
+  readonly otherBuild?: string;
+  readonly svgFile?: string;
+  /** Whether the results replace those in docs/performance.md. */
+  readonly updatesDocs: boolean;
   readonly durability: (typeof DURABILITIES)[number];
   /** Before the first operation over each protocol: V8 compiles the nodes' code while it runs, three nodes' code on two cores slowly. */
   readonly firstWarmUpMs: number;
@@ -27,17 +50,54 @@ export interface BenchOptions {
   readonly profileDirectory?: string;
 }
 
+/** One thing to measure. */
+export interface Load {
+  readonly protocol: Protocol;
+  readonly operation: OperationName;
+  readonly connections: number;
+  /** Operations per second. Absent: as many as the connections get. */
+  readonly rate?: number;
+}
+
+/** How a program's command line differs from the others'. */
+interface Program {
+  readonly flags: readonly (typeof SPECIAL_FLAGS)[number][];
+  readonly defaults: { protocols: string; operations: string; connections?: string; rounds?: string };
+}
+
+const MAIN: Program = {
+  flags: ["quick", "profile", "protocols"],
+  defaults: { protocols: "http,grpc", operations: "PutItem,GetItemEventual,GetItemStrong,Query" },
+};
+
 /** The command line is wrong. */
 export class UsageError extends Error {}
 
 /** `args` without the program. Throws UsageError, with one line that names the flag. */
-export function parseOptions(args: readonly string[]): BenchOptions {
-  const values = parseFlags(args);
+export function parseOptions(args: readonly string[], { flags, defaults }: Program = MAIN): BenchOptions {
+  const given = parseFlags(args);
+  const foreign = SPECIAL_FLAGS.find((flag) => flag in given && !flags.includes(flag));
+  if (foreign !== undefined) throw new UsageError(`--${foreign} is not an option of this program`);
+  const values = { connections: "64", rounds: "12", ...defaults, ...given };
+  const items = wholeNumber("--items", values.items, ITEM_COUNT_MAX);
+  if (items % ITEMS_PER_KEY !== 0)
+    throw new UsageError(`--items: ${items} is not a multiple of ${ITEMS_PER_KEY}`);
+  const hasOnlyRates = given.rates !== undefined && given.connections === undefined;
   return {
-    nodes: values.nodes.split(",").map((value) => wholeNumber("--nodes", value, NODES_MAX)),
+    nodes: wholeNumbers("--nodes", values.nodes, NODES_MAX),
     protocols: namesOf("--protocols", values.protocols, PROTOCOLS),
     operations: namesOf("--operations", values.operations, OPERATIONS),
-    connections: wholeNumber("--connections", values.connections, PARTITION_KEYS),
+    connections: hasOnlyRates ? [] : wholeNumbers("--connections", values.connections, CONNECTIONS_MAX),
+    rates: values.rates === undefined ? [] : wholeNumbers("--rates", values.rates, RATE_MAX),
+    rateOperations: namesOf("--operations", (hasOnlyRates && given.operations) || "Mixed", OPERATIONS),
+    keys: nameOf("--keys", values.keys, DISTRIBUTIONS),
+    items,
+    encryptAtRest: values["encrypt-at-rest"],
+    rounds: wholeNumber("--rounds", values.rounds, ROUNDS_MAX),
+    warmUpRounds: wholeNumber("--warm-up", values["warm-up"] ?? "8", ROUNDS_MAX),
+    updatesDocs: values.docs ?? false,
+    ...(values.with !== undefined && { otherBuild: values.with }),
+    ...(values.svg !== undefined && { svgFile: values.svg }),
     durability: nameOf("--durability", values.durability, DURABILITIES),
     firstWarmUpMs: values.quick ? 10_000 : 20_000,
     warmUpMs: values.quick ? 2_000 : 5_000,
@@ -47,16 +107,47 @@ export function parseOptions(args: readonly string[]): BenchOptions {
   };
 }
 
+/** Everything that the options ask for on one cluster, in order. */
+export function loadsOf(options: BenchOptions): Load[] {
+  return options.protocols.flatMap((protocol) => [
+    ...options.operations.flatMap((operation) =>
+      options.connections.map((connections) => ({ protocol, operation, connections })),
+    ),
+    ...options.rateOperations.flatMap((operation) =>
+      options.rates.map((rate) => ({ protocol, operation, connections: RATE_CONNECTIONS, rate })),
+    ),
+  ]);
+}
+
+export function loadName({ operation, connections, rate }: Load): string {
+  if (rate !== undefined) return `${operation}, ${rate}/s`;
+  return `${operation}, ${connections} connection${connections === 1 ? "" : "s"}`;
+}
+
+/** For `BenchCluster.start`. */
+export function securityOf({ encryptAtRest }: Pick<BenchOptions, "encryptAtRest">) {
+  return encryptAtRest ? ({ security: { encryptAtRest, tls: false, auth: "any" } } as const) : {};
+}
+
 function parseFlags(args: readonly string[]) {
   try {
     return parseArgs({
       args: [...args],
       options: {
-        quick: { type: "boolean", default: false },
+        quick: { type: "boolean" },
         nodes: { type: "string", default: "1,3" },
-        protocols: { type: "string", default: PROTOCOLS.join(",") },
-        operations: { type: "string", default: OPERATIONS.join(",") },
-        connections: { type: "string", default: "64" },
+        protocols: { type: "string" },
+        operations: { type: "string" },
+        connections: { type: "string" },
+        rates: { type: "string" },
+        with: { type: "string" },
+        rounds: { type: "string" },
+        "warm-up": { type: "string" },
+        svg: { type: "string" },
+        docs: { type: "boolean" },
+        keys: { type: "string", default: "zipfian" },
+        items: { type: "string", default: String(ITEM_COUNT) },
+        "encrypt-at-rest": { type: "boolean", default: false },
         durability: { type: "string", default: "fsync" },
         json: { type: "string" },
         profile: { type: "string" },
@@ -65,6 +156,10 @@ function parseFlags(args: readonly string[]) {
   } catch (error) {
     throw new UsageError((error as Error).message, { cause: error });
   }
+}
+
+function wholeNumbers(flag: string, text: string, max: number): number[] {
+  return text.split(",").map((value) => wholeNumber(flag, value, max));
 }
 
 function wholeNumber(flag: string, text: string, max: number): number {

@@ -2,6 +2,7 @@
 import { BUDGET_SOURCE, type Budget } from "./budgets.js";
 import type { Machine } from "./machine.js";
 import type { Measurement } from "./measurement.js";
+import { loadName } from "./options.js";
 
 const HEADINGS = [
   "nodes",
@@ -15,6 +16,7 @@ const HEADINGS = [
   "server µs/op",
   `${BUDGET_SOURCE} µs/op`,
   "ratio",
+  "server cores",
   "client µs/op",
   "other cores",
 ];
@@ -33,23 +35,23 @@ export function measurementLines(measurements: readonly Measurement[]): string[]
   return tableLines([HEADINGS, ...measurements.map(rowOf)]);
 }
 
-/** Columns as wide as their widest cells. */
-export function tableLines(rows: readonly (readonly string[])[]): string[] {
+/** Columns as wide as their widest cells. The first `words` columns are aligned left. */
+export function tableLines(rows: readonly (readonly string[])[], words = WORDS): string[] {
   const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
   return rows.map((row) =>
     row
-      .map((cell, column) => (column < WORDS ? cell.padEnd(widths[column]!) : cell.padStart(widths[column]!)))
+      .map((cell, column) => (column < words ? cell.padEnd(widths[column]!) : cell.padStart(widths[column]!)))
       .join("  ")
       .trimEnd(),
   );
 }
 
 function rowOf(measurement: Measurement): string[] {
-  const { nodes, protocol, operation, latencyMs, budget, serverCpuMicroseconds } = measurement;
+  const { nodes, protocol, latencyMs, budget, serverCpuMicroseconds } = measurement;
   return [
     String(nodes),
     protocol,
-    operation,
+    loadName(measurement),
     String(measurement.operationsPerSecond),
     latencyMs.p50.toFixed(2),
     latencyMs.p95.toFixed(2),
@@ -58,6 +60,7 @@ function rowOf(measurement: Measurement): string[] {
     serverCpuMicroseconds.toFixed(1),
     budget ? budgetText(budget) : "-",
     budget ? (serverCpuMicroseconds / budget.highMicroseconds).toFixed(2) : "-",
+    ((serverCpuMicroseconds * measurement.operationsPerSecond) / 1e6).toFixed(2),
     measurement.clientCpuMicroseconds.toFixed(1),
     measurement.otherCores.toFixed(1),
   ];

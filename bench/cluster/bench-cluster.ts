@@ -9,6 +9,7 @@ import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-f
 import type * as v8Flags from "../../node/v8-flags.js";
 import { Child, type NodeCommand } from "../../node/local-cluster/child.js";
 import { LOCAL_HOST, type NodePlan } from "../../node/local-cluster/plan.js";
+import { cpuMicrosecondsOf } from "../profile/process-use.js";
 import { freePorts } from "./free-ports.js";
 
 const READY_TIMEOUT_MS = 60_000;
@@ -78,6 +79,8 @@ export class BenchCluster {
 
   /** User and system time of all nodes so far. Rejects when a node does not answer. */
   async cpuMicroseconds(): Promise<number> {
+    // Rendering its metrics costs a node milliseconds, which would be counted.
+    if (process.platform === "linux") return cpuMicrosecondsOf(this.processIds);
     const seconds = await Promise.all(this.#children.map(({ plan }) => cpuSecondsOf(plan, this.connection)));
     return seconds.reduce((sum, of) => sum + of, 0) * 1e6;
   }

@@ -4,13 +4,14 @@ import { CoveyClient, CoveyError, type CoveyClientOptions } from "../../client/i
 import { createTableInput, FIRST_REVISION, ITEM_COUNT, itemOf, TABLE } from "../load/items.js";
 
 const BATCH_ITEMS = 25;
-const BATCHES_IN_FLIGHT = 8;
+const BATCHES_IN_FLIGHT = 32;
 const POLL_MS = 50;
 
 /** `addresses` are gRPC endpoints. Resolves when every item is stored. */
 export async function fillTable(
   addresses: readonly string[],
   access: Pick<CoveyClientOptions, "tls" | "credentials"> = {},
+  items = ITEM_COUNT,
 ): Promise<void> {
   const client = new CoveyClient({ endpoints: addresses, ...access });
   try {
@@ -18,10 +19,10 @@ export async function fillTable(
     while (!(await isActive(client))) await sleep(POLL_MS);
     let next = 0;
     const worker = async () => {
-      while (next < ITEM_COUNT) {
+      while (next < items) {
         const first = next;
         next += BATCH_ITEMS;
-        await writeBatch(client, first);
+        await writeBatch(client, first, Math.min(BATCH_ITEMS, items - first));
       }
     };
     await Promise.all(Array.from({ length: BATCHES_IN_FLIGHT }, worker));
@@ -40,8 +41,7 @@ async function isActive(client: CoveyClient): Promise<boolean> {
   }
 }
 
-async function writeBatch(client: CoveyClient, first: number): Promise<void> {
-  const length = Math.min(BATCH_ITEMS, ITEM_COUNT - first);
+async function writeBatch(client: CoveyClient, first: number, length: number): Promise<void> {
   let requests = Array.from({ length }, (_, i) => ({
     putRequest: { item: itemOf(first + i, FIRST_REVISION) },
   })) as Parameters<CoveyClient["batchWriteItem"]>[0]["requestItems"][string];

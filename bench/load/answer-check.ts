@@ -2,9 +2,6 @@
 import assert from "node:assert/strict";
 import { FIRST_REVISION, ITEMS_PER_KEY, itemOf, partitionKeyOf, toWireItem } from "./items.js";
 
-/** Of every so many answers one is checked in full; of all others only the status is looked at. */
-export const CHECK_INTERVAL = 64;
-
 type Plain = Readonly<Record<string, unknown>>;
 
 /** `item` as DynamoDB JSON. Without `revision` any is right. */

@@ -1,59 +1,87 @@
 /** Operations through `CoveyClient`, which knows the ring and sends all calls of a turn to a node in one frame. */
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { CoveyClient } from "../../client/index.js";
-import { CHECK_INTERVAL, checkNativeItem, checkPage } from "./answer-check.js";
-import { itemOf, keyOf, partitionKeyOf, TABLE } from "./items.js";
+import { checkNativeItem, checkPage } from "./answer-check.js";
+import { itemOf, ITEMS_PER_KEY, keyOf, TABLE } from "./items.js";
 import type { LoadOptions, Session } from "./load.js";
-import { subjectOf, type OperationName } from "./operations.js";
+import { stepsOf, type Step } from "./operations.js";
 import { Revisions } from "./revisions.js";
 
 const VERIFIED_ITEMS = 200;
 
 export class GrpcSession implements Session {
   readonly #client: CoveyClient;
-  readonly #operation: OperationName;
-  readonly #workers: number;
-  readonly #revisions = new Revisions();
+  readonly #nextStep: () => Step;
+  readonly #revisions: Revisions;
+  readonly #counterKey = { pk: randomUUID(), sk: 0 };
+  #increments = 0;
 
-  constructor({ operation, addresses, workers }: LoadOptions) {
-    this.#client = new CoveyClient({ endpoints: addresses });
-    this.#operation = operation;
-    this.#workers = workers;
+  constructor(options: LoadOptions) {
+    this.#client = new CoveyClient({ endpoints: options.addresses });
+    this.#nextStep = stepsOf(options);
+    this.#revisions = new Revisions(options.items);
   }
 
-  async perform(worker: number, turn: number): Promise<void> {
-    const subject = subjectOf(this.#operation, { worker, workers: this.#workers, turn });
-    const check = (worker + turn) % CHECK_INTERVAL === 0;
-    switch (this.#operation) {
+  async perform(): Promise<void> {
+    const { kind, item: subject, isChecked } = this.#nextStep();
+    switch (kind) {
+      case "Counter":
+        await this.#client.updateItem({
+          tableName: TABLE,
+          key: this.#counterKey,
+          updateExpression: "ADD hits :one",
+          expressionAttributeValues: { ":one": 1 },
+        });
+        this.#increments++;
+        return;
+      case "UpdateItem":
+        await this.#client.updateItem({
+          tableName: TABLE,
+          key: keyOf(subject),
+          updateExpression: "SET updated = :revision",
+          expressionAttributeValues: { ":revision": this.#revisions.begin(subject) },
+        });
+        this.#revisions.acknowledge(subject);
+        return;
       case "PutItem": {
         const revision = this.#revisions.begin(subject);
         await this.#client.putItem({ tableName: TABLE, item: itemOf(subject, revision) });
-        this.#revisions.acknowledge(subject, revision);
+        this.#revisions.acknowledge(subject);
         return;
       }
       case "GetItemEventual":
       case "GetItemStrong": {
-        const consistentRead = this.#operation === "GetItemStrong";
+        const consistentRead = kind === "GetItemStrong";
         const { item } = await this.#client.getItem({
           tableName: TABLE,
           key: keyOf(subject),
           ...(consistentRead && { consistentRead }),
         });
-        if (check) checkNativeItem(item, subject);
+        if (isChecked) checkNativeItem(item, subject);
         return;
       }
       case "Query": {
         const { items } = await this.#client.query({
           tableName: TABLE,
           keyConditionExpression: "pk = :pk",
-          expressionAttributeValues: { ":pk": partitionKeyOf(subject) },
+          expressionAttributeValues: { ":pk": keyOf(subject).pk },
         });
-        if (check) checkPage(items, subject, checkNativeItem);
+        if (isChecked) checkPage(items, subject / ITEMS_PER_KEY, checkNativeItem);
       }
     }
   }
 
   async verify(): Promise<number> {
+    if (this.#increments > 0) {
+      const { item } = await this.#client.getItem({
+        tableName: TABLE,
+        key: this.#counterKey,
+        consistentRead: true,
+      });
+      assert.equal(item?.["hits"], this.#increments);
+      return 1;
+    }
     const sample = this.#revisions.sample(VERIFIED_ITEMS);
     for (const { item: number, revision } of sample) {
       const { item } = await this.#client.getItem({

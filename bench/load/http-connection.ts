@@ -2,16 +2,19 @@
  * One keep-alive HTTP/1.1 connection with one request in flight, and no more of HTTP than a benchmark needs: an SDK or
  * `node:http` would cost more than the server that is measured.
  */
+import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { connect as connectTls } from "node:tls";
 
 const HEAD_END = Buffer.from("\r\n\r\n");
 const CONTENT_LENGTH = /\r\ncontent-length: *(\d+)/i;
 const STATUS_AT = "HTTP/1.1 ".length;
+const READ_BYTES = 64 * 1024;
 const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
 
 export interface HttpAnswer {
   readonly status: number;
+  /** Valid until the next exchange on the connection. */
   readonly body: Buffer;
 }
 
@@ -24,28 +27,32 @@ export class HttpConnection {
   #waiting: { resolve: (answer: HttpAnswer) => void; reject: (error: Error) => void } | undefined;
   #ended: Error | undefined;
 
-  private constructor(socket: Socket) {
+  private constructor(address: string, ca: string | undefined) {
+    const colon = address.lastIndexOf(":");
+    const buffer = Buffer.allocUnsafeSlow(READ_BYTES);
+    const callback = (length: number): boolean => {
+      this.#onData(buffer.subarray(0, length));
+      // The next read overwrites the buffer.
+      if (this.#received?.buffer === buffer.buffer) this.#received = Buffer.from(this.#received);
+      return true;
+    };
+    // `onread` spares every response an allocation and the way through a stream.
+    const target = {
+      host: address.slice(0, colon),
+      port: Number(address.slice(colon + 1)),
+      onread: { buffer, callback },
+    };
+    const socket = (ca === undefined ? connect(target) : connectTls({ ...target, ca })).setNoDelay();
     this.#socket = socket;
-    socket.on("data", (chunk) => this.#onData(chunk));
     socket.on("error", (error) => this.#end(error));
     socket.on("close", () => this.#end(new Error("the server closed the connection")));
   }
 
   /** `address` is host:port. With `ca`, it uses TLS. Rejects when the connection cannot be made. */
-  static open(address: string, ca?: string): Promise<HttpConnection> {
-    const colon = address.lastIndexOf(":");
-    const target = {
-      host: address.slice(0, colon),
-      port: Number(address.slice(colon + 1)),
-    };
-    const socket = (ca === undefined ? connect(target) : connectTls({ ...target, ca })).setNoDelay();
-    return new Promise((resolve, reject) => {
-      socket.once("error", reject);
-      socket.once("connect", () => {
-        socket.off("error", reject);
-        resolve(new HttpConnection(socket));
-      });
-    });
+  static async open(address: string, ca?: string): Promise<HttpConnection> {
+    const connection = new HttpConnection(address, ca);
+    await once(connection.#socket, "connect");
+    return connection;
   }
 
   /** `request` must not change before the answer. Rejects when the connection ends. */

@@ -1,35 +1,41 @@
 /** Operations over the DynamoDB endpoint: one connection for each worker, spread over all nodes. */
 import assert from "node:assert/strict";
-import { CHECK_INTERVAL, checkPage, checkWireItem } from "./answer-check.js";
+import { randomUUID } from "node:crypto";
+import { checkPage, checkWireItem } from "./answer-check.js";
 import { HttpConnection } from "./http-connection.js";
 import { HttpRequest } from "./http-request.js";
-import { FIRST_REVISION, itemOf, keyOf, partitionKeyOf, TABLE, toWireItem } from "./items.js";
+import { FIRST_REVISION, itemOf, ITEMS_PER_KEY, keyOf, partitionKeyOf, TABLE, toWireItem } from "./items.js";
 import type { LoadOptions, Session } from "./load.js";
-import { subjectCount, subjectOf, type OperationName } from "./operations.js";
+import { stepsOf, type RequestKind, type Step } from "./operations.js";
 import { RequestSigner } from "./request-signer.js";
 import { Revisions } from "./revisions.js";
 
 const VERIFIED_ITEMS = 200;
+const ITEM_JSON_BYTES = JSON.stringify(toWireItem(itemOf(0, FIRST_REVISION))).length;
 
-interface Page {
+interface Answer {
+  readonly Item?: Record<string, unknown>;
   readonly Items?: Record<string, unknown>[];
 }
 
 export class HttpSession implements Session {
-  readonly #operation: OperationName;
+  readonly #nextStep: () => Step;
   readonly #addresses: readonly string[];
   readonly #connections: readonly HttpConnection[];
-  /** By subject; made when first used, for each worker sends only its own. */
-  readonly #requests: (HttpRequest | undefined)[];
+  /** By worker; made when first used. */
+  readonly #requests: Partial<Record<RequestKind, HttpRequest>>[];
   readonly #signer: RequestSigner | undefined;
-  readonly #revisions = new Revisions();
+  readonly #revisions: Revisions;
+  readonly #counterKey = toWireItem({ pk: randomUUID(), sk: 0 });
+  #increments = 0;
 
   private constructor(options: LoadOptions, connections: readonly HttpConnection[]) {
-    this.#operation = options.operation;
+    this.#nextStep = stepsOf(options);
     this.#addresses = options.addresses;
     this.#signer = options.credentials && new RequestSigner(options.credentials);
     this.#connections = connections;
-    this.#requests = new Array<undefined>(subjectCount(options.operation)).fill(undefined);
+    this.#requests = connections.map(() => ({}));
+    this.#revisions = new Revisions(options.items);
   }
 
   static async open(options: LoadOptions): Promise<HttpSession> {
@@ -40,28 +46,32 @@ export class HttpSession implements Session {
     return new HttpSession(options, await Promise.all(connections));
   }
 
-  async perform(worker: number, turn: number): Promise<void> {
-    const workers = this.#connections.length;
-    const subject = subjectOf(this.#operation, { worker, workers, turn });
-    const request = (this.#requests[subject] ??= this.#prepare(this.#operation, worker, subject));
-    const revision = this.#operation === "PutItem" ? this.#revisions.begin(subject) : undefined;
+  async perform(worker: number): Promise<void> {
+    const step = this.#nextStep();
+    const { kind, item } = step;
+    const request = (this.#requests[worker]![kind] ??= this.#prepare(kind, worker));
+    if (kind !== "Counter") request.aimAt(item);
+    const revision = kind === "PutItem" || kind === "UpdateItem" ? this.#revisions.begin(item) : undefined;
     const { status, body } = await this.#connections[worker]!.exchange(request.next(revision, this.#signer));
     if (status !== 200) throw new Error(`status ${status}: ${body.toString()}`);
-    if (revision !== undefined) this.#revisions.acknowledge(subject, revision);
-    if ((worker + turn) % CHECK_INTERVAL === 0) this.#check(subject, body);
+    if (revision !== undefined) this.#revisions.acknowledge(item);
+    if (kind === "Counter") this.#increments++;
+    check(step, body);
   }
 
   async verify(): Promise<number> {
-    const sample = this.#revisions.sample(VERIFIED_ITEMS);
-    for (const [i, { item, revision }] of sample.entries()) {
-      const worker = i % this.#connections.length;
-      const request = this.#prepare("GetItemStrong", worker, item);
-      const { status, body } = await this.#connections[worker]!.exchange(
-        request.next(undefined, this.#signer),
-      );
-      assert.equal(status, 200, body.toString());
-      checkWireItem((parse(body) as { Item?: Record<string, unknown> }).Item, item, revision);
+    if (this.#increments > 0) {
+      const counter = await this.#readBack(this.#counterKey, 0);
+      assert.deepEqual(counter?.["hits"], { N: String(this.#increments) });
+      return 1;
     }
+    const sample = this.#revisions.sample(VERIFIED_ITEMS);
+    for (const [i, { item, revision }] of sample.entries())
+      checkWireItem(
+        await this.#readBack(toWireItem(keyOf(item)), i % this.#connections.length),
+        item,
+        revision,
+      );
     return sample.length;
   }
 
@@ -69,39 +79,58 @@ export class HttpSession implements Session {
     for (const connection of this.#connections) connection.close();
   }
 
-  #prepare(operation: OperationName, worker: number, subject: number): HttpRequest {
-    const host = this.#addresses[worker % this.#addresses.length]!;
-    switch (operation) {
+  async #readBack(Key: object, worker: number): Promise<Answer["Item"]> {
+    const request = this.#request(worker, "GetItem", { Key, ConsistentRead: true });
+    const { status, body } = await this.#connections[worker]!.exchange(request.next(undefined, this.#signer));
+    assert.equal(status, 200, body.toString());
+    return parse(body).Item;
+  }
+
+  #prepare(kind: RequestKind, worker: number): HttpRequest {
+    const Key = toWireItem(keyOf(0));
+    switch (kind) {
       case "PutItem":
-        return new HttpRequest(host, "PutItem", {
-          TableName: TABLE,
-          Item: toWireItem(itemOf(subject, FIRST_REVISION)),
-        });
+        return this.#request(worker, "PutItem", { Item: toWireItem(itemOf(0, FIRST_REVISION)) });
       case "GetItemEventual":
-        return new HttpRequest(host, "GetItem", { TableName: TABLE, Key: toWireItem(keyOf(subject)) });
+        return this.#request(worker, "GetItem", { Key });
       case "GetItemStrong":
-        return new HttpRequest(host, "GetItem", {
-          TableName: TABLE,
-          Key: toWireItem(keyOf(subject)),
-          ConsistentRead: true,
-        });
+        return this.#request(worker, "GetItem", { Key, ConsistentRead: true });
       case "Query":
-        return new HttpRequest(host, "Query", {
-          TableName: TABLE,
+        return this.#request(worker, "Query", {
           KeyConditionExpression: "pk = :pk",
-          ExpressionAttributeValues: { ":pk": { S: partitionKeyOf(subject) } },
+          ExpressionAttributeValues: toWireItem({ ":pk": partitionKeyOf(0) }),
+        });
+      case "UpdateItem":
+        return this.#request(worker, "UpdateItem", {
+          Key,
+          UpdateExpression: "SET updated = :revision",
+          ExpressionAttributeValues: toWireItem({ ":revision": FIRST_REVISION }),
+        });
+      case "Counter":
+        return this.#request(worker, "UpdateItem", {
+          Key: this.#counterKey,
+          UpdateExpression: "ADD hits :one",
+          ExpressionAttributeValues: toWireItem({ ":one": 1 }),
         });
     }
   }
 
-  #check(subject: number, body: Buffer): void {
-    const answer = parse(body);
-    if (this.#operation === "PutItem") assert.deepEqual(answer, {});
-    else if (this.#operation === "Query") checkPage((answer as Page).Items, subject, checkWireItem);
-    else checkWireItem((answer as { Item?: Record<string, unknown> }).Item, subject);
+  #request(worker: number, operation: string, input: object): HttpRequest {
+    const host = this.#addresses[worker % this.#addresses.length]!;
+    return new HttpRequest(host, operation, { TableName: TABLE, ...input });
   }
 }
 
-function parse(body: Buffer): unknown {
-  return JSON.parse(body.toString());
+/** A response that is too short for its items is always looked at. */
+function check({ kind, item, isChecked }: Step, body: Buffer): void {
+  if (kind === "Query") {
+    if (isChecked || body.length < ITEMS_PER_KEY * ITEM_JSON_BYTES)
+      checkPage(parse(body).Items, item / ITEMS_PER_KEY, checkWireItem);
+  } else if (kind === "GetItemEventual" || kind === "GetItemStrong") {
+    if (isChecked || body.length < ITEM_JSON_BYTES) checkWireItem(parse(body).Item, item);
+  } else if (isChecked) assert.deepEqual(parse(body), {});
+}
+
+function parse(body: Buffer): Answer {
+  return JSON.parse(body.toString()) as Answer;
 }

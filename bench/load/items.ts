@@ -1,11 +1,18 @@
 /**
- * The table and the items that are measured: 10,000 items of 11 attributes and about 400 bytes, as `PARTITION_KEYS` customers
+ * The table and the items that are measured: by default 50,000 items of 11 attributes and about 400 bytes, as `PARTITION_KEYS` customers
  * with `ITEMS_PER_KEY` orders each. Every request can be made, and every answer checked, from the item's number and its revision.
  */
 export const TABLE = "bench";
 export const PARTITION_KEYS = 1_000;
-export const ITEMS_PER_KEY = 10;
+export const ITEMS_PER_KEY = 50;
 export const ITEM_COUNT = PARTITION_KEYS * ITEMS_PER_KEY;
+
+/** Every number in an item has a fixed length, so that a prepared request can be changed in place. */
+export const ITEM_COUNT_MAX = 50_000_000;
+export const ITEM_DIGITS = 8;
+export const CUSTOMER_DIGITS = 6;
+export const SORT_KEY_DIGITS = 2;
+export const FIRST_SORT_KEY = 10;
 
 /** Revisions count up from here, so that their decimal text has one length for years. */
 export const FIRST_REVISION = 1_764_000_000_000;
@@ -39,12 +46,12 @@ export const createTableInput = {
   BillingMode: "PAY_PER_REQUEST",
 };
 
-/** `number` counts from 0 to ITEM_COUNT - 1; neighbours share a partition key. */
+/** `number` counts from 0; neighbours share a partition key. */
 export function itemOf(number: number, revision: number): NativeBenchItem {
   return {
     ...keyOf(number),
-    title: `Order ${number} of a few words`,
-    status: number % 2 === 0 ? "open" : "paid",
+    title: `Order ${String(number).padStart(ITEM_DIGITS, "0")} of a few words`,
+    status: "open",
     views: 4_211,
     price: 19.99,
     active: true,
@@ -56,11 +63,14 @@ export function itemOf(number: number, revision: number): NativeBenchItem {
 }
 
 export function keyOf(number: number): { pk: string; sk: number } {
-  return { pk: partitionKeyOf(Math.floor(number / ITEMS_PER_KEY)), sk: number % ITEMS_PER_KEY };
+  return {
+    pk: partitionKeyOf(Math.floor(number / ITEMS_PER_KEY)),
+    sk: FIRST_SORT_KEY + (number % ITEMS_PER_KEY),
+  };
 }
 
 export function partitionKeyOf(customer: number): string {
-  return `customer-${String(customer).padStart(6, "0")}`;
+  return `customer-${String(customer).padStart(CUSTOMER_DIGITS, "0")}`;
 }
 
 /** The JSON form of an item or a key. */

@@ -2,10 +2,10 @@
 import { GrpcSession } from "./grpc-session.js";
 import { HttpSession } from "./http-session.js";
 import type { LoadAnswer, LoadOrder } from "./load-messages.js";
-import { runLoad, type Session } from "./load.js";
+import { runLoad, type LoadOptions, type Session } from "./load.js";
 
 let session: Session | undefined;
-let workers = 0;
+let options: LoadOptions | undefined;
 
 process.once("disconnect", () => {
   session?.close();
@@ -20,12 +20,12 @@ process.on("message", (order: LoadOrder) => {
 async function obey(order: LoadOrder): Promise<LoadAnswer> {
   switch (order.kind) {
     case "open":
-      ({ workers } = order.options);
+      ({ options } = order);
       session =
         order.protocol === "http" ? await HttpSession.open(order.options) : new GrpcSession(order.options);
       return { kind: "opened" };
     case "run":
-      return { kind: "ran", result: await runLoad(session!, workers, order.forMs) };
+      return { kind: "ran", result: await runLoad(session!, options!, order.forMs) };
     case "verify":
       return { kind: "verified", items: await session!.verify() };
   }

@@ -15,7 +15,8 @@ export class LoadProcess {
 
   /** Rejects when a connection cannot be made. */
   static async start(protocol: Protocol, options: LoadOptions): Promise<LoadProcess> {
-    const load = new LoadProcess(fork(fileURLToPath(new URL("load-generator.js", import.meta.url))));
+    const program = fileURLToPath(new URL("load-generator.js", import.meta.url));
+    const load = new LoadProcess(fork(program, { serialization: "advanced" }));
     await load.#order({ kind: "open", protocol, options });
     return load;
   }

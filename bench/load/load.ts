@@ -1,26 +1,24 @@
-/**
- * Keeps a fixed number of operations in flight and times them. A closed loop: a worker asks again when it is answered, so that
- * the rate is what the cluster can do and the latencies are those at that rate.
- */
-import { createHistogram } from "node:perf_hooks";
+/** Runs operations, as fast as they are answered or at a fixed rate, and times them. */
 import type { Credentials } from "../../core/signature.js";
-import type { OperationName } from "./operations.js";
+import type { Workload } from "./operations.js";
+import { closedLoop, openLoop } from "./schedule.js";
 
 /** Whoever performs operations over one protocol. */
 export interface Session {
   /** One operation by one worker, which waits for it. Rejects when it fails or its answer is wrong. */
-  perform(worker: number, turn: number): Promise<void>;
+  perform(worker: number): Promise<void>;
   /** Reads back a sample of what was written. Resolves to how many items that were; rejects when one is not there. */
   verify(): Promise<number>;
   close(): void;
 }
 
 /** What is to be loaded how. */
-export interface LoadOptions {
-  readonly operation: OperationName;
+export interface LoadOptions extends Workload {
   /** host:port of every node. */
   readonly addresses: readonly string[];
   readonly workers: number;
+  /** Operations per second. Absent: as many as the workers get. */
+  readonly rate?: number | undefined;
   /** Over HTTP: use TLS, and trust these authorities. */
   readonly ca?: string | undefined;
   /** Over HTTP. Absent: signatures are made up. */
@@ -36,6 +34,8 @@ export interface LoadResult {
     readonly p99: number;
     readonly max: number;
   };
+  /** Of every operation, from the time at which it was due. */
+  readonly latenciesMs: readonly number[];
   /** Of this process. */
   readonly cpuMicroseconds: number;
   readonly errors: number;
@@ -46,42 +46,46 @@ export interface LoadResult {
 /** A run that only fails ends after so many errors, for there is nothing to measure. */
 const ERRORS_MAX = 1_000;
 
-export async function runLoad(session: Session, workers: number, forMs: number): Promise<LoadResult> {
-  const histogram = createHistogram({ figures: 3 });
+/** Ends early when `signal` is aborted. */
+export async function runLoad(
+  session: Pick<Session, "perform">,
+  { workers, rate }: Pick<LoadOptions, "workers" | "rate">,
+  forMs: number,
+  signal?: AbortSignal,
+): Promise<LoadResult> {
+  const latenciesMs: number[] = [];
   let errors = 0;
   let firstError: string | undefined;
   const cpuBefore = process.cpuUsage();
   const startMs = performance.now();
-  const endMs = startMs + forMs;
-  const work = async (worker: number) => {
-    let beganMs = performance.now();
-    for (let turn = 0; beganMs < endMs && errors < ERRORS_MAX; turn++) {
-      try {
-        await session.perform(worker, turn);
-      } catch (error) {
-        errors++;
-        firstError ??= (error as Error).message;
-      }
-      const nowMs = performance.now();
-      histogram.record(Math.max(1, Math.round((nowMs - beganMs) * 1000)));
-      beganMs = nowMs;
+  const perform = async (worker: number, dueMs: number) => {
+    try {
+      await session.perform(worker);
+    } catch (error) {
+      errors++;
+      firstError ??= (error as Error).message;
     }
+    latenciesMs.push(performance.now() - dueMs);
+    return errors < ERRORS_MAX && !signal?.aborted;
   };
-  await Promise.all(Array.from({ length: workers }, (_, worker) => work(worker)));
+  const schedule = { workers, forMs, perform };
+  await (rate === undefined ? closedLoop(schedule) : openLoop(schedule, rate));
   const elapsedMs = performance.now() - startMs;
   const { user, system } = process.cpuUsage(cpuBefore);
-  const percentileMs = (percent: number) => histogram.percentile(percent) / 1000;
   return {
-    operations: histogram.count,
+    operations: latenciesMs.length,
     elapsedMs,
-    latencyMs: {
-      p50: percentileMs(50),
-      p95: percentileMs(95),
-      p99: percentileMs(99),
-      max: histogram.max / 1000,
-    },
+    latencyMs: latencyOf(latenciesMs),
+    latenciesMs,
     cpuMicroseconds: user + system,
     errors,
     ...(firstError !== undefined && { firstError }),
   };
+}
+
+/** Percentiles by nearest rank; NaN when there are no latencies. */
+export function latencyOf(latenciesMs: readonly number[]): LoadResult["latencyMs"] {
+  const sorted = new Float64Array(latenciesMs).sort();
+  const at = (percent: number) => sorted[Math.ceil((sorted.length * percent) / 100) - 1] ?? NaN;
+  return { p50: at(50), p95: at(95), p99: at(99), max: at(100) };
 }

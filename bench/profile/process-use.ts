@@ -31,6 +31,16 @@ export function threadUse(processId: number): ThreadUse[] {
   });
 }
 
+/** CPU time so far of all threads of the processes, as the scheduler counts it. Node.js and RocksDB keep their threads. */
+export function cpuMicrosecondsOf(processIds: readonly number[]): number {
+  let nanoseconds = 0;
+  for (const processId of processIds) {
+    for (const id of readdirSync(`/proc/${processId}/task`))
+      nanoseconds += parseInt(readFileSync(`/proc/${processId}/task/${id}/schedstat`, "utf8"));
+  }
+  return nanoseconds / 1000;
+}
+
 export function memoryOf(processId: number): MemoryUse {
   const sums = readFileSync(`/proc/${processId}/smaps_rollup`, "utf8");
   const mebibytes = (name: string): number => figureIn(sums, name) / KIBIBYTES_PER_MEBIBYTE;

@@ -2,6 +2,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Measured } from "../measurement.js";
+import { loadName } from "../options.js";
 import { functionTimes, type CpuProfile, type FunctionTime } from "./cpu-profile.js";
 import { groupOf } from "./function-group.js";
 import { SourcePositions } from "./source-position.js";
@@ -20,12 +21,12 @@ export async function profileLines(
   );
   const positions = new SourcePositions(sources);
   return profiled.flatMap(({ measurement, interval, threads }) => {
-    const { nodes, protocol, operation, operations } = measurement;
+    const { nodes, protocol, operations } = measurement;
     const perOperation = (microseconds: number) => (microseconds / operations).toFixed(2).padStart(8);
     const times = profiles.flatMap((profile) => functionTimes(profile, interval));
     const lines = [
       "",
-      `${operation}, ${nodes} nodes, ${protocol}: µs per operation, all nodes`,
+      `${loadName(measurement)}, ${nodes} nodes, ${protocol}: µs per operation, all nodes`,
       "  by thread",
     ];
     for (const [name, microseconds] of descending(threads))

@@ -1,13 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { parseOptions, UsageError } from "../../bench/options.js";
+import { loadName, loadsOf, parseOptions, UsageError } from "../../bench/options.js";
 
 describe("the options of the benchmark", () => {
   test("without flags, all operations over both protocols on 1 and on 3 nodes", () => {
-    expect(parseOptions([])).toEqual({
+    expect(parseOptions([])).toMatchObject({
       nodes: [1, 3],
       protocols: ["http", "grpc"],
       operations: ["PutItem", "GetItemEventual", "GetItemStrong", "Query"],
-      connections: 64,
+      connections: [64],
+      items: 50_000,
+      keys: "zipfian",
       durability: "fsync",
       firstWarmUpMs: 20_000,
       warmUpMs: 5_000,
@@ -23,7 +25,7 @@ describe("the options of the benchmark", () => {
       nodes: [5],
       protocols: ["grpc"],
       operations: ["Query", "PutItem"],
-      connections: 8,
+      connections: [8],
       durability: "os",
       jsonFile: "out.json",
       profileDirectory: "profiles",
@@ -38,10 +40,25 @@ describe("the options of the benchmark", () => {
     ["--connections", "1001"],
     ["--protocols", "http,ftp"],
     ["--operations", "putitem"],
+    ["--items", "75"],
+    ["--keys", "hot"],
+    ["--rates", "0"],
+    ["--with", "dist"],
     ["--durability", "maybe"],
   ])("%s %s is refused by name", (flag, value) => {
     expect(() => parseOptions([flag, value])).toThrow(UsageError);
     expect(() => parseOptions([flag, value])).toThrow(flag);
+  });
+
+  test.each([
+    ["--rates 500,1500", ["Mixed, 500/s", "Mixed, 1500/s"]],
+    ["--rates 500 --operations Query", ["Query, 500/s"]],
+    [
+      "--rates 500 --operations Query --connections 1,3",
+      ["Query, 1 connection", "Query, 3 connections", "Mixed, 500/s"],
+    ],
+  ])("the loads of %s", (args, names) => {
+    expect(loadsOf(parseOptions(["--protocols", "http", ...args.split(" ")])).map(loadName)).toEqual(names);
   });
 
   test("an unknown flag is refused", () => {

@@ -6,6 +6,7 @@ const measurement: Measurement = {
   nodes: 3,
   protocol: "http",
   operation: "GetItemEventual",
+  connections: 64,
   operations: 60_000,
   operationsPerSecond: 20_000,
   latencyMs: { p50: 1.5, p95: 4, p99: 9.25, max: 30 },
@@ -28,7 +29,9 @@ test("words stand on the left of their columns, figures on the right", () => {
 test("a measurement stands beside its budget, with their ratio", () => {
   const [headings, row] = measurementLines([measurement]).map((line) => line.split(/ {2,}/));
   expect(headings).toContain("prototype µs/op");
-  expect(row).toEqual("3 http GetItemEventual 20000 1.50 4.00 9.25 0 75.0 45-50 1.50 15.5 0.3".split(" "));
+  expect(row).toEqual(
+    "3|http|GetItemEventual, 64 connections|20000|1.50|4.00|9.25|0|75.0|45-50|1.50|1.50|15.5|0.3".split("|"),
+  );
 });
 
 test("without a budget there is no ratio", () => {

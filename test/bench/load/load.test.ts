@@ -8,14 +8,14 @@ function session(perform: Session["perform"]): Session {
 /** Lets the event loop turn, so that a run's time passes. */
 const answer = () => new Promise<void>((resolve) => setImmediate(resolve));
 
-test("every worker performs, one operation after the other, and all are counted and timed", async () => {
+test("every worker performs, and all are counted and timed", async () => {
   const turns = [0, 0, 0];
   const result = await runLoad(
-    session(async (worker, turn) => {
-      expect(turn).toBe(turns[worker]!++);
+    session(async (worker) => {
+      turns[worker]!++;
       await answer();
     }),
-    turns.length,
+    { workers: turns.length },
     200,
   );
   expect(result.operations).toBe(turns.reduce((sum, count) => sum + count, 0));
@@ -30,7 +30,7 @@ test("a run that only fails ends early and says what was wrong first", async () 
   let calls = 0;
   const result = await runLoad(
     session(() => Promise.reject(new Error(`wrong ${++calls}`))),
-    4,
+    { workers: 4 },
     60_000,
   );
   expect(result.firstError).toBe("wrong 1");
