@@ -6,7 +6,7 @@ import type { Clock } from "../core/clock.js";
 import { CoveyError, type ErrorCode } from "../core/errors.js";
 import type { Epoch, PartitionId } from "../core/ids.js";
 import type { Random } from "../core/random.js";
-import type { LocalPartitions } from "../replication/local-partitions.js";
+import type { CachedPartitions, LocalPartitions } from "../replication/local-partitions.js";
 import type { Partitions } from "../replication/partitions.js";
 import { StreamTrimmer } from "./attachments/stream-trimmer.js";
 import { AttachmentKeeper } from "./attachments/keeper.js";
@@ -21,6 +21,7 @@ import {
   type Operation,
   type Services,
 } from "./operations/operation.js";
+import { LocalReads } from "./replica/local-reads.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
 import { NO_METER, type TableMeter } from "./tables/table-meter.js";
 import { TableStatistics } from "./tables/table-statistics.js";
@@ -33,7 +34,7 @@ import { checkAttributeTypes, checkTypes } from "./validation/type-check.js";
 export interface DatabaseDependencies {
   readonly partitions: Partitions;
   /** The replicas among them that this node holds. */
-  readonly local: LocalPartitions;
+  readonly local: LocalPartitions & CachedPartitions;
   /** Shared with the machine of this node. */
   readonly tables: TableCatalog;
   /** Feeds global indexes from the partitions of this node. */
@@ -105,6 +106,7 @@ class Coordinator implements Database {
       tables,
       clock,
       newUuid,
+      localReads: new LocalReads(partitions, local, tables),
       statistics: new TableStatistics(partitions, clock),
       sweeper,
       transactions,

@@ -18,7 +18,7 @@ import { markCorrupt } from "../storage/directory/corrupt-store.js";
 import type { DataDirectory } from "../storage/directory/data-directory.js";
 import { DiskHeartbeat } from "../storage/directory/disk-heartbeat.js";
 import { isDiskFailure, StorageError, StoreCorruptError, StoreFailedError } from "../storage/errors.js";
-import type { Store } from "../storage/store.js";
+import type { CachedStore } from "../storage/cache/cached-store.js";
 import { ControlMessages } from "./composition/control-messages.js";
 import { DiskWatch } from "./composition/disk-watch.js";
 import { Drain, DRAINING } from "./composition/drain.js";
@@ -91,7 +91,7 @@ class CoveyNode implements RunningNode {
   readonly #drain: Drain;
   #disk: DiskWatch | undefined;
   #gossip: GossipDriver | undefined;
-  #store: Store | undefined;
+  #store: CachedStore | undefined;
   /** The newest topology that this node knows. */
   #topology: Topology | undefined;
   /** Of the members in it. */
@@ -380,7 +380,7 @@ class CoveyNode implements RunningNode {
     this.#memberIds = new Set(topology.members.map(({ nodeId }) => nodeId));
   }
 
-  async #openStore(partitionCount: number): Promise<Store> {
+  async #openStore(partitionCount: number): Promise<CachedStore> {
     const store = await this.#nodeStore.open(partitionCount);
     this.#endings.push(async () => {
       await this.#nodeStore.stop();

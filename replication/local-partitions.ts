@@ -1,7 +1,8 @@
 /** The replicas that this node holds, for the layer above: what it does with a partition's changes, it does beside one of them. */
 import type { PartitionId } from "../core/ids.js";
 import type { Position } from "../core/position.js";
-import type { PartitionView } from "./machine.js";
+import type { CachedView, PartitionView } from "./machine.js";
+import type { ReadOptions } from "./partitions.js";
 
 export interface LocalPartition {
   readonly partition: PartitionId;
@@ -22,4 +23,12 @@ export interface LocalPartition {
 export interface LocalPartitions {
   localPartitions(): Iterable<LocalPartition>;
   localPartition(partition: PartitionId): LocalPartition | undefined;
+}
+
+export interface CachedPartitions {
+  /**
+   * The partition's rows in memory, if this node may answer such a read without waiting or asking anybody (R37). To be used
+   * at once.
+   */
+  cachedView(partition: PartitionId, options: ReadOptions): CachedView | undefined;
 }

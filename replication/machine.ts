@@ -9,6 +9,8 @@ import type { LogIndex } from "../core/ids.js";
 import type { Position } from "../core/position.js";
 import type { Range, Row } from "../storage/store.js";
 
+export type { Range, Row };
+
 /** Keys are those of the partition's column family, first byte the record kind. Values carry no version: replication adds the log index. */
 export interface Effect {
   readonly key: Uint8Array;
@@ -68,6 +70,17 @@ export interface PartitionView {
   /** Rows of [gte, lt) in order, at most `limit`; fewer than `limit` means the end of the range. */
   scan(range: Range): Promise<Row[]>;
 }
+
+/** The part of a `PartitionView` that is in memory. Reads return undefined if anything is missing. */
+export interface CachedView {
+  getMany(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | undefined;
+  scan(range: Range): Row[] | undefined;
+  /** While `read` runs, rows are not copied: it must not change, keep or return their bytes. */
+  lend<T>(read: () => T): T;
+}
+
+/** Answers one read, as `PartitionMachine.read` would. */
+export type ViewRead = (view: PartitionView) => Promise<Uint8Array>;
 
 export interface PartitionMachine {
   /** Decodes a command made by this layer on any node. Throws only on bytes that no such layer makes: a bug. */

@@ -4,6 +4,7 @@
  */
 import type { LogIndex, PartitionId } from "../core/ids.js";
 import type { RequestTrace } from "../core/request-trace.js";
+import type { ViewRead } from "./machine.js";
 
 export type Consistency = "strong" | "eventual";
 
@@ -42,6 +43,8 @@ export const REPEATABLE: WriteOptions = Object.freeze({ operationId: "" });
 
 export interface ReadOptions extends RequestOptions {
   readonly consistency: Consistency;
+  /** Called instead of the machine if this node's own replica answers alone, once for each attempt. */
+  readonly readHere?: ViewRead | undefined;
 }
 
 export interface Partitions {

@@ -13,7 +13,7 @@ import { Digests } from "./digests.js";
 import { ElectionCounters } from "./context/election-counters.js";
 import { HandoffCounters } from "./context/handoff-counters.js";
 import { IntegrityCounters, type Corruption } from "./context/integrity.js";
-import type { PartitionMachine } from "./machine.js";
+import type { CachedView, PartitionMachine } from "./machine.js";
 import { EarlyMessages } from "./early-messages.js";
 import type { Hints } from "./log/log-keeper.js";
 import type { PartitionMessage, PeerMessage } from "./messages.js";
@@ -22,7 +22,7 @@ import { Pace } from "./context/pace.js";
 import { QuorumReads, type QuorumReadCounters } from "./requests/quorum-reads.js";
 import type { OnApplied } from "./partition/applied-state.js";
 import { PartitionReplica } from "./partition/partition-replica.js";
-import type { LocalPartition, LocalPartitions } from "./local-partitions.js";
+import type { CachedPartitions, LocalPartition, LocalPartitions } from "./local-partitions.js";
 import type { Partitions, ReadOptions, WriteOptions } from "./partitions.js";
 import { isReplica, replicasOf } from "./consensus/quorum.js";
 import { votersOf, type Configuration } from "../ring/configuration.js";
@@ -64,7 +64,7 @@ export interface ReplicationOptions extends NodeParts {
   readonly onEpochMismatch?: (peer: NodeId, partition: PartitionId, theirEpoch: number) => void;
 }
 
-export class ReplicationDriver implements Partitions, LocalPartitions {
+export class ReplicationDriver implements Partitions, LocalPartitions, CachedPartitions {
   readonly partitionCount: number;
   readonly counters = new IntegrityCounters();
   readonly elections = new ElectionCounters();
@@ -297,6 +297,10 @@ export class ReplicationDriver implements Partitions, LocalPartitions {
   read(partition: PartitionId, command: Uint8Array, options: ReadOptions): Promise<Uint8Array> {
     this.#ticker.hurry();
     return this.#clientRequests.read(partition, command, options);
+  }
+
+  cachedView(partition: PartitionId, options: ReadOptions): CachedView | undefined {
+    return this.#failed ? undefined : this.#clientRequests.cachedView(partition, options);
   }
 
   // Peers.

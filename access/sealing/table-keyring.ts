@@ -24,9 +24,16 @@ export interface StoredKeys {
   readonly wrapped: Readonly<Record<string, string>>;
 }
 
+/** A map that may forget, such as the row cache. */
+export interface Notes {
+  noteOf(key: Uint8Array): Uint8Array | undefined;
+  setNote(key: Uint8Array, note: Uint8Array): void;
+}
+
 export interface KeyringOwner {
   readonly table: { readonly name: string; readonly uuid: string; readonly revision: number };
   readonly secrets: ClusterSecrets | undefined;
+  readonly notes?: Notes | undefined;
   /** The table's keyring now: a request may meet a key that was added after it began. */
   readonly latest?: () => TableKeyring | undefined;
 }
@@ -61,6 +68,11 @@ export class TableKeyring {
   /** Of the keys for values, oldest first. */
   get ids(): number[] {
     return this.#allIds().filter((id) => id !== LOOKUP_ID);
+  }
+
+  /** Where opened rows may be kept. They are reached only through a keyring, so they are out of reach once it is deleted. */
+  get notes(): Notes | undefined {
+    return this.#owner.notes;
   }
 
   get lookup(): LookupKey {

@@ -16,8 +16,8 @@ import {
 const ID_BYTES = 4;
 const PREFIX_BYTES = 8;
 const NONCE_BYTES = 12;
-const TAG_BYTES = 16;
-const HEADER_BYTES = ID_BYTES + NONCE_BYTES;
+export const TAG_BYTES = 16;
+export const HEADER_BYTES = ID_BYTES + NONCE_BYTES;
 
 // Shared by all keys of the process: the fewer prefixes are drawn, the less likely two are equal.
 const nonce = Buffer.alloc(NONCE_BYTES);

@@ -14,7 +14,9 @@ import { SeededRandom } from "../../core/random.js";
 import { SystemClock } from "../../core/system.js";
 import { createDatabase } from "../../database/create-database.js";
 import { createMachine } from "../../database/machine.js";
+import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import { TableCatalog } from "../../database/tables/table-catalog.js";
+import { CachedStore } from "../../storage/cache/cached-store.js";
 import { MemoryStore } from "../../test/support/memory-store.js";
 import { LocalPartitions, LocalSystemGroup } from "../../test/support/single-node.js";
 
@@ -33,7 +35,10 @@ const sealing = {
   newKey: values.plain ? undefined : randomTableKey,
 };
 const tables = new TableCatalog(new LocalSystemGroup(), undefined, sealing);
-const store = new MemoryStore({ partitionCount: 128 });
+const store = new CachedStore(new MemoryStore({ partitionCount: 128 }), {
+  budgetBytes: 128 * 1024 * 1024,
+  layout: CACHED_KEYS,
+});
 const partitions = new LocalPartitions(store, createMachine({ tables }), clock);
 const database = createDatabase({
   partitions,

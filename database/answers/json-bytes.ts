@@ -37,7 +37,7 @@ export function splicedAnswer(members: readonly SplicedMember[]): Uint8Array {
     pieces.push(Buffer.from(text, "utf8"));
     text = "";
     if (json instanceof Uint8Array) pieces.push(json);
-    else pieces.push(...json);
+    else for (const piece of json) pieces.push(piece);
   }
   pieces.push(Buffer.from(`${text}}`, "utf8"));
   return pieces.length === 1 ? pieces[0]! : Buffer.concat(pieces);
@@ -45,8 +45,13 @@ export function splicedAnswer(members: readonly SplicedMember[]): Uint8Array {
 
 /** A list in pieces. Each of `elements` is the JSON of one element, or of several with commas between them. */
 export function jsonList(elements: readonly Uint8Array[]): readonly Uint8Array[] {
-  const pieces = elements.flatMap((element, i) => (i === 0 ? [element] : [COMMA, element]));
-  return [OPENING_BRACKET, ...pieces, CLOSING_BRACKET];
+  const pieces: Uint8Array[] = [OPENING_BRACKET];
+  for (const element of elements) {
+    if (pieces.length > 1) pieces.push(COMMA);
+    pieces.push(element);
+  }
+  pieces.push(CLOSING_BRACKET);
+  return pieces;
 }
 
 /** JSON text of a value that may be absent. */

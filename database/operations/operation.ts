@@ -4,6 +4,7 @@ import { ACCOUNT_ID } from "../../access/principal.js";
 import type { Clock } from "../../core/clock.js";
 import type { Partitions } from "../../replication/partitions.js";
 import type { RequestContext } from "../database.js";
+import type { LocalReads } from "../replica/local-reads.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
 import type { TableMeter } from "../tables/table-meter.js";
 import type { TableStatistics } from "../tables/table-statistics.js";
@@ -49,6 +50,7 @@ export interface OperationNeed extends Need {
 /** The parts that operations share. */
 export interface Services {
   readonly partitions: Partitions;
+  readonly localReads: LocalReads;
   readonly tables: Tables;
   readonly statistics: TableStatistics;
   readonly sweeper: TableSweeper;

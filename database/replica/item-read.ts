@@ -1,7 +1,7 @@
 /** Reads of single items at a replica. */
 import { bytesToMapKey } from "../../core/bytes.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
-import type { PartitionView } from "../../replication/machine.js";
+import type { CachedView, PartitionView } from "../../replication/machine.js";
 import { bindTrusted } from "../commands/clauses.js";
 import type { GetRequest } from "../commands/read-request.js";
 import { encodeFoundItems, type FoundItem } from "../commands/read-result.js";
@@ -33,6 +33,16 @@ export async function readItems(
   const stored =
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
   return encodeFoundItems(shown(stored, request, tables), isHeld);
+}
+
+/** For eventual reads. Undefined: not all of the items are in memory. */
+export function readCachedItems(
+  request: Pick<GetRequest, "keys" | "clauses">,
+  view: CachedView,
+  tables: TableLookup,
+): readonly (FoundItem | undefined)[] | undefined {
+  const stored = view.getMany(request.keys);
+  return stored && shown(stored, request, tables);
 }
 
 /** The order matters: locks first (T14), and last what versions those have that are not there (T16). */
@@ -78,13 +88,13 @@ export async function readTransactionRow(
 
 function shown(
   stored: readonly (Uint8Array | undefined)[],
-  { keys, clauses }: GetRequest | LookRequest,
+  { keys, clauses }: Pick<GetRequest, "keys" | "clauses">,
   tables: TableLookup,
 ): readonly (FoundItem | undefined)[] {
   const { projection } = bindTrusted(clauses, "FilterExpression");
   return stored.map((value, i) => {
     if (value === undefined) return undefined;
-    const json = jsonOfRow(tables, keys[i]!, value);
+    const json = jsonOfRow(tables, keys[i]!, value, true);
     return {
       size: sizeOfStored(value),
       json: projection === undefined ? json : encodeItem(project(projection, decodeItem(json))),

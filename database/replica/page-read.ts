@@ -5,11 +5,13 @@
  */
 import { compareBytes } from "../../core/bytes.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
-import type { PartitionView } from "../../replication/machine.js";
+import type { CachedView, PartitionView, Range, Row } from "../../replication/machine.js";
+import { isInOneCollection } from "../../core/items/key-layout.js";
 import { bindTrusted, type BoundClauses } from "../commands/clauses.js";
 import type { PageRequest } from "../commands/read-request.js";
 import type { Page } from "../commands/read-result.js";
 import { evaluateCondition, project } from "../expressions/expressions.js";
+import { CACHED_KEYS } from "../records/cached-keys.js";
 import { addressOfLocalIndexKey, itemKey, keyAfter } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
 import { jsonOfRow } from "../sealing/sealed-item.js";
@@ -21,36 +23,52 @@ const BATCH_ROWS_FIRST = 32;
 const BATCH_ROWS_MIN = 8;
 const BATCH_ROWS_MAX = 2048;
 
-interface Row {
-  readonly key: Uint8Array;
-  readonly value: Uint8Array;
-}
-
 export async function readPage(
   request: PageRequest,
   view: PartitionView,
   tables: TableLookup,
 ): Promise<Page> {
   const page = new PageUnderWay(request, tables);
-  let range = { gte: request.gte, lt: request.lt };
-  while (compareBytes(range.gte, range.lt) < 0) {
-    const limit = page.batchRows();
-    const rows = await view.scan({ ...range, reverse: request.reverse, limit });
-    const items = request.fetchItems ? await fetchItems(rows, view) : rows;
-    for (let i = 0; i < rows.length; i++) {
-      if (page.add(rows[i]!, items[i])) return page;
-    }
-    if (rows.length < limit) return page;
-    const last = rows[rows.length - 1]!.key;
-    range = request.reverse ? { gte: range.gte, lt: last } : { gte: keyAfter(last), lt: range.lt };
+  while (page.next !== undefined) {
+    const rows = await view.scan(page.next);
+    const keys = request.fetchItems ? itemKeysOf(rows) : undefined;
+    page.addBatch(rows, keys === undefined ? rows : rowsOf(keys, await view.getMany(keys)));
   }
   return page;
 }
 
-/** The items that local index entries stand for; `undefined` for one that was deleted since its entry was read. */
-async function fetchItems(rows: readonly Row[], view: PartitionView): Promise<readonly (Row | undefined)[]> {
-  const keys = rows.map((row) => itemKey(addressOfLocalIndexKey(row.key)));
-  return (await view.getMany(keys)).map((value, i) => value && { key: keys[i]!, value });
+/** Undefined: not all of the page is in memory. */
+export function readCachedPage(
+  request: PageRequest,
+  view: CachedView,
+  tables: TableLookup,
+): Page | undefined {
+  const page = new PageUnderWay(request, tables);
+  while (page.next !== undefined) {
+    const rows = view.scan(page.next);
+    if (rows === undefined) return undefined;
+    const items = request.fetchItems ? cachedRows(itemKeysOf(rows), view) : rows;
+    if (items === undefined) return undefined;
+    page.addBatch(rows, items);
+  }
+  return page;
+}
+
+/** Of the items that local index entries stand for. */
+function itemKeysOf(entries: readonly Row[]): Uint8Array[] {
+  return entries.map(({ key }) => itemKey(addressOfLocalIndexKey(key)));
+}
+
+function cachedRows(keys: readonly Uint8Array[], view: CachedView): (Row | undefined)[] | undefined {
+  const values = view.getMany(keys);
+  return values && rowsOf(keys, values);
+}
+
+function rowsOf(
+  keys: readonly Uint8Array[],
+  values: readonly (Uint8Array | undefined)[],
+): (Row | undefined)[] {
+  return values.map((value, i) => value && { key: keys[i]!, value });
 }
 
 class PageUnderWay implements Page {
@@ -58,6 +76,10 @@ class PageUnderWay implements Page {
   readonly #tables: TableLookup;
   readonly #bound: BoundClauses;
   readonly #rowsMax: number;
+  /** False for a Scan, whose rows must not displace others from the cache. */
+  readonly #isQuery: boolean;
+  /** The batch to read next; undefined when the page is complete. */
+  next: Range | undefined;
   readonly items: Uint8Array[] = [];
   count = 0;
   scannedCount = 0;
@@ -70,10 +92,27 @@ class PageUnderWay implements Page {
     this.#request = request;
     this.#bound = bindTrusted(request.clauses, "FilterExpression");
     this.#rowsMax = Math.min(request.limit || Infinity, affordableRows(this.#bound));
+    this.#isQuery = isInOneCollection(CACHED_KEYS, request);
+    this.next = this.#batch(request.gte, request.lt);
+  }
+
+  /** Takes the rows of `next`, each with its item; undefined for an item that was deleted since its index entry was read. */
+  addBatch(rows: readonly Row[], items: readonly (Row | undefined)[]): void {
+    const { gte, lt, limit } = this.next!;
+    this.next = undefined;
+    for (let i = 0; i < rows.length; i++) if (this.#add(rows[i]!, items[i])) return;
+    if (rows.length < limit) return;
+    const last = rows[rows.length - 1]!.key;
+    this.next = this.#request.reverse ? this.#batch(gte, last) : this.#batch(keyAfter(last), lt);
+  }
+
+  #batch(gte: Uint8Array, lt: Uint8Array): Range | undefined {
+    if (compareBytes(gte, lt) >= 0) return undefined;
+    return { gte, lt, reverse: this.#request.reverse, limit: this.#batchRows() };
   }
 
   /** How many rows to read next: all that the row limit leaves, or about what the byte limit leaves. */
-  batchRows(): number {
+  #batchRows(): number {
     const rows =
       this.scannedCount === 0
         ? BATCH_ROWS_FIRST
@@ -84,13 +123,13 @@ class PageUnderWay implements Page {
   }
 
   /** Takes a row and its item into account; answers whether it was the last one allowed. */
-  add(row: Row, item: Row | undefined): boolean {
+  #add(row: Row, item: Row | undefined): boolean {
     this.scannedCount++;
     this.bytes += sizeOfStored(row.value);
     if (item !== undefined) {
       if (this.#request.fetchItems) this.fetchedBytes += sizeOfStored(item.value);
       if (this.#request.countOnly && this.#bound.condition === undefined) this.count++;
-      else this.#evaluate(jsonOfRow(this.#tables, item.key, item.value));
+      else this.#evaluate(jsonOfRow(this.#tables, item.key, item.value, this.#isQuery));
     }
     const { bytesMax } = this.#request;
     const isLast = this.scannedCount === this.#rowsMax || this.bytes + this.fetchedBytes >= bytesMax;

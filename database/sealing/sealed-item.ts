@@ -5,6 +5,7 @@
  * It is bound to its size and to the key of its row. Copies in outboxes, streams and prepared transactions are bound to the row
  * that they are a copy of. All functions throw as TableKeyring does, and change nothing for a table without keys.
  */
+import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import { CoveyError } from "../../core/errors.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect, Evaluation } from "../../replication/machine.js";
@@ -14,6 +15,7 @@ import { jsonOfStored, SIZE_BYTES, sizeOfStored, storedItem } from "../records/s
 import { decodeStreamRecordHead, encodeStreamRecordHead } from "../records/stream-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
+import { recallJson, rememberJson } from "./opened-rows.js";
 
 const OPENING_BRACE = "{".charCodeAt(0);
 
@@ -26,19 +28,41 @@ export function sealItem({ keyring }: TableDefinition, rowKey: Uint8Array, store
 
 export function openItem({ keyring }: TableDefinition, rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
   if (keyring === undefined) return stored;
-  return storedItem(sizeOfStored(stored), keyring.open(jsonOfStored(stored), placeOf(rowKey, stored)));
+  return storedItem(sizeOfStored(stored), openJson(keyring, rowKey, stored, false));
 }
 
-/** The JSON in a row of any table or index. Also throws ResourceNotFoundException: the keys were deleted with the table. */
-export function jsonOfRow(tables: TableLookup, rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
+/**
+ * The JSON in a row of any table or index. Also throws ResourceNotFoundException: the keys were deleted with the table.
+ * `remembers`: the row is likely to be read again.
+ */
+export function jsonOfRow(
+  tables: TableLookup,
+  rowKey: Uint8Array,
+  stored: Uint8Array,
+  remembers = false,
+): Uint8Array {
   const id = tableIdOfItemKey(rowKey);
   const table = tables.byId(id);
+  if (table?.keyring !== undefined) return openJson(table.keyring, rowKey, stored, remembers);
   const content = jsonOfStored(stored);
-  if (table !== undefined) return table.keyring?.open(content, placeOf(rowKey, stored)) ?? content;
-  if (content[0] === OPENING_BRACE) return content;
+  if (table !== undefined || content[0] === OPENING_BRACE) return content;
   throw tables.hasIssued(id)
     ? new CoveyError("ResourceNotFoundException", "Requested resource not found")
     : new CoveyError("ServiceUnavailable", "this node has not learned of the table yet");
+}
+
+function openJson(
+  keyring: TableKeyring,
+  rowKey: Uint8Array,
+  stored: Uint8Array,
+  remembers: boolean,
+): Uint8Array {
+  const { notes } = keyring;
+  const known = notes && recallJson(notes, rowKey, stored);
+  if (known !== undefined) return known;
+  const json = keyring.open(jsonOfStored(stored), placeOf(rowKey, stored));
+  if (remembers && notes !== undefined) rememberJson(notes, rowKey, stored, json);
+  return json;
 }
 
 /** Seals what a write to one item stores. The item's own effect is the first; `before` is its old row, still sealed. */
@@ -48,7 +72,11 @@ export function sealItemWrite(
   before: Uint8Array | undefined,
 ): Evaluation {
   if (table.keyring === undefined || evaluation.kind !== "write") return evaluation;
-  const item = sealEffect(table, evaluation.effects[0]!);
+  const plain = evaluation.effects[0]!;
+  const item = sealEffect(table, plain);
+  const { notes } = table.keyring;
+  if (notes !== undefined && item !== plain)
+    rememberJson(notes, item.key, item.value!, jsonOfStored(plain.value!));
   const effects = evaluation.effects.map((effect, i): Effect => {
     if (i === 0) return item;
     const { key, value } = effect;

@@ -5,7 +5,7 @@
  * A table is ACTIVE once every reachable member is known to have its definition: a write must not reach a proposer that
  * would not know what its local indexes are.
  */
-import { TableKeyring } from "../../access/sealing/table-keyring.js";
+import { TableKeyring, type Notes } from "../../access/sealing/table-keyring.js";
 import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
@@ -44,6 +44,8 @@ export interface CatalogEntry {
 export interface Sealing {
   /** They wrap the keys of tables. */
   readonly secrets: ClusterSecrets;
+  /** Keeps opened rows. Default: every read decrypts. */
+  readonly notes?: Notes;
   /** Makes 32 random bytes. Undefined: new tables get no keys. */
   readonly newKey: (() => Uint8Array) | undefined;
 }
@@ -307,6 +309,7 @@ export class TableCatalog implements TableLookup {
     const owner = {
       table: plain,
       secrets: this.#sealing?.secrets,
+      notes: this.#sealing?.notes,
       latest: () => this.byId(plain.id)?.keyring,
     };
     const table = keyring === undefined ? plain : { ...plain, keyring: new TableKeyring(keyring, owner) };

@@ -3,10 +3,13 @@
  * is not the one that this node had, stays this node's store without a vote: its replicas ask the other voters how much it
  * may have promised and accepted, and are copied anew (replication/partition/lost-memory.ts). Once all of them are, it is trusted again.
  */
+import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import type { Replica } from "../../replication/consensus/replica.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import { StoreMemory, type StorePeer } from "../../cluster/store-memory.js";
 import { votersOf } from "../../ring/configuration.js";
+import { CachedStore } from "../../storage/cache/cached-store.js";
+import type { CacheFigures, RowCache } from "../../storage/cache/row-cache.js";
 import { removeSetAside, setAside, setForeignAside } from "../../storage/directory/corrupt-store.js";
 import { StoreCorruptError, StoreOutdatedError } from "../../storage/errors.js";
 import { systemFileSync } from "../../storage/directory/file-sync.js";
@@ -38,6 +41,7 @@ export class NodeStore {
   readonly syncs = new LatencyHistogram();
   readonly #options: NodeStoreOptions;
   #store: RocksStore | undefined;
+  #cache: RowCache | undefined;
   #cancel: () => void = () => undefined;
   #checking: Promise<void> | undefined;
   #replication: ReplicationDriver | undefined;
@@ -61,6 +65,11 @@ export class NodeStore {
     return this.#store?.figures();
   }
 
+  /** For metrics; undefined while it is not open. */
+  get cacheFigures(): CacheFigures | undefined {
+    return this.#cache?.figures;
+  }
+
   get distrusted(): boolean {
     return this.#options.directory.distrusted !== undefined;
   }
@@ -78,8 +87,8 @@ export class NodeStore {
   }
 
   /** Opens the store, or an empty one in the place of one that is corrupt or another node's. Throws `StorageError`. */
-  async open(partitionCount: number): Promise<Store> {
-    const { directory, logger } = this.#options;
+  async open(partitionCount: number): Promise<CachedStore> {
+    const { directory, config, logger } = this.#options;
     let store = await this.#openReadable(partitionCount);
     if (store.recoveredBelowSync) await directory.distrust("the store lacks writes that were synced");
     if ((await admitStore(store, directory)) === "foreign") {
@@ -91,13 +100,15 @@ export class NodeStore {
       await admitStore(store, directory);
     }
     this.#store = store;
-    await this.#openMemory(store);
+    const cached = new CachedStore(store, { budgetBytes: config.cacheBytes, layout: CACHED_KEYS });
+    this.#cache = cached.cache;
+    await this.#openMemory(cached);
     if (this.distrusted)
       logger.error(
         { reason: directory.distrusted },
         "store has no vote until its replicas are rebuilt from other nodes; if no other node has them, stop this node and run covey accept-loss",
       );
-    return store;
+    return cached;
   }
 
   /** The directory may be an older copy as a whole, which only others can tell. */
@@ -183,7 +194,10 @@ export class NodeStore {
       ballastBytes: config.ballastBytes,
       openFilesMax,
       onSync: (durationMs) => this.syncs.observeMs(durationMs),
-      onFailure,
+      onFailure: (cause) => {
+        this.#cache?.stop();
+        onFailure(cause);
+      },
     });
   }
 }

@@ -11,6 +11,7 @@ import { Expirer } from "../../database/expiry/expirer.js";
 import { createMachine } from "../../database/machine.js";
 import { FeedDriver } from "../../database/feed/feed-driver.js";
 import { KeyKeeper } from "../../database/sealing/key-keeper.js";
+import { mayBeCached } from "../../database/tables/cache-tag.js";
 import { skipLostNumbers, TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
@@ -23,7 +24,7 @@ import { SystemMachine } from "../../replication/system-group/system-machine.js"
 import { votersOf } from "../../ring/configuration.js";
 import { RingOrder } from "../../ring/stand-ins.js";
 import { lastRecoveryOf, type Topology } from "../../ring/topology.js";
-import type { Store } from "../../storage/store.js";
+import type { CachedStore } from "../../storage/cache/cached-store.js";
 import type { NodeConfig } from "../config/settings.js";
 import type { NodeContext } from "./node-context.js";
 import { StartupCatchUp } from "./startup-catch-up.js";
@@ -38,7 +39,7 @@ const ACQUAINTANCE_MS = 10_000;
 export interface ParticipantOptions extends NodeContext {
   readonly transport: PeerTransport;
   readonly gossip: GossipDriver;
-  readonly store: Store;
+  readonly store: CachedStore;
   /** The newest one that this node knows: it is a member of it. */
   readonly topology: Topology;
   readonly diskStalled: () => boolean;
@@ -200,11 +201,16 @@ export class Participant {
   }
 
   #openCatalog(): void {
-    const { config, clock, directory, secretKeeper } = this.#options;
+    const { config, clock, directory, secretKeeper, store } = this.#options;
     const { replication } = this;
     const secrets = secretKeeper?.secrets;
-    const sealing = secrets && { secrets, newKey: config.encryptAtRest ? randomTableKey : undefined };
+    const sealing = secrets && {
+      secrets,
+      notes: store.cache,
+      newKey: config.encryptAtRest ? randomTableKey : undefined,
+    };
     this.#tables = new TableCatalog(this.#systemGroup, () => lastRecoveryOf(this.topology.topology), sealing);
+    store.cache.admits = (key) => mayBeCached(this.#tables!, key);
     this.keys = new KeyKeeper({
       tables: this.#tables,
       partitions: replication,

@@ -227,7 +227,12 @@ export const settings = z.strictObject({
     range: [10 * KIBIBYTE, 64 * GIBIBYTE],
     summary:
       "Memory limit for requests, responses, messages and queues of clients and peers, each with its share",
-    cost: "Requests beyond the limit are throttled. A parsed request takes several times its size, so give the node three times this much memory plus 500 MiB.",
+    cost: "Requests beyond the limit are throttled. A parsed request takes several times its size, so give the node three times this much memory plus `cacheBytes` plus 500 MiB.",
+  }),
+  cacheBytes: bytes(128 * MEBIBYTE, {
+    range: [0, 4 * GIBIBYTE],
+    summary: "Memory for recently used items and index rows; 0 turns the cache off",
+    cost: "Reads and writes of rows that do not fit must read the store. An encrypted row takes twice its size.",
   }),
   requestsInFlightMax: count(4_096, {
     range: [1, 1_000_000],

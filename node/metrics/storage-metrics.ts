@@ -1,6 +1,7 @@
 /** The disk of a node, and the database on it. */
 import { statfs } from "node:fs/promises";
 import type { Registry } from "prom-client";
+import type { CacheFigures } from "../../storage/cache/row-cache.js";
 import type { StoreFigures } from "../../storage/rocks/store-figures.js";
 import { figuresOf } from "./figures.js";
 import type { LatencyHistogram } from "./latency-histogram.js";
@@ -16,6 +17,7 @@ export interface StorageParts {
   readonly dataDirectory: string;
   readonly store: {
     readonly syncs: LatencyHistogram;
+    readonly cacheFigures: CacheFigures | undefined;
     /** Undefined while no store is open. */
     figures(): Promise<StoreFigures | undefined>;
   };
@@ -45,6 +47,25 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
     const { bavail, bsize } = await statfs(dataDirectory);
     return [{ labels: {}, value: bavail * bsize }];
   });
+
+  const counter = figuresOf(registry, "counter");
+  const ofCache = (figure: keyof CacheFigures) => (): number => store.cacheFigures?.[figure] ?? 0;
+  counter(
+    "covey_cache_hits_total",
+    "Reads of a row or a range that the row cache answered.",
+    ofCache("hits"),
+  );
+  counter(
+    "covey_cache_misses_total",
+    "Reads of a cacheable row or range that went to the store.",
+    ofCache("misses"),
+  );
+  counter(
+    "covey_cache_evictions_total",
+    "Entries removed from the row cache to make room.",
+    ofCache("evictions"),
+  );
+  gauge("covey_cache_bytes", "Memory that the entries of the row cache take.", ofCache("bytes"));
 
   // A scrape asks for all figures at once: they share one reading.
   let reading: Promise<StoreFigures | undefined> | undefined;

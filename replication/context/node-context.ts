@@ -4,7 +4,7 @@ import type { NodeId, PartitionId } from "../../core/ids.js";
 import type { ContinueTrace } from "../../core/request-trace.js";
 import type { Random } from "../../core/random.js";
 import type { Configuration } from "../../ring/configuration.js";
-import type { Store } from "../../storage/store.js";
+import type { CachedStore } from "../../storage/cache/cached-store.js";
 import type { AgreedTime } from "../agreed-time.js";
 import type { CatchUpSlots } from "./catch-up-slots.js";
 import type { ElectionCounters } from "./election-counters.js";
@@ -19,7 +19,7 @@ import type { Wakeable } from "./turn.js";
 export interface NodeParts {
   readonly self: NodeId;
   readonly boot: number;
-  readonly store: Store;
+  readonly store: CachedStore;
   readonly clock: Clock;
   readonly random: Random;
   readonly transport: Transport;

@@ -5,11 +5,12 @@
 import { CoveyError, isPassing } from "../../core/errors.js";
 import type { LogIndex } from "../../core/ids.js";
 import { RecordKind } from "../../core/record-kind.js";
+import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
 import { ApplyPause } from "../scrub/apply-pause.js";
 import type { Settle } from "./request.js";
 import { decodeEntry } from "../consensus/entry.js";
-import type { Effect, PartitionMachine, PartitionView } from "../machine.js";
+import type { CachedView, Effect, PartitionMachine, PartitionView, ViewRead } from "../machine.js";
 import type { LogEntry } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { APPLIED_KEY, encodeApplied, versionOf, withoutVersion, withVersion } from "../log/records.js";
@@ -41,6 +42,7 @@ export interface AppliedStateOptions {
 
 export class AppliedState {
   readonly view: PartitionView;
+  readonly cachedView: CachedView;
   readonly #options: AppliedStateOptions;
   #appliedIndex: LogIndex;
   /** Invariant: every effect up to here can be read from the store. */
@@ -54,6 +56,7 @@ export class AppliedState {
   constructor(options: AppliedStateOptions) {
     this.#options = options;
     this.view = partitionView(options.context.store, options.family, options.locks);
+    this.cachedView = cachedView(options.context.store.cache, options.family);
     this.#appliedIndex = options.index;
     this.#visibleIndex = options.index;
   }
@@ -67,9 +70,10 @@ export class AppliedState {
   }
 
   /** Answers from what is applied, unless that begins to be replaced meanwhile. */
-  answer(request: Uint8Array, settle: Settle): void {
+  answer(request: Uint8Array, settle: Settle, readHere?: ViewRead): void {
     const replacements = this.#replacements;
-    this.#options.machine.read(request, this.view).then(
+    const reading = readHere?.(this.view) ?? this.#options.machine.read(request, this.view);
+    reading.then(
       (result) => {
         if (replacements === this.#replacements) settle({ kind: "done", result });
         else settle({ kind: "elsewhere", hint: undefined });
@@ -166,19 +170,37 @@ export class AppliedState {
 
 /** Applied state as the layer above reads it: no versions, no records of replication's own. */
 export function partitionView(store: Reader, family: Family, locks = new Locks()): PartitionView {
-  const value = (stored: Uint8Array | undefined): Uint8Array | undefined =>
-    stored === undefined ? undefined : withoutVersion(stored);
   return {
-    get: async (key) => value(await store.get(family, key)),
-    getMany: async (keys) => (await store.getMany(family, keys)).map(value),
+    get: async (key) => bareValue(await store.get(family, key)),
+    getMany: async (keys) => (await store.getMany(family, keys)).map(bareValue),
     getVersions: async (keys) =>
       (await store.getMany(family, keys)).map(
         (stored) => stored && { version: versionOf(stored), value: withoutVersion(stored) },
       ),
     lockOf: (itemKey) => locks.of(itemKey),
-    scan: async (range) => {
-      const rows = await store.scan(family, range);
-      return rows.map((row) => ({ key: row.key, value: withoutVersion(row.value) }));
-    },
+    scan: async (range) => (await store.scan(family, range)).map(bareRow),
   };
+}
+
+/** The same for what is in memory. */
+function cachedView(cache: RowCache, family: Family): CachedView {
+  return {
+    getMany: (keys) => {
+      const values = cache.getMany(family, keys);
+      return values === MISS ? undefined : values.map(bareValue);
+    },
+    scan: (range) => {
+      const rows = cache.scan(family, range);
+      return rows === MISS ? undefined : rows.map(bareRow);
+    },
+    lend: (read) => cache.lend(read),
+  };
+}
+
+function bareValue(stored: Uint8Array | undefined): Uint8Array | undefined {
+  return stored && withoutVersion(stored);
+}
+
+function bareRow({ key, value }: Row): Row {
+  return { key, value: withoutVersion(value) };
 }

@@ -52,20 +52,24 @@ export class CurrentReads {
     this.#options = options;
   }
 
+  /** Whether a read that must show the log up to `afterIndex` has nothing to wait for. */
+  isCurrent(afterIndex: LogIndex): boolean {
+    const { consensus, visibleIndex } = this.#options;
+    const visible = visibleIndex();
+    if (afterIndex > visible) return false;
+    // Without a proposer, nobody can tell more.
+    return this.#dueIndex <= visible || (!consensus.isLeading && this.#otherProposer === undefined);
+  }
+
   /** Answers at once, unless something newer is due. */
   read(read: PendingRequest): void {
     const { afterIndex } = read.request;
-    const { clock, consensus, visibleIndex, answer } = this.#options;
-    const visible = visibleIndex();
-    const dueIndex = consensus.isLeading ? consensus.commitIndex : consensus.lastIndex;
-    if (dueIndex <= visible && afterIndex <= visible) return answer(read);
-    const proposer = this.#otherProposer;
-    // Nobody can tell more.
-    if (!consensus.isLeading && proposer === undefined && afterIndex <= visible) return answer(read);
+    const { clock, consensus, answer } = this.#options;
+    if (this.isCurrent(afterIndex)) return answer(read);
     this.#waiting.push({
       read,
       question: consensus.isLeading ? 0 : this.#isLeaving ? this.#asked : this.#asked + 1,
-      index: Math.max(dueIndex, afterIndex),
+      index: Math.max(this.#dueIndex, afterIndex),
       untilMs: clock.monotonicMs() + WAIT_MS,
     });
     if (!consensus.isLeading && this.#asked === this.#answered) this.#ask();
@@ -96,6 +100,12 @@ export class CurrentReads {
   /** This replica has no say any more. */
   sendElsewhere(): void {
     for (const { read } of this.#waiting.splice(0)) read.settle({ kind: "elsewhere", hint: undefined });
+  }
+
+  /** How far the log may be committed. */
+  get #dueIndex(): LogIndex {
+    const { consensus } = this.#options;
+    return consensus.isLeading ? consensus.commitIndex : consensus.lastIndex;
   }
 
   get #otherProposer(): NodeId | undefined {

@@ -7,9 +7,6 @@
  * until no read that began before their application is still awaited.
  *
  * Invariant: holds every effect with an index above `prunedTo`, but for the rows that no command reads.
- *
- * What is dropped is remembered for a while as a recent value: the next command for the item need not read it from the
- * store. That is sound as long as nobody else writes; whoever loses the ballot or changes rows otherwise calls `clear`.
  */
 import { bytesToMapKey } from "../../core/bytes.js";
 import type { LogIndex } from "../../core/ids.js";
@@ -23,21 +20,8 @@ export interface PendingValue {
   readonly value: Uint8Array | undefined;
 }
 
-/** Recent values of a partition: how many, how large each, and how large together. */
-const RECENT_COUNT_MAX = 1_024;
-const RECENT_VALUE_BYTES_MAX = 4_096;
-const RECENT_BYTES_MAX = 256 * 1024;
-
-export interface RecentValue {
-  /** Absent: there is no such row. */
-  readonly value: Uint8Array | undefined;
-}
-
 export class Overlay {
   #latest = new Map<string, PendingValue>();
-  /** By key, the one known longest first. */
-  readonly #recent = new Map<string, { value: Uint8Array | undefined }>();
-  #recentBytes = 0;
   #order: { readonly index: LogIndex; readonly key: string }[] = [];
   /** Effects on lock rows in `#order`. */
   #lockCount = 0;
@@ -67,36 +51,16 @@ export class Overlay {
     return this.#latest.get(mapKey);
   }
 
-  /** The row in the store, if it is known: of use only when `get` has nothing newer. */
-  recent(mapKey: string): RecentValue | undefined {
-    return this.#recent.get(mapKey);
-  }
-
   /** Drops effects at or below `index`: they are visible in the store to every read still awaited. */
   prune(index: LogIndex): void {
     let count = 0;
-    while (count < this.#order.length && this.#order[count]!.index <= index) {
-      const { index: at, key } = this.#order[count++]!;
-      const latest = this.#latest.get(key);
-      if (latest?.index === at) this.#remember(key, latest.value);
-    }
-    if (count === this.#order.length) this.#dropAll();
+    while (count < this.#order.length && this.#order[count]!.index <= index) count++;
+    if (count === this.#order.length) this.clear();
     else this.#drop(count);
   }
 
-  clear(): void {
-    this.#dropAll();
-    this.clearRecent();
-  }
-
-  /** Rows in the store may have changed. */
-  clearRecent(): void {
-    this.#recent.clear();
-    this.#recentBytes = 0;
-  }
-
   /** A new map, as that costs less than emptying one, and for the reason in `pending.ts`. */
-  #dropAll(): void {
+  clear(): void {
     if (this.#order.length === 0) return;
     this.#order = [];
     this.#lockCount = 0;
@@ -108,29 +72,6 @@ export class Overlay {
       if (this.#latest.get(key)?.index === index) this.#latest.delete(key);
       if (key.charCodeAt(0) === RecordKind.lock) this.#lockCount--;
     }
-  }
-
-  #remember(key: string, value: Uint8Array | undefined): void {
-    if (value !== undefined && value.length > RECENT_VALUE_BYTES_MAX) return this.#forget(key);
-    // Copied: the value is a piece of something larger, which it would keep alive.
-    const copy = value === undefined ? undefined : new Uint8Array(value);
-    const known = this.#recent.get(key);
-    if (known === undefined) {
-      this.#recent.set(key, { value: copy });
-      this.#recentBytes += key.length + (value?.length ?? 0);
-    } else {
-      this.#recentBytes += (value?.length ?? 0) - (known.value?.length ?? 0);
-      known.value = copy;
-    }
-    while (this.#recent.size > RECENT_COUNT_MAX || this.#recentBytes > RECENT_BYTES_MAX)
-      this.#forget(this.#recent.keys().next().value!);
-  }
-
-  #forget(key: string): void {
-    const recent = this.#recent.get(key);
-    if (recent === undefined) return;
-    this.#recent.delete(key);
-    this.#recentBytes -= key.length + (recent.value?.length ?? 0);
   }
 }
 

@@ -12,7 +12,7 @@ import { CurrentReads } from "./current-reads.js";
 import { Leadership } from "./leadership.js";
 import { LostMemory } from "./lost-memory.js";
 import { LogKeeper } from "../log/log-keeper.js";
-import type { PartitionMachine, PartitionView } from "../machine.js";
+import type { CachedView, PartitionMachine, PartitionView } from "../machine.js";
 import type { ReplicaMessage } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { OperationTable } from "../log/operation-table.js";
@@ -112,7 +112,7 @@ export class PartitionReplica {
     this.log = new LogKeeper({ context, family, firstIndex: restored.firstIndex, bytes: restored.logBytes });
     this.#leadership = new Leadership(context, this.consensus);
     const answer = ({ request, settle }: PendingRequest): void =>
-      this.#applied.answer(request.command, settle);
+      this.#applied.answer(request.command, settle, request.readHere);
     this.#reads = new StrongReads({ replica: this.consensus, visibleIndex: this.visibleIndex, answer });
     this.#currentReads = new CurrentReads({
       ...context,
@@ -128,6 +128,7 @@ export class PartitionReplica {
         operations: this.operations,
         settings: context.settings,
         load: (keys) => context.store.getMany(family, keys),
+        cached: (key) => context.store.cache.get(family, key),
         loadOperation: (index, operationId) => this.log.findOperation(this, index, operationId),
         agreedMs: () => this.agreedMs(),
         locks: this.#locks,
@@ -209,6 +210,12 @@ export class PartitionReplica {
     if (isRead) this.#reads.add(request, settle);
     else this.#pipeline.submit(request, settle);
     if (isRead || !this.consensus.isOpen) this.#context.wake(this);
+  }
+
+  /** Undefined unless an eventual read that must show the log up to `afterIndex` would be answered here at once. */
+  cachedView(afterIndex: LogIndex): CachedView | undefined {
+    const mayAnswer = this.#leadership.mayLead && this.#currentReads.isCurrent(afterIndex);
+    return mayAnswer ? this.#applied.cachedView : undefined;
   }
 
   /** This replica's part of a quorum read (R8); `settle` gets undefined when it has no say, or none any more. */
@@ -447,7 +454,6 @@ export class PartitionReplica {
 
   /** Rows of the applied state were put right; those without bytes were deleted. */
   changed(rows: readonly Row[]): void {
-    this.#pipeline.changed();
     for (const { key, value } of rows)
       if (isLockKey(key)) this.#locks.changed(key, value.length === 0 ? undefined : withoutVersion(value));
     const keys = rows.map(({ key }) => key);

@@ -5,6 +5,7 @@
 import type { RequestTrace } from "../../core/request-trace.js";
 import type { CoveyError } from "../../core/errors.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
+import type { ViewRead } from "../machine.js";
 import type { PartitionRequest } from "../messages.js";
 import type { Session } from "../partitions.js";
 
@@ -16,6 +17,8 @@ export interface Request extends PartitionRequest {
   /** Told of a write's index. Only at the node that took the request. */
   readonly session: Session | undefined;
   readonly trace: RequestTrace | undefined;
+  /** See `ReadOptions`. Only at the node that took the request. */
+  readonly readHere?: ViewRead | undefined;
 }
 
 /**

@@ -8,6 +8,7 @@ import { bytesToMapKey } from "../../core/bytes.js";
 import { CoveyError, throttled, unknownOutcome } from "../../core/errors.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import type { ContinueTrace } from "../../core/request-trace.js";
+import { MISS } from "../../storage/cache/row-cache.js";
 import { decodeEntry, encodeWriteEntry } from "../consensus/entry.js";
 import type { PartitionMachine, WriteCommand } from "../machine.js";
 import type { LogEntry } from "../messages.js";
@@ -57,6 +58,8 @@ export interface PipelineOptions {
   readonly settings: Pick<ReplicationSettings, "queueCountMax" | "queueBytesMax">;
   /** Current values by stored key, versions included. */
   readonly load: (keys: readonly Uint8Array[]) => Promise<(Uint8Array | undefined)[]>;
+  /** The same for one key, if memory has it. */
+  readonly cached: (key: Uint8Array) => Uint8Array | undefined | typeof MISS;
   /** An operation of which the table knows no more than its index. */
   readonly loadOperation: (index: LogIndex, operationId: string) => Promise<KnownOperation | undefined>;
   readonly agreedMs: () => number | undefined;
@@ -162,11 +165,6 @@ export class WritePipeline {
     this.#overlay.prune(keepAbove);
   }
 
-  /** Rows of the applied state were changed by something else than entries. */
-  changed(): void {
-    this.#overlay.clearRecent();
-  }
-
   /** The ballot is lost: what was proposed is unknown, everything else never left (R6, R10). */
   lost(): void {
     this.#generation++;
@@ -213,9 +211,9 @@ export class WritePipeline {
         stamp = Math.min(stamp, pending.index - 1);
         continue;
       }
-      const recent = this.#overlay.recent(mapKey);
-      if (recent === undefined) missing.push(position);
-      else loaded[position] = recent.value;
+      const stored = this.#options.cached(command.keys[position]!);
+      if (stored === MISS) missing.push(position);
+      else loaded[position] = stored && withoutVersion(stored);
     }
     const admitted: Admitted = { write, command, mapKeys, loaded, loading: missing.length > 0, stamp };
     this.#admitted.push(admitted);

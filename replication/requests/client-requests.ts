@@ -15,6 +15,7 @@ import type { LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import { nextBetween } from "../../core/random.js";
 import { majorityOf, votersOf, type Configuration } from "../../ring/configuration.js";
 import type { NodeParts } from "../context/node-context.js";
+import type { CachedView } from "../machine.js";
 import type { PartitionReplica } from "../partition/partition-replica.js";
 import type { AttemptResult, Request } from "../partition/request.js";
 import type { ReadOptions, Session, WriteOptions } from "../partitions.js";
@@ -82,7 +83,14 @@ export class ClientRequests {
       afterIndex: consistency === "eventual" ? this.#writtenTo(partition, session) : 0,
       session,
       trace,
+      readHere: options.readHere,
     });
+  }
+
+  /** See `CachedPartitions`. A traced read takes the ordinary path, which records its spans. */
+  cachedView(partition: PartitionId, { consistency, session, trace }: ReadOptions): CachedView | undefined {
+    if (consistency === "strong" || trace !== undefined || this.#stopped) return undefined;
+    return this.options.replicaOf(partition)?.cachedView(this.#writtenTo(partition, session));
   }
 
   /** From now on nothing is tried again. */

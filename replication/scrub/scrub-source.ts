@@ -224,7 +224,9 @@ export class ScrubSource {
       if (isTouched === undefined) return;
       const keys = rows.map(({ key }) => key);
       const compared = await view.snapshot.getMany(family, keys);
-      const present = await store.getMany(family, keys);
+      // From the disk: memory may still have a row as it was before it went bad there.
+      const disk = store.snapshot();
+      const present = await disk.getMany(family, keys).finally(() => disk.close());
       const wrong = rows.filter(
         ({ key }, i) => isScrubbed(key) && !isTouched(key) && sameBytes(compared[i], present[i]),
       );

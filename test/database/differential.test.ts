@@ -19,6 +19,7 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CoveyError } from "../../core/errors.js";
+import { cacheBytesOf } from "../support/cache-budgets.js";
 import { currentWording, DynaliteOracle, type OracleAnswer } from "../support/dynalite.js";
 import { SingleNode } from "../support/single-node.js";
 import { createTable, tableRequest } from "../support/tables.js";
@@ -248,7 +249,7 @@ describe("Covey and dynalite", () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: STEPS }), async (steps) => {
         const TableName = `table-${table++}`;
-        const node = new SingleNode();
+        const node = new SingleNode({ cacheBytes: cacheBytesOf(table) });
         const schema = [
           TableName,
           "pk:S sk:N",

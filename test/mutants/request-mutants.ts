@@ -98,11 +98,6 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     patches: [{ file: PIPELINE, from: "this.#overlay.clear();", to: "" }],
   },
   {
-    name: "recent values are kept when the ballot is lost",
-    rule: "R6",
-    patches: [{ file: "replication/partition/overlay.ts", from: "this.clearRecent();", to: "" }],
-  },
-  {
     name: "a write whose link broke is said to have failed",
     rule: "R10",
     patches: [

@@ -8,6 +8,7 @@ import type { PartitionReplica } from "../../replication/partition/partition-rep
 import type { ReplicationSettings } from "../../replication/settings.js";
 import type { Transport } from "../../replication/transport.js";
 import type { Configuration } from "../../ring/configuration.js";
+import type { RowCache } from "../../storage/cache/row-cache.js";
 import type { Mutation } from "../../storage/store.js";
 import { Skew, type SimulatedClock } from "./world/clock.js";
 import type { SimulatedDisk } from "./world/disk.js";
@@ -36,7 +37,7 @@ export interface ClusterObserver {
 /** What one life of a node runs above replication. */
 export interface NodeLayer extends Pick<ReplicationOptions, "machine" | "onSystemApplied" | "onOutbox"> {
   /** Replication has read the disk, and has not yet heard of anybody. */
-  start(replication: ReplicationDriver): Promise<void>;
+  start(replication: ReplicationDriver, cache: RowCache): Promise<void>;
 }
 
 export interface ClusterOptions {
@@ -44,6 +45,8 @@ export interface ClusterOptions {
   readonly partitionCount: number;
   readonly replicationFactor: number;
   readonly settings?: Partial<ReplicationSettings>;
+  /** Of each node's row cache. Default: roomy, tiny or none, by the seed. */
+  readonly cacheBytes?: number;
   readonly machine?: () => PartitionMachine;
   /** What runs above replication, instead of `machine`. */
   readonly layer?: (node: SimulatedNode, life: { clock: SimulatedClock; transport: Transport }) => NodeLayer;

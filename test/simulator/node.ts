@@ -1,11 +1,14 @@
 /** One simulated node: a real replication driver over a disk that outlives it, started and killed again and again. */
 import type { NodeId } from "../../core/ids.js";
 import { nextInteger, SeededRandom, type Random } from "../../core/random.js";
+import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import { ReplicationDriver } from "../../replication/replication-driver.js";
 import { DEFAULT_REPLICATION_SETTINGS, type ReplicationSettings } from "../../replication/settings.js";
 import { SystemMachine } from "../../replication/system-group/system-machine.js";
 import type { StoreMemory } from "../../cluster/store-memory.js";
+import { CachedStore } from "../../storage/cache/cached-store.js";
 import { StorageError, StoreOutdatedError } from "../../storage/errors.js";
+import { cacheBytesOf } from "../support/cache-budgets.js";
 import type { MemoryStore } from "../support/memory-store.js";
 import { SimulatedClock, type Skew } from "./world/clock.js";
 import type { SimulatedCluster } from "./cluster.js";
@@ -118,7 +121,8 @@ export class SimulatedNode {
     options.observer?.started(this);
     this.#copy();
     this.identity.begin();
-    const store = this.disk.open(clock);
+    const budgetBytes = options.cacheBytes ?? cacheBytesOf(world.seed);
+    const store = new CachedStore(this.disk.open(clock), { budgetBytes, layout: CACHED_KEYS });
     let stores: StoreMemory;
     try {
       stores = await openStores(this.#cluster, this, store, (error) => this.#failed(clock, error));
@@ -162,7 +166,7 @@ export class SimulatedNode {
     });
     await driver.start();
     if (clock.stopped) return;
-    if (layer !== undefined) await layer.start(driver);
+    if (layer !== undefined) await layer.start(driver, store.cache);
     if (clock.stopped) return;
     this.#driver = driver;
     stores.start(

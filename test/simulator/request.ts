@@ -3,6 +3,7 @@
  * waits a little longer than the node should.
  */
 import { CoveyError } from "../../core/errors.js";
+import type { CachedPartitions } from "../../replication/local-partitions.js";
 import type { Partitions } from "../../replication/partitions.js";
 import type { SimulatedNode } from "./node.js";
 import type { World } from "./world/world.js";
@@ -20,7 +21,7 @@ export type Ending =
 export function request(
   world: World,
   node: SimulatedNode,
-  call: (partitions: Partitions) => Promise<Uint8Array>,
+  call: (partitions: Partitions & CachedPartitions) => Promise<Uint8Array>,
 ): Promise<Ending> {
   const { clock, requestTimeoutMs } = node;
   const answered = new Promise<Ending>((resolve) => {

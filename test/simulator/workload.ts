@@ -16,6 +16,7 @@ import {
   decodeResult,
   encodeCommand,
   encodeRead,
+  readCached,
   type RegisterCommand,
 } from "./world/register-machine.js";
 import { request, type Ending } from "./request.js";
@@ -277,8 +278,12 @@ export class Workload implements Clients {
     keys: readonly string[],
     consistency: "strong" | "eventual",
   ): Promise<(number | null)[] | undefined> {
-    const end = await request(this.#world, node, (partitions) =>
-      partitions.read(partition, encodeRead(keys), { consistency }),
+    const end = await request(
+      this.#world,
+      node,
+      async (partitions) =>
+        readCached(keys, partitions.cachedView(partition, { consistency })) ??
+        partitions.read(partition, encodeRead(keys), { consistency }),
     );
     this.#history.counts[end.kind === "ok" ? "ok" : "failed"]++;
     return end.kind === "ok" ? decodeRead(end.result) : undefined;

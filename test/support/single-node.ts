@@ -20,6 +20,7 @@ import {
 import { CoveyError } from "../../core/errors.js";
 import { SeededRandom } from "../../core/random.js";
 import { attachmentListOf } from "../../database/attachments/attachment-list.js";
+import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import { statisticsKey } from "../../database/records/record-key.js";
 import { withAttachmentList } from "../../database/records/table-statistics-record.js";
 import { createDatabase } from "../../database/create-database.js";
@@ -27,14 +28,24 @@ import type { Database, RequestContext } from "../../database/database.js";
 import { FeedDriver } from "../../database/feed/feed-driver.js";
 import { createMachine } from "../../database/machine.js";
 import type { DatabaseConfig } from "../../database/operations/operation.js";
+import { mayBeCached } from "../../database/tables/cache-tag.js";
 import { TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
 import type { LocalPartition, LocalPartitions as Replicas } from "../../replication/local-partitions.js";
 import { isLockKey, Locks } from "../../replication/log/locks.js";
-import type { Effect, PartitionMachine, PartitionView, VersionedValue } from "../../replication/machine.js";
+import type {
+  CachedView,
+  Effect,
+  PartitionMachine,
+  PartitionView,
+  VersionedValue,
+} from "../../replication/machine.js";
 import type { Partitions, ReadOptions, WriteOptions } from "../../replication/partitions.js";
 import type { SystemChange, SystemGroup, SystemRecord } from "../../replication/system-group/system-group.js";
 import { encodeChanges, readRecord, SystemMachine } from "../../replication/system-group/system-machine.js";
+import { CachedStore } from "../../storage/cache/cached-store.js";
+import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
+import { ROOMY_CACHE_BYTES } from "./cache-budgets.js";
 import { MemoryStore } from "./memory-store.js";
 import type { Range, Row, Store } from "../../storage/store.js";
 import { seededKeys } from "./seeded-keys.js";
@@ -200,7 +211,7 @@ export class LocalPartitions implements Partitions, Replicas {
   isProposing = true;
   /** When set, called before every write and read; it may throw to refuse it. */
   intercept: ((kind: "write" | "read", partition: number) => void) | undefined;
-  readonly #store: Store;
+  readonly #store: CachedStore;
   readonly #machine: PartitionMachine;
   readonly #clock: Clock;
   readonly #last: Promise<unknown>[];
@@ -211,7 +222,7 @@ export class LocalPartitions implements Partitions, Replicas {
   readonly #positions: Position[];
   #index = 0;
 
-  constructor(store: Store, machine: PartitionMachine, clock: Clock) {
+  constructor(store: CachedStore, machine: PartitionMachine, clock: Clock) {
     this.#store = store;
     this.#machine = machine;
     this.#clock = clock;
@@ -257,9 +268,21 @@ export class LocalPartitions implements Partitions, Replicas {
     return await turn;
   }
 
-  async read(partition: number, request: Uint8Array, _options: ReadOptions): Promise<Uint8Array> {
+  async read(partition: number, request: Uint8Array, { readHere }: ReadOptions): Promise<Uint8Array> {
     this.intercept?.("read", partition);
-    return await this.#machine.read(request, this.#views[partition]!);
+    const view = this.#views[partition]!;
+    return await (readHere?.(view) ?? this.#machine.read(request, view));
+  }
+
+  cachedView(partition: number, { consistency }: ReadOptions): CachedView | undefined {
+    if (consistency === "strong" || this.intercept !== undefined) return undefined;
+    const { cache } = this.#store;
+    const unlessMissed = <T>(found: T | typeof MISS): T | undefined => (found === MISS ? undefined : found);
+    return {
+      getMany: (keys) => unlessMissed(cache.getMany(partition, keys)),
+      scan: (range) => unlessMissed(cache.scan(partition, range)),
+      lend: (read) => cache.lend(read),
+    };
   }
 
   /** Changes a row in every partition, behind the machine's back. */
@@ -321,6 +344,7 @@ export class SingleNode {
   readonly clock = new ManualClock();
   readonly group = new LocalSystemGroup();
   readonly secrets = new ClusterSecrets([new ClusterSecret()]);
+  readonly cache: RowCache;
   readonly tables: TableCatalog;
   readonly partitions: LocalPartitions;
   readonly database: Database;
@@ -332,13 +356,23 @@ export class SingleNode {
       readonly partitionCount?: number;
       readonly config?: Partial<DatabaseConfig>;
       readonly meter?: TableMeter;
+      readonly cacheBytes?: number;
       /** Default true. */
       readonly encryptAtRest?: boolean;
     } = {},
   ) {
     const newKey = options.encryptAtRest === false ? undefined : seededKeys(new SeededRandom(1));
-    this.tables = new TableCatalog(this.group, undefined, { secrets: this.secrets, newKey });
-    const store = new MemoryStore({ partitionCount: options.partitionCount ?? 8 });
+    const store = new CachedStore(new MemoryStore({ partitionCount: options.partitionCount ?? 8 }), {
+      budgetBytes: options.cacheBytes ?? ROOMY_CACHE_BYTES,
+      layout: CACHED_KEYS,
+    });
+    this.cache = store.cache;
+    this.tables = new TableCatalog(this.group, undefined, {
+      secrets: this.secrets,
+      notes: this.cache,
+      newKey,
+    });
+    this.cache.admits = (key) => mayBeCached(this.tables, key);
     const machine = createMachine({
       tables: this.tables,
       outboxes: { fullness: (itemToken, rowToken) => this.feeding.fullness(itemToken, rowToken) },

@@ -1,8 +1,8 @@
 import { compareBytes } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import { partitionOfToken } from "../../../core/token.js";
-import { encodeReadRequest } from "../../commands/read-request.js";
-import { decodePage } from "../../commands/read-result.js";
+import type { PageRequest } from "../../commands/read-request.js";
+import type { Page } from "../../commands/read-result.js";
 import {
   keyConditionOf,
   keyTermsFromConditions,
@@ -96,23 +96,28 @@ export const query: Operation<QueryRequest> = {
     refusePathsIntoKeys(table, projection?.paths);
     refusePathsIntoKeys(table, condition?.paths);
 
-    const result = await services.partitions.read(
-      partitionOfToken(range.token, services.partitions.partitionCount),
-      encodeReadRequest({
-        kind: "page",
-        ...(from ? rangeBehind(from, range, { sort: key.sort.length > 0, reverse }) : range),
-        reverse,
-        limit: request.Limit ?? 0,
-        bytesMax: PAGE_BYTES_MAX,
-        countOnly: request.Select === "COUNT",
-        fetchItems: needsItems(request, source, projection),
-        clauses,
-      }),
-      readOptions(request, context),
-    );
-    const page = decodePage(result);
+    const { gte, lt } = from ? rangeBehind(from, range, { sort: key.sort.length > 0, reverse }) : range;
+    const read: PageRequest = {
+      kind: "page",
+      gte,
+      lt,
+      reverse,
+      limit: request.Limit ?? 0,
+      bytesMax: PAGE_BYTES_MAX,
+      countOnly: request.Select === "COUNT",
+      fetchItems: needsItems(request, source, projection),
+      clauses,
+    };
+    const { partitions, localReads, meter } = services;
+    const partition = partitionOfToken(range.token, partitions.partitionCount);
+    const options = readOptions(request, context);
     // Behind the only item that there can be, no client needs to look for more.
-    return pageAnswer(request, source, isOneItem ? { ...page, lastKey: undefined } : page, services.meter);
+    const answer = (page: Page): Uint8Array =>
+      pageAnswer(request, source, isOneItem ? { ...page, lastKey: undefined } : page, meter);
+    return (
+      localReads.cachedPage(partition, read, options, answer) ??
+      answer(await localReads.page(partition, read, options))
+    );
   },
 };
 

@@ -24,9 +24,11 @@ export function readOptions(
 export async function readItems(
   read: ItemsRead,
   options: ReadOptions,
-  { partitions, transactions }: Services,
+  { partitions, localReads, transactions }: Services,
 ): Promise<readonly (FoundItem | undefined)[]> {
   const { partition, keys, clauses } = read;
+  const cached = localReads.cachedItems(partition, read, options);
+  if (cached !== undefined) return cached;
   const asksForLocks = options.consistency === "strong";
   const request = encodeReadRequest({ kind: "get", keys, clauses, asksForLocks });
   const found = decodeFoundItems(await partitions.read(partition, request, options), keys.length);

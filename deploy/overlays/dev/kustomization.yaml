@@ -10,3 +10,4 @@ configMapGenerator:
     behavior: merge
     literals:
       - COVEY_MEMORY_BYTES_MAX=167772160
+      - COVEY_CACHE_BYTES=33554432

@@ -5,6 +5,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { cacheBytesOf } from "../../support/cache-budgets.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
@@ -143,12 +144,13 @@ function asFilter(node: Condition, values: Record<string, Value>): string {
 
 describe("SELECT and Scan", () => {
   it("find the same items", async () => {
+    let run = 0;
     await fc.assert(
       fc.asyncProperty(
         fc.array(item, { maxLength: 20 }),
         fc.array(statement, { minLength: 5, maxLength: STATEMENTS }),
         async (items, statements) => {
-          const node = new SingleNode();
+          const node = new SingleNode({ cacheBytes: cacheBytesOf(run++) });
           await createTable(node, "Things", "pk:S sk:N", {
             localIndexes: ["by-weight weight:N ALL"],
             globalIndexes: ["by-team team:S weight:N ALL"],

@@ -17,6 +17,7 @@ import { openResult, sealShown } from "../../../database/sealing/sealed-result.j
 import { encodeWriteResult } from "../../../database/commands/write-result.js";
 import { skipLostNumbers, TableCatalog, type TableLookup } from "../../../database/tables/table-catalog.js";
 import { addressOfKey } from "../../../database/tables/table-key.js";
+import { ROOMY_CACHE_BYTES } from "../../support/cache-budgets.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable, tableRequest } from "../../support/tables.js";
 
@@ -49,8 +50,8 @@ const flip = (pk: string, at = 25) =>
 const update = (pk: string) =>
   ({ kind: "update", key: rowKey(pk), returns: "NONE", failsWithItem: false, clauses: NO_CLAUSES }) as const;
 
-async function start(encryptAtRest = true): Promise<void> {
-  node = new SingleNode({ partitionCount: 1, encryptAtRest });
+async function start(encryptAtRest = true, cacheBytes = ROOMY_CACHE_BYTES): Promise<void> {
+  node = new SingleNode({ partitionCount: 1, encryptAtRest, cacheBytes });
   behind = [];
   const { tables, partitions, clock, secrets } = node;
   keeper = new KeyKeeper({
@@ -225,6 +226,9 @@ describe("a node", () => {
 });
 
 describe("a row on disk", () => {
+  // Memory would still have the row as it was sealed.
+  beforeEach(() => start(true, 0));
+
   it.each<[string, () => Promise<void>]>([
     ["with a flipped bit", () => flip("a")],
     ["with another size", () => flip("a", 3)],

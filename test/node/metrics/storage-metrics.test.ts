@@ -11,6 +11,7 @@ it("tells that the disk is silent without waiting for it", async () => {
   registerStorageMetrics(registry, {
     dataDirectory: tmpdir(),
     store: {
+      cacheFigures: undefined,
       syncs: new LatencyHistogram(),
       figures: () => (silentMs > 0 ? new Promise(() => undefined) : Promise.resolve(undefined)),
     },

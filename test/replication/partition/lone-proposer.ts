@@ -11,6 +11,7 @@ import { withVersion } from "../../../replication/log/records.js";
 import { Replica } from "../../../replication/consensus/replica.js";
 import { StrongReads } from "../../../replication/partition/strong-reads.js";
 import { WritePipeline, type PipelineOptions } from "../../../replication/partition/write-pipeline.js";
+import { MISS } from "../../../storage/cache/row-cache.js";
 import {
   decodeResult,
   encodeCommand,
@@ -44,6 +45,8 @@ export class Proposer {
   nowMs = 0;
   /** While set, reads of the store wait for `load`. */
   holdsLoads = false;
+  /** While set, all rows are in memory. */
+  isCached = false;
   /** Keys that were read from the store. */
   loadedKeys = 0;
   readonly #store = new Map<string, Uint8Array>();
@@ -60,6 +63,7 @@ export class Proposer {
         operations: this.operations,
         settings,
         load: (keys) => this.#load(keys),
+        cached: (key) => (this.isCached ? this.#store.get(bytesToMapKey(key)) : MISS),
         loadOperation: async (_index, operationId) => this.logged.get(operationId),
         agreedMs: () => this.nowMs,
         locks: new Locks(),

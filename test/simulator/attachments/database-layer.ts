@@ -16,6 +16,7 @@ import type { Partitions } from "../../../replication/partitions.js";
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { SystemGroupFollower } from "../../../replication/system-group/follower.js";
 import type { OnApplied } from "../../../replication/partition/applied-state.js";
+import type { RowCache } from "../../../storage/cache/row-cache.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { seededKeys } from "../../support/seeded-keys.js";
 import type { NodeLayer } from "../cluster.js";
@@ -97,7 +98,7 @@ export class DatabaseLayer implements NodeLayer {
 
   readonly onOutbox = (partition: PartitionId): void => this.#running?.feed.notice(partition);
 
-  async start(replication: ReplicationDriver): Promise<void> {
+  async start(replication: ReplicationDriver, cache: RowCache): Promise<void> {
     const { clock, random, nodeId, peers, lastRecovery, onFeed, fail } = this.#options;
     this.#systemGroup = new SystemGroupFollower({ replication, clock, peers, fail });
     await this.#systemGroup.start();
@@ -105,7 +106,7 @@ export class DatabaseLayer implements NodeLayer {
     const tables = new TableCatalog(
       this.#systemGroup,
       lastRecovery,
-      secrets && { secrets, newKey: seededKeys(random) },
+      secrets && { secrets, notes: cache, newKey: seededKeys(random) },
     );
     if (secrets !== undefined && this.#options.rotatesKeys)
       clock.after(

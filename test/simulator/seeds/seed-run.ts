@@ -1,6 +1,7 @@
 /** Runs one seed of one of the simulations and tells how it ended as plain data, which threads and processes can pass on. */
 import { InvariantViolation } from "../../checkers/violation.js";
 import { runAttachmentsChaos } from "../attachments/attachments-chaos.js";
+import { runCacheChaos } from "../cache/cache-chaos.js";
 import { runChaos } from "../chaos.js";
 import { runFoundingChaos } from "../topology/founding-chaos.js";
 import { runMoveFault } from "../topology/move-faults.js";
@@ -8,8 +9,8 @@ import { runTopologyChaos } from "../topology/topology-chaos.js";
 import { runTransactionsChaos } from "../transactions/transactions-chaos.js";
 import type { SeedReport } from "./tally.js";
 
-/** `log`: chaos.ts. `attachments`: attachments-chaos.ts. `transactions`: transactions-chaos.ts. `topology`: topology-chaos.ts. `move`: move-faults.ts. `founding`: founding-chaos.ts. */
-export type Simulation = "log" | "attachments" | "transactions" | "topology" | "move" | "founding";
+/** `log`: chaos.ts. `attachments`: attachments-chaos.ts. `transactions`: transactions-chaos.ts. `topology`: topology-chaos.ts. `move`: move-faults.ts. `founding`: founding-chaos.ts. `cache`: cache-chaos.ts. */
+export type Simulation = "log" | "attachments" | "transactions" | "topology" | "move" | "founding" | "cache";
 
 export interface SeedTask {
   readonly simulation: Simulation;
@@ -59,6 +60,8 @@ function reportOf({ simulation, seed, without }: SeedTask, log?: Log): Promise<S
       return runTopologyChaos(seed, log);
     case "move":
       return runMoveFault(seed, log);
+    case "cache":
+      return runCacheChaos(seed);
     case "founding":
       return runFoundingChaos(seed, log);
   }

@@ -10,6 +10,7 @@ import { configurationsOf } from "../../../cluster/topology/topology-keeper.js";
 import { readStoredTopology, storeTopology } from "../../../cluster/topology/topology-record.js";
 import type { Decide } from "../../../cluster/topology/topology-writer.js";
 import { TOPOLOGY_TOPIC } from "../../../cluster/topology/topology-message.js";
+import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
 import { ReplicationDriver } from "../../../replication/replication-driver.js";
 import { DEFAULT_REPLICATION_SETTINGS, type ReplicationSettings } from "../../../replication/settings.js";
 import { SystemGroupFollower } from "../../../replication/system-group/follower.js";
@@ -17,7 +18,9 @@ import { SystemMachine } from "../../../replication/system-group/system-machine.
 import type { ChangeOutcome } from "../../../cluster/changes/topology-change.js";
 import type { Transport } from "../../../replication/transport.js";
 import { initialTopology, memberOf, type MemberDescription, type Topology } from "../../../ring/topology.js";
-import type { Mutation, Store } from "../../../storage/store.js";
+import { CachedStore } from "../../../storage/cache/cached-store.js";
+import type { Mutation } from "../../../storage/store.js";
+import { cacheBytesOf } from "../../support/cache-budgets.js";
 import { SimulatedClock, Skew } from "../world/clock.js";
 import { SimulatedDisk } from "../world/disk.js";
 import { Network } from "../world/network.js";
@@ -133,7 +136,8 @@ export class TopologyNode {
   }
 
   async #begin(clock: SimulatedClock, transport: Transport): Promise<void> {
-    const store = this.disk.open(clock);
+    const budgetBytes = cacheBytesOf(this.#cluster.world.seed);
+    const store = new CachedStore(this.disk.open(clock), { budgetBytes, layout: CACHED_KEYS });
     const stored = await readStoredTopology(store);
     // One that was removed has nothing to serve.
     if (stored !== undefined && memberOf(stored, this.nodeId) === undefined) return;
@@ -161,7 +165,12 @@ export class TopologyNode {
     join.start();
   }
 
-  async #serve(clock: SimulatedClock, transport: Transport, store: Store, topology: Topology): Promise<void> {
+  async #serve(
+    clock: SimulatedClock,
+    transport: Transport,
+    store: CachedStore,
+    topology: Topology,
+  ): Promise<void> {
     const { world, options } = this.#cluster;
     const fail = (error: unknown): void => {
       if (!clock.stopped) world.fail(error);

@@ -1,5 +1,10 @@
 /** A tiny meaning for commands: named registers with put, add, compare-and-set and delete. JSON inside. */
-import type { PartitionMachine, PartitionView, WriteCommand } from "../../../replication/machine.js";
+import type {
+  CachedView,
+  PartitionMachine,
+  PartitionView,
+  WriteCommand,
+} from "../../../replication/machine.js";
 
 export type RegisterCommand =
   | { readonly kind: "put"; readonly key: string; readonly value: number }
@@ -31,6 +36,12 @@ export const encodeCommand = (command: RegisterCommand): Uint8Array => encode(co
 export const decodeResult = (bytes: Uint8Array): RegisterResult => decode(bytes) as RegisterResult;
 export const encodeRead = (keys: readonly string[]): Uint8Array => encode(keys);
 export const decodeRead = (bytes: Uint8Array): (number | null)[] => decode(bytes) as (number | null)[];
+
+/** What a read of these registers would answer; undefined unless all are in memory. */
+export function readCached(names: readonly string[], view: CachedView | undefined): Uint8Array | undefined {
+  const stored = view?.getMany(names.map(keyOf));
+  return stored && encode(stored.map(valueOf));
+}
 
 export class RegisterMachine implements PartitionMachine {
   decodeWrite(bytes: Uint8Array): WriteCommand {

@@ -1,0 +1,78 @@
+/** Shortcuts for a coordinator that holds a replica of the partition: neither request nor result is encoded. */
+import { CoveyError, isPassing } from "../../core/errors.js";
+import type { PartitionId } from "../../core/ids.js";
+import type { CachedPartitions } from "../../replication/local-partitions.js";
+import type { CachedView, PartitionView } from "../../replication/machine.js";
+import type { Partitions, ReadOptions } from "../../replication/partitions.js";
+import { encodeReadRequest, type GetRequest, type PageRequest } from "../commands/read-request.js";
+import { decodePage, type FoundItem, type Page } from "../commands/read-result.js";
+import type { TableLookup } from "../tables/table-catalog.js";
+import { readCachedItems } from "./item-read.js";
+import { readCachedPage, readPage } from "./page-read.js";
+
+/** Stands for a page that was not encoded. */
+const READ_HERE = new Uint8Array(0);
+
+export class LocalReads {
+  readonly #partitions: Partitions;
+  readonly #local: CachedPartitions;
+  readonly #tables: TableLookup;
+
+  constructor(partitions: Partitions, local: CachedPartitions, tables: TableLookup) {
+    this.#partitions = partitions;
+    this.#local = local;
+    this.#tables = tables;
+  }
+
+  /** The items, if memory can answer now; otherwise undefined. */
+  cachedItems(
+    partition: PartitionId,
+    request: Pick<GetRequest, "keys" | "clauses">,
+    options: ReadOptions,
+  ): readonly (FoundItem | undefined)[] | undefined {
+    return this.#fromCache(partition, options, (view) => readCachedItems(request, view, this.#tables));
+  }
+
+  /**
+   * What `answer` makes of the page, if memory can answer now; otherwise undefined. The page's bytes are those of the cache:
+   * `answer` must copy what it returns.
+   */
+  cachedPage(
+    partition: PartitionId,
+    request: PageRequest,
+    options: ReadOptions,
+    answer: (page: Page) => Uint8Array,
+  ): Uint8Array | undefined {
+    return this.#fromCache(partition, options, (view) =>
+      view.lend(() => {
+        const page = readCachedPage(request, view, this.#tables);
+        return page && answer(page);
+      }),
+    );
+  }
+
+  /** The page, from whichever replica may answer. Throws as `Partitions.read` does. */
+  async page(partition: PartitionId, request: PageRequest, options: ReadOptions): Promise<Page> {
+    let page: Page | undefined;
+    const readHere = async (view: PartitionView): Promise<Uint8Array> => {
+      page = await readPage(request, view, this.#tables);
+      return READ_HERE;
+    };
+    const result = await this.#partitions.read(partition, encodeReadRequest(request), {
+      ...options,
+      readHere,
+    });
+    return result === READ_HERE ? page! : decodePage(result);
+  }
+
+  #fromCache<T>(partition: PartitionId, options: ReadOptions, read: (view: CachedView) => T): T | undefined {
+    const view = this.#local.cachedView(partition, options);
+    try {
+      return view && read(view);
+    } catch (error) {
+      // This node lacks a key: the ordinary read tries other replicas (E8).
+      if (error instanceof CoveyError && isPassing(error)) return undefined;
+      throw error;
+    }
+  }
+}

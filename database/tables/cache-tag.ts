@@ -1,0 +1,12 @@
+/** The tag `covey:cache = off` keeps a table's items and index rows out of the row cache. */
+import { RecordKind } from "../../core/record-kind.js";
+import { tableIdOfItemKey } from "../records/record-key.js";
+import type { TableLookup } from "./table-catalog.js";
+import type { Tag } from "./table-definition.js";
+
+const turnsCacheOff = ({ Key, Value }: Tag): boolean => Key === "covey:cache" && Value === "off";
+
+/** For `RowCache.admits`. */
+export function mayBeCached(tables: TableLookup, key: Uint8Array): boolean {
+  return key[0] === RecordKind.meta || tables.byId(tableIdOfItemKey(key))?.tags.some(turnsCacheOff) !== true;
+}

@@ -1,0 +1,257 @@
+/**
+ * A map of byte strings in a fixed amount of memory, which evicts entries to make room. All of it lies in a few typed
+ * arrays: the garbage collector has nothing to trace, nothing is ever rehashed, and the budget is exact.
+ *
+ * Eviction is S3-FIFO (Yang et al., "FIFO Queues Are All You Need for Cache Eviction", 2023). New entries pass through a
+ * small queue. Only those that are used there, or that return soon after they left it, enter the main queue. So keys that
+ * are touched once displace nothing but each other.
+ *
+ * The index has buckets of a fixed size, and a full bucket evicts: keys that were chosen to collide cost no time.
+ */
+import { Ring } from "./ring.js";
+
+/** The address of an entry, in 32-bit words. Valid until the next `set`. */
+export type Entry = number;
+export const NO_ENTRY: Entry = 0;
+
+// An entry's header, in words. Its key and its value follow.
+const SIZE = 0;
+const SLOT = 1;
+const SPACE = 2;
+const KEY_BYTES = 3;
+const VALUE_BYTES = 4;
+const USES = 5;
+/** A 64-bit float, which is why all sizes and addresses are even. */
+const STAMP = 6;
+const HEADER = 8;
+/** As a slot: the entry was removed. As a length: it has no value. */
+const NONE = -1;
+
+/** Eight slots, each a hash and an entry: one line of the processor's cache. */
+const BUCKET_WORDS = 16;
+const BUDGET_BYTES_PER_BUCKET = 1_024;
+const GHOSTS_PER_BUCKET = 2;
+const SMALL_SHARE = 0.1;
+const USES_MAX = 3;
+/** One `set` gives at most so much another round in the main queue, which bounds its time. */
+const REQUEUED_WORDS_MAX = 128 * 1_024;
+/** An entry that has outgrown its place gets room to grow further. */
+const GROWTH = 1.125;
+
+/** FNV-1a of a space and the first `length` bytes of a key; 30 bits. */
+function hashOf(space: number, key: Uint8Array, length: number): number {
+  let hash = Math.imul(space + 1, 0x9e3779b1);
+  for (let i = 0; i < length; i++) hash = Math.imul(hash ^ key[i]!, 0x01000193);
+  return (hash ^ (hash >>> 15)) & 0x3fffffff;
+}
+
+/** Identifies an entry: the first `length` bytes of `bytes`, in one of many key spaces. */
+export class Name {
+  readonly space: number;
+  readonly bytes: Uint8Array;
+  readonly length: number;
+  readonly hash: number;
+
+  constructor(space: number, bytes: Uint8Array, length = bytes.length) {
+    this.space = space;
+    this.bytes = bytes;
+    this.length = length;
+    this.hash = hashOf(space, bytes, length);
+  }
+}
+
+export class Arena {
+  /** Entries that had to make room. */
+  evictions = 0;
+  /** What the entries take, with their headers. */
+  usedBytes = 0;
+  readonly #memory: ArrayBuffer;
+  readonly #bytes: Uint8Array;
+  readonly #words: Int32Array;
+  readonly #floats: Float64Array;
+  readonly #bucketCount: number;
+  readonly #index: Int32Array;
+  /** Hashes of entries that left the small queue unused. */
+  readonly #ghosts: Int32Array;
+  readonly #small: Ring;
+  readonly #main: Ring;
+  readonly #sizeMax: number;
+  #requeuedWords = 0;
+
+  /** At most 4 GiB. The operating system provides the pages when they are first used. */
+  constructor(budgetBytes: number) {
+    this.#bucketCount = Math.max(1, Math.floor(budgetBytes / BUDGET_BYTES_PER_BUCKET));
+    this.#index = new Int32Array(this.#bucketCount * BUCKET_WORDS);
+    this.#ghosts = new Int32Array(this.#bucketCount * GHOSTS_PER_BUCKET);
+    const left = Math.max(0, budgetBytes - this.#index.byteLength - this.#ghosts.byteLength);
+    this.#memory = new ArrayBuffer(left - (left % 8));
+    this.#bytes = new Uint8Array(this.#memory);
+    this.#words = new Int32Array(this.#memory);
+    this.#floats = new Float64Array(this.#memory);
+    this.#sizeMax = wordsFor(left * SMALL_SHARE);
+    const first = NO_ENTRY + 2;
+    this.#small = new Ring(first, first + this.#sizeMax);
+    this.#main = new Ring(first + this.#sizeMax, this.#words.length);
+  }
+
+  /** NO_ENTRY if there is none. It does not count as a use. */
+  find(name: Name): Entry {
+    const index = this.#index;
+    const bucket = this.#bucketOf(name);
+    for (let slot = bucket; slot < bucket + BUCKET_WORDS; slot += 2) {
+      if (index[slot] !== name.hash) continue;
+      const entry = index[slot + 1]!;
+      if (entry !== NO_ENTRY && this.#isNamed(entry, name)) return entry;
+    }
+    return NO_ENTRY;
+  }
+
+  /** Makes the entry stay longer. */
+  use(entry: Entry): void {
+    if (this.#words[entry + USES]! < USES_MAX) this.#words[entry + USES]!++;
+  }
+
+  stampOf(entry: Entry): number {
+    return this.#floats[(entry + STAMP) >> 1]!;
+  }
+
+  /** Not a copy: valid until the next `set`. */
+  keyOf(entry: Entry): Uint8Array {
+    return new Uint8Array(this.#memory, (entry + HEADER) * 4, this.#words[entry + KEY_BYTES]);
+  }
+
+  /** Not a copy: valid until the next `set`. */
+  valueOf(entry: Entry): Uint8Array | undefined {
+    const length = this.#words[entry + VALUE_BYTES]!;
+    if (length === NONE) return undefined;
+    return new Uint8Array(this.#memory, (entry + HEADER) * 4 + this.#words[entry + KEY_BYTES]!, length);
+  }
+
+  /**
+   * Copies name and value, which must not lie in this arena. `stamp` is any number. An entry that is larger than the small
+   * queue is not kept, and the one that it replaces is gone all the same.
+   */
+  set(name: Name, value: Uint8Array | undefined, stamp: number): void {
+    const size = HEADER + wordsFor(name.length + (value?.length ?? 0));
+    let entry = this.find(name);
+    if (size > this.#sizeMax) return this.remove(entry);
+    if (entry === NO_ENTRY) {
+      const hasReturned = this.#ghosts[name.hash % this.#ghosts.length] === name.hash;
+      entry = this.#add(name, size, hasReturned || this.#main.fits(size) ? this.#main : this.#small);
+    } else if (size > this.#words[entry + SIZE]! || 2 * size < this.#words[entry + SIZE]!) {
+      entry = this.#resize(entry, name, Math.min(this.#sizeMax, wordsFor(4 * size * GROWTH)));
+    }
+    this.#floats[(entry + STAMP) >> 1] = stamp;
+    this.#words[entry + VALUE_BYTES] = value?.length ?? NONE;
+    if (value !== undefined) this.#bytes.set(value, (entry + HEADER) * 4 + name.length);
+  }
+
+  /** Does nothing for NO_ENTRY. The memory is reused when the entry's queue gets there. */
+  remove(entry: Entry): void {
+    if (entry === NO_ENTRY) return;
+    this.#index[this.#words[entry + SLOT]! + 1] = NO_ENTRY;
+    this.#words[entry + SLOT] = NONE;
+    this.usedBytes -= 4 * this.#words[entry + SIZE]!;
+  }
+
+  #bucketOf({ hash }: Name): number {
+    return (hash % this.#bucketCount) * BUCKET_WORDS;
+  }
+
+  #isNamed(entry: Entry, { space, bytes, length }: Name): boolean {
+    if (this.#words[entry + SPACE] !== space || this.#words[entry + KEY_BYTES] !== length) return false;
+    const memory = this.#bytes;
+    const at = (entry + HEADER) * 4;
+    for (let i = 0; i < length; i++) if (memory[at + i] !== bytes[i]) return false;
+    return true;
+  }
+
+  #resize(old: Entry, name: Name, size: number): Entry {
+    const uses = this.#words[old + USES]!;
+    this.remove(old);
+    const entry = this.#add(name, size, this.#main.contains(old) ? this.#main : this.#small);
+    this.#words[entry + USES] = uses;
+    return entry;
+  }
+
+  #add(name: Name, size: number, queue: Ring): Entry {
+    this.#requeuedWords = 0;
+    this.#makeRoom(queue, size);
+    const entry = queue.push(size);
+    const slot = this.#freeSlot(this.#bucketOf(name));
+    this.#index[slot] = name.hash;
+    this.#index[slot + 1] = entry;
+    const words = this.#words;
+    words[entry + SIZE] = size;
+    words[entry + SLOT] = slot;
+    words[entry + SPACE] = name.space;
+    words[entry + KEY_BYTES] = name.length;
+    words[entry + USES] = 0;
+    const at = (entry + HEADER) * 4;
+    for (let i = 0; i < name.length; i++) this.#bytes[at + i] = name.bytes[i]!;
+    this.usedBytes += 4 * size;
+    return entry;
+  }
+
+  /** If the bucket is full, one of its least used entries goes. */
+  #freeSlot(bucket: number): number {
+    const index = this.#index;
+    for (let slot = bucket; slot < bucket + BUCKET_WORDS; slot += 2)
+      if (index[slot + 1] === NO_ENTRY) return slot;
+    let victim = NO_ENTRY;
+    for (let i = 0; i < BUCKET_WORDS; i += 2) {
+      // The search starts at another slot each time, or two new keys would keep evicting each other.
+      const entry = index[bucket + ((2 * this.evictions + i) % BUCKET_WORDS) + 1]!;
+      if (victim === NO_ENTRY || this.#words[entry + USES]! < this.#words[victim + USES]!) victim = entry;
+    }
+    const slot = this.#words[victim + SLOT]!;
+    this.#evict(victim);
+    return slot;
+  }
+
+  #makeRoom(queue: Ring, size: number): void {
+    while (!queue.fits(size)) {
+      const entry = queue.oldest;
+      queue.shift(this.#words[entry + SIZE]!);
+      if (this.#words[entry + SLOT] === NONE) continue;
+      if (queue === this.#small) this.#leaveSmall(entry);
+      else this.#leaveMain(entry);
+    }
+  }
+
+  #leaveSmall(entry: Entry): void {
+    if (this.#words[entry + USES] === 0) {
+      const hash = this.#index[this.#words[entry + SLOT]!]!;
+      this.#ghosts[hash % this.#ghosts.length] = hash;
+      return this.#evict(entry);
+    }
+    this.#makeRoom(this.#main, this.#words[entry + SIZE]!);
+    this.#moveToMain(entry);
+  }
+
+  #leaveMain(entry: Entry): void {
+    if (this.#words[entry + USES] === 0 || this.#requeuedWords > REQUEUED_WORDS_MAX)
+      return this.#evict(entry);
+    this.#requeuedWords += this.#words[entry + SIZE]!;
+    this.#moveToMain(entry);
+  }
+
+  #moveToMain(entry: Entry): void {
+    const words = this.#words;
+    const size = words[entry + SIZE]!;
+    const moved = this.#main.push(size);
+    words.copyWithin(moved, entry, entry + size);
+    words[moved + USES]!--;
+    this.#index[words[moved + SLOT]! + 1] = moved;
+  }
+
+  #evict(entry: Entry): void {
+    this.evictions++;
+    this.remove(entry);
+  }
+}
+
+/** An even number of words that holds so many bytes. */
+function wordsFor(bytes: number): number {
+  return 2 * Math.ceil(bytes / 8);
+}

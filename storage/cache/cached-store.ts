@@ -1,0 +1,78 @@
+/**
+ * A store that keeps recently used rows in memory. All writes to the store behind it must pass through here. Snapshots
+ * bypass memory, so scrubs and transfers read what is on disk.
+ */
+import type { Family, Mutation, Range, Row, Snapshot, Store, Sync } from "../store.js";
+import { MISS, RowCache, type RowCacheOptions } from "./row-cache.js";
+
+export class CachedStore implements Store {
+  readonly partitionCount: number;
+  readonly nodeFamily: Family;
+  readonly systemFamily: Family;
+  /** For reads that need no promise. To be stopped if the store fails outside of a write. */
+  readonly cache: RowCache;
+  readonly #store: Store;
+
+  constructor(store: Store, options: RowCacheOptions) {
+    this.partitionCount = store.partitionCount;
+    this.nodeFamily = store.nodeFamily;
+    this.systemFamily = store.systemFamily;
+    this.cache = new RowCache(store.partitionCount, options);
+    this.#store = store;
+  }
+
+  get writeCount(): number {
+    return this.#store.writeCount;
+  }
+
+  async get(family: Family, key: Uint8Array): Promise<Uint8Array | undefined> {
+    const cached = this.cache.get(family, key);
+    if (cached !== MISS) return cached;
+    const asOf = this.cache.visible;
+    const value = await this.#store.get(family, key);
+    this.cache.keep(family, key, value, asOf);
+    return value;
+  }
+
+  async getMany(family: Family, keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
+    const cached = this.cache.getMany(family, keys);
+    if (cached !== MISS) return cached;
+    const asOf = this.cache.visible;
+    const values = await this.#store.getMany(family, keys);
+    keys.forEach((key, i) => this.cache.keep(family, key, values[i], asOf));
+    return values;
+  }
+
+  async scan(family: Family, range: Range): Promise<Row[]> {
+    const cached = this.cache.scan(family, range);
+    if (cached !== MISS) return cached;
+    const asOf = this.cache.visible;
+    const rows = await this.#store.scan(family, range);
+    this.cache.keepRange(family, range, rows, asOf);
+    return rows;
+  }
+
+  write(mutations: readonly Mutation[], options: { readonly sync: Sync }): Promise<void> {
+    const number = this.cache.writing(mutations);
+    const written = this.#store.write(mutations, options);
+    // The cache hears of the outcome before the caller does.
+    written.then(
+      () => this.cache.written(number),
+      () => this.cache.stop(),
+    );
+    return written;
+  }
+
+  snapshot(): Snapshot {
+    return this.#store.snapshot();
+  }
+
+  approximateBytes(family: Family, range: Pick<Range, "gte" | "lt">): Promise<number> {
+    return this.#store.approximateBytes(family, range);
+  }
+
+  close(): Promise<void> {
+    this.cache.stop();
+    return this.#store.close();
+  }
+}

@@ -1,0 +1,87 @@
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { ValueKey } from "../../../access/sealing/value-key.js";
+import { RecordKind } from "../../../core/record-kind.js";
+import { jsonOfRow } from "../../../database/sealing/sealed-item.js";
+import { SingleNode } from "../../support/single-node.js";
+import { createTable } from "../../support/tables.js";
+
+const TableName = "Things";
+const keyOf = (sk: number) => ({ pk: { S: "a" }, sk: { N: `${sk}` } });
+const itemOf = (sk: number, text = "old") => ({ ...keyOf(sk), weight: { N: `${sk}` }, text: { S: text } });
+const QUERY = {
+  TableName,
+  KeyConditionExpression: "pk = :a",
+  ExpressionAttributeValues: { ":a": { S: "a" } },
+};
+
+async function nodeWithItems(): Promise<SingleNode> {
+  const node = new SingleNode({ partitionCount: 1 });
+  await createTable(node, TableName, "pk:S sk:N", {
+    localIndexes: ["local weight:N KEYS_ONLY"],
+    globalIndexes: ["global pk:S weight:N ALL"],
+  });
+  for (let sk = 0; sk < 40; sk++) await node.run("PutItem", { TableName, Item: itemOf(sk) });
+  await node.feed();
+  return node;
+}
+
+afterEach(() => vi.restoreAllMocks());
+
+describe("reads from memory", () => {
+  it.each([
+    ["GetItem", "of an item", { TableName, Key: keyOf(1) }],
+    ["GetItem", "of no item", { TableName, Key: keyOf(99) }],
+    ["Query", "of the table", QUERY],
+    ["Query", "backwards", { ...QUERY, ScanIndexForward: false, Limit: 3, ExclusiveStartKey: keyOf(9) }],
+    ["Query", "of a local index", { ...QUERY, IndexName: "local", Select: "ALL_ATTRIBUTES" }],
+    ["Query", "of a global index", { ...QUERY, IndexName: "global", ProjectionExpression: "sk" }],
+  ])("a repeated %s %s needs neither replication nor decryption", async (operation, _, input) => {
+    const node = await nodeWithItems();
+    const first = await node.run(operation, input);
+    const spies = [vi.spyOn(node.partitions, "read"), vi.spyOn(ValueKey.prototype, "open")];
+    expect(await node.run(operation, input)).toEqual(first);
+    for (const spy of spies) expect(spy).not.toHaveBeenCalled();
+  });
+
+  it("a write does not decrypt the item that this node has sealed", async () => {
+    const node = await nodeWithItems();
+    const open = vi.spyOn(ValueKey.prototype, "open");
+    await node.run("PutItem", { TableName, Item: itemOf(1, "new") });
+    expect(open).not.toHaveBeenCalled();
+  });
+
+  it("an opened row is not taken for its next version, nor shown once the table's keys are gone", async () => {
+    const node = await nodeWithItems();
+    const query = { ...QUERY, IndexName: "global", Limit: 1 };
+    await node.run("Query", query);
+    await node.run("PutItem", { TableName, Item: itemOf(0, "new") });
+    await node.feed();
+    expect((await node.run("Query", query)).Items).toEqual([itemOf(0, "new")]);
+    const { key, value } = (await node.partitions.rows(0)).find((row) => row.key[0] === RecordKind.item)!;
+    expect(() => jsonOfRow({ byId: () => undefined, hasIssued: () => true }, key, value)).toThrow(
+      /not found/,
+    );
+  });
+
+  it("a Scan adds nothing to memory", async () => {
+    const node = await nodeWithItems();
+    const before = node.cache.figures;
+    expect((await node.run("Scan", { TableName, IndexName: "global" })).Count).toBe(40);
+    expect(node.cache.figures).toEqual(before);
+  });
+
+  it("the tag covey:cache = off bypasses memory, which is not stale when the tag is removed", async () => {
+    const node = await nodeWithItems();
+    const ResourceArn = (await node.run("DescribeTable", { TableName })).Table.TableArn;
+    await node.run("Query", QUERY);
+    await node.run("TagResource", { ResourceArn, Tags: [{ Key: "covey:cache", Value: "off" }] });
+    for (const sk of [1, 50]) await node.run("PutItem", { TableName, Item: itemOf(sk, "new") });
+    const before = node.cache.figures;
+    const stored = await node.run("Query", QUERY);
+    await node.run("GetItem", { TableName, Key: keyOf(2) });
+    expect(node.cache.figures).toEqual(before);
+    await node.run("UntagResource", { ResourceArn, TagKeys: ["covey:cache"] });
+    expect((await node.run("GetItem", { TableName, Key: keyOf(1) })).Item).toEqual(itemOf(1, "new"));
+    expect(await node.run("Query", QUERY)).toEqual(stored);
+  });
+});
