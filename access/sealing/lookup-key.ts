@@ -9,23 +9,25 @@ import {
   createCipheriv,
   createHmac,
   createSecretKey,
-  hash,
   hkdfSync,
   timingSafeEqual,
   type Cipher,
   type KeyObject,
 } from "node:crypto";
+import { HmacKey } from "../hmac-key.js";
+import { SealMemo } from "./seal-memo.js";
 
-const PAD_BYTES = 64;
-const HASH_BYTES = 32;
 const BLOCK_BYTES = 16;
 /** The last two bytes of a counter block count from 0. */
 const COUNTER_AT = 14;
 
+/** About 2 MB, shared by all tables. */
+const memo = new SealMemo(16_384);
+let keyCount = 0;
+
 export class LookupKey {
-  /** The padded keys of HMAC, each with room for what is hashed behind it. */
-  #inner = Buffer.alloc(PAD_BYTES, 0x36);
-  readonly #outer = Buffer.alloc(PAD_BYTES + HASH_BYTES, 0x5c);
+  readonly #number = ++keyCount;
+  readonly #ivKey: HmacKey;
   readonly #digestKey: KeyObject;
   /** Encrypts counter blocks. Creating a CTR cipher for each IV would cost three times as much. */
   readonly #stream: Cipher;
@@ -36,10 +38,7 @@ export class LookupKey {
   constructor(key: Uint8Array) {
     const derive = (label: string): KeyObject =>
       createSecretKey(Buffer.from(hkdfSync("sha256", key, "covey", label, key.length)));
-    for (const [i, byte] of derive("iv").export().entries()) {
-      this.#inner[i]! ^= byte;
-      this.#outer[i]! ^= byte;
-    }
+    this.#ivKey = new HmacKey(derive("iv").export());
     this.#digestKey = derive("digest");
     this.#stream = createCipheriv("aes-256-ecb", derive("stream"), null);
     this.#mask = createCipheriv("aes-256-ecb", derive("mask"), null);
@@ -48,9 +47,11 @@ export class LookupKey {
   /** Of at most 1 MiB. The first 16 bytes of the result are uniformly distributed. */
   seal(plain: Uint8Array): Buffer {
     const sealed = Buffer.allocUnsafe(BLOCK_BYTES + plain.length);
+    if (memo.recall(this.#number, plain, sealed)) return sealed;
     this.#writeIv(plain, sealed);
     const stream = this.#keyStream(sealed, plain.length);
     for (let i = 0; i < plain.length; i++) sealed[BLOCK_BYTES + i] = plain[i]! ^ stream[i]!;
+    memo.keep(this.#number, plain, sealed);
     return sealed;
   }
 
@@ -76,19 +77,9 @@ export class LookupKey {
     return this.#mask.update(this.#block).readUInt32BE();
   }
 
-  /** HMAC (RFC 2104) from two hashes into strings, which takes half the time of `createHmac`. */
   #writeIv(plain: Uint8Array, target: Buffer): void {
-    const length = PAD_BYTES + plain.length;
-    if (this.#inner.length < length) this.#inner = Buffer.alloc(2 * length, this.#inner);
-    this.#inner.set(plain, PAD_BYTES);
-    const inner = hash(
-      "sha256",
-      new Uint8Array(this.#inner.buffer, this.#inner.byteOffset, length),
-      "binary",
-    );
-    for (let i = 0; i < HASH_BYTES; i++) this.#outer[PAD_BYTES + i] = inner.charCodeAt(i);
-    const outer = hash("sha256", this.#outer, "binary");
-    for (let i = 0; i < BLOCK_BYTES; i++) target[i] = outer.charCodeAt(i);
+    const digest = this.#ivKey.digest(plain, "binary");
+    for (let i = 0; i < BLOCK_BYTES; i++) target[i] = digest.charCodeAt(i);
   }
 
   #keyStream(iv: Uint8Array, length: number): Buffer {
