@@ -1,6 +1,7 @@
 /** What a request says about its signature, read from the `Authorization` header or the query string. Nothing is verified here. */
 import { CoveyError } from "../../core/errors.js";
 import { SIGNATURE_ALGORITHM, signatureDate } from "../../core/signature.js";
+import { constantName } from "./header-names.js";
 
 /** The part of a claim that is the same in all requests of a client on one day. */
 export interface Signer {
@@ -63,7 +64,7 @@ export function signerOf(algorithm: string, credential: string, signedHeaders: s
     day,
     service,
     signedHeaders,
-    headerNames,
+    headerNames: headerNames.map(constantName),
     lineStarts,
   };
 }

@@ -7,6 +7,8 @@
 import { CoveyError } from "../../core/errors.js";
 
 const HEADER_PARAMETERS = ["Credential", "Signature", "SignedHeaders"];
+/** As SDKs write it: one search instead of one for each parameter. */
+const USUAL_HEADER = /^AWS4-HMAC-SHA256 Credential=[^ ,=]+, ?SignedHeaders=[^ ,=]+, ?Signature=[^ ,]/;
 const QUERY_PARAMETERS = [
   "X-Amz-Algorithm",
   "X-Amz-Credential",
@@ -38,6 +40,7 @@ export function requireSignature(
 }
 
 function requireHeaderParameters(authorization: string, dated: boolean): void {
+  if (dated && USUAL_HEADER.test(authorization)) return;
   const missing = HEADER_PARAMETERS.filter((name) => !hasParameter(authorization, name)).map(
     (name) => `Authorization header requires '${name}' parameter. `,
   );

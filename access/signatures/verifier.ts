@@ -54,6 +54,8 @@ const MISMATCH =
 export class Verifier {
   /** By prefix, oldest first. Only a valid signature adds one, so strangers evict nobody (A2). */
   readonly #signers = new Map<string, CachedSigner>();
+  /** Comparing a prefix costs a fraction of hashing it. */
+  #lastSigner: CachedSigner | undefined;
   /** Most requests have the date of the one before. */
   #last: { readonly date: string; readonly epochMs: number } | undefined;
 
@@ -91,10 +93,15 @@ export class Verifier {
     if (this.#signers.size > SIGNERS_MAX) this.#signers.delete(this.#signers.keys().next().value!);
   }
 
+  #knownSigner(prefix: string): CachedSigner | undefined {
+    if (prefix !== this.#lastSigner?.prefix) this.#lastSigner = this.#signers.get(prefix);
+    return this.#lastSigner;
+  }
+
   #read(head: SignedHead): Claim {
     const { rawHeaders, url } = head;
     const authorization = headerValue(rawHeaders, "authorization");
-    const known = authorization && this.#signers.get(authorization.slice(0, -SIGNATURE_LENGTH));
+    const known = authorization && this.#knownSigner(authorization.slice(0, -SIGNATURE_LENGTH));
     const date = known && !url.includes("?") ? dateOf(head, known) : undefined;
     if (known && date !== undefined)
       return claimInHeaders(head, known, authorization.slice(-SIGNATURE_LENGTH), date);

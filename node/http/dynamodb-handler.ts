@@ -238,11 +238,11 @@ export class DynamoDbHandler {
   }
 
   /** The checks in the service's order; throws what they or the database throw. */
-  async #answer(exchange: Exchange, target: Target | undefined, body: Buffer): Promise<Answer> {
+  #answer(exchange: Exchange, target: Target | undefined, body: Buffer): Answer | Promise<Answer> {
     const { headers, url } = exchange.post;
     if (exchange.iam !== undefined) {
       if (this.#options.authentication === "any") requireSignature(headers, url);
-      return await answerForm(exchange.iam, body, exchange);
+      return answerForm(exchange.iam, body, exchange);
     }
     const contentType = jsonType(headers.contentType);
     if (contentType === undefined && body.length > 0) return UNKNOWN_PAGE;
@@ -254,12 +254,11 @@ export class DynamoDbHandler {
     if (!target) throw new CoveyError("UnknownOperationException", unknownTargetMessage(headers.target));
     if (this.#options.authentication === "any") requireSignature(headers, url);
     if (input === undefined) throw new CoveyError("SerializationException", "");
-    const answerBody = await this.#execute(exchange, target.operation, input);
-    const sentBody = target.isBodiless ? NO_BODY : answerBody;
-    return this.#maybeCompressed(headers, contentType ?? DEFAULT_JSON_TYPE, sentBody);
+    return this.#execute(exchange, target, input, contentType ?? DEFAULT_JSON_TYPE);
   }
 
-  async #execute(exchange: Exchange, operation: string, input: unknown): Promise<Uint8Array> {
+  async #execute(exchange: Exchange, target: Target, input: unknown, contentType: string): Promise<Answer> {
+    const { operation, isBodiless } = target;
     const { database, limits } = this.#options;
     if (this.#requestsInFlight >= limits.requestsInFlightMax) throw throttled("HTTP requests to this node");
     const { pass } = exchange;
@@ -275,7 +274,8 @@ export class DynamoDbHandler {
     };
     this.#requestsInFlight++;
     try {
-      return await audited(pass, operation, input, database.execute(operation, input, context));
+      const body = await audited(pass, operation, input, database.execute(operation, input, context));
+      return this.#maybeCompressed(exchange.post.headers, contentType, isBodiless ? NO_BODY : body);
     } finally {
       this.#requestsInFlight--;
     }

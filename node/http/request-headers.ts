@@ -1,9 +1,9 @@
 /**
- * The headers that the DynamoDB endpoint looks at, picked in one pass. `IncomingMessage.headers` would lower-case,
- * compare and store every header of every request, the dozen that nobody reads included.
+ * The headers that the DynamoDB endpoint looks at, picked in one pass. `IncomingMessage.headers` would build an
+ * object with every header of every request, the dozen that nobody reads included.
  */
 export interface RequestHeaders {
-  /** All of them, names and values in turn: a signature may cover any. */
+  /** All of them, lower-case names and values in turn: a signature may cover any. */
   readonly raw: string[];
   host: string | undefined;
   /** Only a browser sends it. */
@@ -50,59 +50,57 @@ export function noHeaders(): RequestHeaders {
 /** `raw` alternates names and values, as `IncomingMessage.rawHeaders` does. */
 export function readRequestHeaders(raw: readonly string[]): RequestHeaders {
   const headers = noHeaders();
-  for (let i = 0; i + 1 < raw.length; i += 2) addHeader(headers, raw[i]!, raw[i + 1]!);
+  for (let i = 0; i + 1 < raw.length; i += 2) addHeader(headers, raw[i]!.toLowerCase(), raw[i + 1]!);
   return headers;
 }
 
-/**
- * Of a repeated header the first counts, unless it is a list in several lines. Most are dismissed by the length of their
- * names.
- */
+/** `name` is in lower case. Of a repeated header the first counts, unless it is a list in several lines. */
 export function addHeader(headers: RequestHeaders, name: string, value: string): void {
   headers.raw.push(name, value);
-  switch (name.length) {
-    case 4:
-      if (is(name, "host")) headers.host ??= value;
-      else if (is(name, "date")) headers.dated = true;
+  switch (name) {
+    case "host":
+      headers.host ??= value;
       break;
-    case 6:
-      if (is(name, "origin")) headers.origin ??= value;
+    case "x-amz-target":
+      headers.target ??= value;
       break;
-    case 10:
-      if (is(name, "x-amz-date")) headers.dated = true;
+    case "content-type":
+      headers.contentType ??= value;
       break;
-    case 11:
-      if (is(name, "traceparent")) headers.traceparent ??= value;
+    case "authorization":
+      headers.authorization ??= value;
       break;
-    case 12:
-      if (is(name, "x-amz-target")) headers.target ??= value;
-      else if (is(name, "content-type")) headers.contentType ??= value;
+    case "amz-sdk-request":
+      headers.sdkRequest ??= value;
       break;
-    case 13:
-      if (is(name, "authorization")) headers.authorization ??= value;
+    case "amz-sdk-invocation-id":
+      headers.invocationId ??= value;
       break;
-    case 14:
+    case "origin":
+      headers.origin ??= value;
+      break;
+    case "sec-fetch-site":
+      headers.fetchSite ??= value;
+      break;
+    case "traceparent":
+      headers.traceparent ??= value;
+      break;
+    case "content-encoding":
+      headers.contentEncoding ??= value;
+      break;
+    case "date":
+    case "x-amz-date":
+      headers.dated = true;
+      break;
+    case "content-length":
       // Whoever split the head has already refused anything but digits, and a second one.
-      if (is(name, "content-length")) headers.contentLength ??= Number(value);
-      else if (is(name, "sec-fetch-site")) headers.fetchSite ??= value;
+      headers.contentLength ??= Number(value);
       break;
-    case 15:
-      if (is(name, "accept-encoding")) headers.acceptEncoding = joined(headers.acceptEncoding, value);
-      else if (is(name, "amz-sdk-request")) headers.sdkRequest ??= value;
-      break;
-    case 16:
-      if (is(name, "content-encoding")) headers.contentEncoding ??= value;
-      break;
-    case 21:
-      if (is(name, "amz-sdk-invocation-id")) headers.invocationId ??= value;
-      break;
+    case "accept-encoding":
+      headers.acceptEncoding = joined(headers.acceptEncoding, value);
   }
 }
 
 function joined(before: string | undefined, value: string): string {
   return before === undefined ? value : `${before},${value}`;
-}
-
-function is(name: string, lowerCase: string): boolean {
-  return name === lowerCase || name.toLowerCase() === lowerCase;
 }

@@ -6,21 +6,27 @@ import { randomBytes } from "node:crypto";
 
 const LENGTH = 52;
 const COUNTER_LENGTH = 12;
+const DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUV";
 
 export class RequestIds {
   readonly #process: string;
   #count = 0;
+  /** All digits of the count but the last. */
+  #leading = "0".repeat(COUNTER_LENGTH - 1);
 
   constructor() {
-    const alphabet = "0123456789ABCDEFGHIJKLMNOPQRSTUV";
     this.#process = Array.from(
       randomBytes(LENGTH - COUNTER_LENGTH),
-      (byte) => alphabet[byte % alphabet.length],
+      (byte) => DIGITS[byte % DIGITS.length],
     ).join("");
   }
 
   next(): string {
-    const count = (++this.#count).toString(32).toUpperCase();
-    return count.padStart(COUNTER_LENGTH, "0") + this.#process;
+    const last = ++this.#count % DIGITS.length;
+    if (last === 0) {
+      const leading = (this.#count / DIGITS.length).toString(DIGITS.length).toUpperCase();
+      this.#leading = leading.padStart(COUNTER_LENGTH - 1, "0");
+    }
+    return this.#leading + DIGITS[last]! + this.#process;
   }
 }

@@ -63,6 +63,7 @@ function operationIdOf({ invocationId }: RequestHeaders): OperationId | undefine
 }
 
 function attemptNumber({ sdkRequest }: RequestHeaders): number | undefined {
+  if (sdkRequest?.startsWith("attempt=1;") === true) return 1;
   const [, digits] = /(?:^|[;\s])attempt=(\d+)(?:$|[;\s])/.exec(sdkRequest ?? "") ?? [];
   return digits === undefined ? undefined : Number(digits);
 }

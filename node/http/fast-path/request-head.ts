@@ -5,6 +5,7 @@
  *
  * RFC 9112, sections 2 to 6; RFC 9110, section 5.
  */
+import { headerNameIn } from "../../../access/signatures/header-names.js";
 import { addHeader, noHeaders, type RequestHeaders } from "../request-headers.js";
 
 export interface RequestHead {
@@ -25,14 +26,16 @@ export const HEAD_BYTES_MAX = 16 * 1024;
 /** More fields than an SDK sends are left to `node:http`, which looks at the first 1000 only. */
 const FIELDS_MAX = 100;
 
-const REQUEST_LINE = "POST / HTTP/1.1\r\n";
-const REQUEST_LINE_BYTES = Buffer.from(REQUEST_LINE);
+const REQUEST_LINE = Buffer.from("POST / HTTP/1.1\r\n");
+const HEAD_END = Buffer.from("\r\n\r\n");
+const COLON = 0x3a;
+const SPACE = 0x20;
 
 /**
- * Field lines: a token, a colon, visible ASCII and spaces. Neither folded lines nor bytes beyond ASCII; nor tabs, which
- * readers differ about.
+ * The field lines after the first line: a token, a colon, visible ASCII and spaces. Neither folded lines nor bytes beyond
+ * ASCII; nor tabs, which readers differ about.
  */
-const FIELD_LINES = /^(?:[!#$%&'*+\-.^_`|~\w]+:[\x20-\x7e]*\r\n)+$/;
+const FIELD_LINES = /^.*\r\n(?:[!#$%&'*+\-.^_`|~\w]+:[\x20-\x7e]*\r\n)+$/;
 
 /** Whole and short enough to be a safe integer. */
 const LENGTH = /^\d{1,15}$/;
@@ -48,25 +51,29 @@ const LEFT_TO_OTHERS = new Set([
   "transfer-encoding",
   "upgrade",
 ]);
-const LEFT_TO_OTHERS_LENGTHS = new Set([...LEFT_TO_OTHERS].map((name) => name.length));
 
 /** What the head at the beginning of `bytes` says. */
 export function readHead(bytes: Buffer): RequestHead | typeof INCOMPLETE | typeof OTHER {
-  const end = bytes.indexOf("\r\n\r\n", 0, "latin1");
   const compared = Math.min(bytes.length, REQUEST_LINE.length);
-  if (bytes.compare(REQUEST_LINE_BYTES, 0, compared, 0, compared) !== 0) return OTHER;
+  for (let i = 0; i < compared; i++) if (bytes[i] !== REQUEST_LINE[i]) return OTHER;
+  const end = bytes.indexOf(HEAD_END);
   if (end < 0) return bytes.length < HEAD_BYTES_MAX ? INCOMPLETE : OTHER;
   if (end >= HEAD_BYTES_MAX) return OTHER;
-  const lines = bytes.toString("latin1", REQUEST_LINE.length, end + 2);
+  const lines = bytes.toString("latin1", 0, end + 2);
   if (!FIELD_LINES.test(lines)) return OTHER;
   const headers = noHeaders();
   let fields = 0;
-  for (let at = 0; at < lines.length;) {
+  for (let at = REQUEST_LINE.length; at < lines.length;) {
     if (++fields > FIELDS_MAX) return OTHER;
-    const colon = lines.indexOf(":", at);
-    const lineEnd = lines.indexOf("\r\n", colon);
-    const name = lines.slice(at, colon);
-    const value = lines.slice(colon + 1, lineEnd).trim();
+    let colon = at;
+    while (bytes[colon] !== COLON) colon++;
+    const lineEnd = lines.indexOf("\r", colon);
+    let valueStart = colon + 1;
+    while (bytes[valueStart] === SPACE) valueStart++;
+    let valueEnd = lineEnd;
+    while (valueEnd > valueStart && bytes[valueEnd - 1] === SPACE) valueEnd--;
+    const name = headerNameIn(bytes, at, colon);
+    const value = lines.slice(valueStart, valueEnd);
     if (!isOrdinary(name, value, headers)) return OTHER;
     addHeader(headers, name, value);
     at = lineEnd + 2;
@@ -77,17 +84,14 @@ export function readHead(bytes: Buffer): RequestHead | typeof INCOMPLETE | typeo
 }
 
 function isOrdinary(name: string, value: string, before: RequestHeaders): boolean {
-  const { length } = name;
-  if (LEFT_TO_OTHERS_LENGTHS.has(length) && LEFT_TO_OTHERS.has(name.toLowerCase())) return false;
-  switch (length) {
-    case 4:
-      return before.host === undefined || name.toLowerCase() !== "host";
-    case 10:
-      return name.toLowerCase() !== "connection" || value.toLowerCase() === "keep-alive";
-    case 14:
-      if (name.toLowerCase() !== "content-length") return true;
+  switch (name) {
+    case "host":
+      return before.host === undefined;
+    case "connection":
+      return value === "keep-alive" || value.toLowerCase() === "keep-alive";
+    case "content-length":
       return before.contentLength === undefined && LENGTH.test(value);
     default:
-      return true;
+      return !LEFT_TO_OTHERS.has(name);
   }
 }
