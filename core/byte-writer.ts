@@ -235,7 +235,10 @@ export class ByteReader {
   }
 
   string(): string {
-    return this.bytes().toString("utf8");
+    const length = this.varint();
+    this.#need(length);
+    this.#position += length;
+    return this.#buffer.toString("utf8", this.#position - length, this.#position);
   }
 
   #need(length: number): void {

@@ -68,14 +68,25 @@ export function encodeItemCommand(command: ItemWriteCommand, lookup?: LookupKey)
 export function decodeItemCommand(bytes: Uint8Array): ItemWriteCommand {
   const reader = new ByteReader(bytes);
   const code = reader.byte();
-  const common = readItemCommand(reader);
+  const key = reader.bytes();
+  const returns = RETURNS[reader.byte()] ?? "NONE";
+  const failsWithItem = reader.byte() === 1;
+  const clauses = readClauses(reader);
   switch (code) {
     case Code.put:
-      return { kind: "put", ...common, size: reader.varint(), json: reader.bytes() };
+      return {
+        kind: "put",
+        key,
+        returns,
+        failsWithItem,
+        clauses,
+        size: reader.varint(),
+        json: reader.bytes(),
+      };
     case Code.update:
-      return { kind: "update", ...common };
+      return { kind: "update", key, returns, failsWithItem, clauses };
     case Code.delete:
-      return { kind: "delete", ...common };
+      return { kind: "delete", key, returns, failsWithItem, clauses };
     default:
       throw new MalformedRecordError(`no write of an item has the code ${code}`);
   }
@@ -89,13 +100,4 @@ function itemWriter(command: ItemWriteCommand, capacity: number): ByteWriter {
     .byte(command.failsWithItem ? 1 : 0);
   writeClauses(writer, command.clauses);
   return writer;
-}
-
-function readItemCommand(reader: ByteReader): ItemCommand {
-  return {
-    key: reader.bytes(),
-    returns: RETURNS[reader.byte()] ?? "NONE",
-    failsWithItem: reader.byte() === 1,
-    clauses: readClauses(reader),
-  };
 }

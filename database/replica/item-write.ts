@@ -119,7 +119,7 @@ interface NewItem {
   readonly json: Uint8Array;
   /** Decoded only where somebody needs it. */
   item(): Item;
-  readonly updated?: Updated;
+  readonly updated?: Updated | undefined;
 }
 
 /** What an evaluation depends on besides the command and the item. */
@@ -303,7 +303,7 @@ class ItemWrite {
       throw validationError(UPDATE_TOO_LARGE);
     }
     checkUpdatedIndexKeys(this.#table, this.#oldItem(), item);
-    return { size, json: encodeItem(item), item: () => item, ...(updated && { updated }) };
+    return { size, json: encodeItem(item), item: () => item, updated };
   }
 
   /** Empty when the item stays what it was. */
