@@ -10,18 +10,18 @@
 import type { Socket } from "node:net";
 import type { Clock } from "../../../core/clock.js";
 import type { Strangers } from "../../../core/connections/strangers.js";
-import type { DynamoDbHandler } from "../dynamodb-handler.js";
+import type { DynamoDbHandler, Post } from "../dynamodb-handler.js";
 import type { HttpLimits } from "../limits.js";
+import type { RequestGather } from "./request-gather.js";
 import { INCOMPLETE, OTHER, readHead, type RequestHead } from "./request-head.js";
 import { closesConnection, writeAnswer, type Reply } from "../response.js";
-import type { ResponseWriter, WriteGather } from "./write-gather.js";
 
 export interface FastPathOptions {
   readonly handler: DynamoDbHandler;
   readonly strangers: Strangers;
   readonly clock: Clock;
   readonly limits: HttpLimits;
-  readonly writes: WriteGather;
+  readonly gather: RequestGather;
   /** Gives a socket, with what was read of it put back and paused, to `node:http`. */
   readonly handOver: (socket: Socket) => void;
 }
@@ -33,7 +33,7 @@ const PIECES_MAX = 8;
 
 const NO_BYTES = Buffer.alloc(0);
 
-export class FastConnection implements ResponseWriter {
+export class FastConnection {
   readonly #socket: Socket;
   readonly #options: FastPathOptions;
   readonly #left: (connection: FastConnection) => void;
@@ -44,11 +44,11 @@ export class FastConnection implements ResponseWriter {
   #head: RequestHead | undefined;
   /** How much of its body has come, as taken from the memory for bodies. */
   #bytesTaken = 0;
+  /** Complete, and about to begin. */
+  #request: Post | undefined;
   /** A request is worked on, its answer is still to be taken by the client, or no further one is to be read. */
   #busy = false;
   #answered = false;
-  /** Ready, and not written yet. */
-  #reply: Reply | undefined;
   /** The client has not taken all of the last answer yet; so much of it counts as held. */
   #sending = false;
   #heldBytes = 0;
@@ -116,7 +116,7 @@ export class FastConnection implements ResponseWriter {
     } else if (head.bodyBytes > BODY_BYTES_MAX || head.bodyBytes > this.#options.limits.requestBytesMax) {
       this.#handOver();
     } else if (this.#bytes.length >= head.bodyStart + head.bodyBytes) {
-      void this.#answer(head);
+      this.#accept(head);
     } else if (this.#pieces >= PIECES_MAX || !this.#takes(this.#bytes.length - head.bodyStart)) {
       this.#handOver();
     } else {
@@ -143,7 +143,7 @@ export class FastConnection implements ResponseWriter {
     this.#bytesTaken = 0;
   }
 
-  async #answer({ headers, bodyStart, bodyBytes }: RequestHead): Promise<void> {
+  #accept({ headers, bodyStart, bodyBytes }: RequestHead): void {
     const bytes = this.#bytes;
     const end = bodyStart + bodyBytes;
     this.#bytes = bytes.length === end ? NO_BYTES : bytes.subarray(end);
@@ -151,7 +151,7 @@ export class FastConnection implements ResponseWriter {
     this.#busy = true;
     if (this.#head !== undefined) this.#release();
     const body = bytes.subarray(bodyStart, end);
-    const reply = await this.#options.handler.post({
+    this.#request = {
       headers,
       url: "/",
       connection: this.#socket,
@@ -159,20 +159,21 @@ export class FastConnection implements ResponseWriter {
         memory.take(body.length);
         return body;
       },
-    });
-    if (reply === undefined) return;
-    this.#reply = reply;
-    // A long response gains nothing by waiting, and would hold memory that the next one needs.
-    if (reply.heldBytes > 0) this.writeResponse();
-    else this.#options.writes.add(this);
+    };
+    this.#options.gather.add(this.#begin);
   }
 
-  writeResponse(): void {
-    const reply = this.#reply!;
-    this.#reply = undefined;
+  readonly #begin = (): void => {
+    const request = this.#request!;
+    this.#request = undefined;
+    void this.#options.handler.post(request).then(this.#onReply);
+  };
+
+  readonly #onReply = (reply: Reply | undefined): void => {
+    if (reply === undefined) return;
     if (this.#socket.writable) this.#send(reply);
     else this.#options.handler.memory.answers.release(reply.heldBytes);
-  }
+  };
 
   #send(reply: Reply): void {
     const { limits, clock } = this.#options;

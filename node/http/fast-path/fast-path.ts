@@ -5,7 +5,7 @@
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
 import { FastConnection, type FastPathOptions } from "./fast-connection.js";
-import { WriteGather } from "./write-gather.js";
+import { RequestGather } from "./request-gather.js";
 
 export class FastPath {
   readonly #options: FastPathOptions;
@@ -18,7 +18,7 @@ export class FastPath {
    */
   static before(
     server: Server,
-    options: Omit<FastPathOptions, "handOver" | "writes">,
+    options: Omit<FastPathOptions, "handOver" | "gather">,
     onHandOver: () => void,
   ): FastPath {
     const [accept, ...others] = server.listeners("connection");
@@ -28,7 +28,7 @@ export class FastPath {
       onHandOver();
       accept.call(server, socket);
     };
-    const path = new FastPath({ ...options, handOver, writes: new WriteGather(options.clock) });
+    const path = new FastPath({ ...options, handOver, gather: new RequestGather(options.clock) });
     server.removeAllListeners("connection");
     server.on("connection", (socket: Socket) => path.#add(socket));
     server.on("listening", () => path.#sweepRegularly());

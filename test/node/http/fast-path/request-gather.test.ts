@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { SystemClock } from "../../../../core/system.js";
-import { WriteGather } from "../../../../node/http/fast-path/write-gather.js";
+import { RequestGather } from "../../../../node/http/fast-path/request-gather.js";
 import { Endpoint } from "../endpoint.js";
 import { RawClient, rawRequest, turns } from "../raw-client.js";
 
@@ -25,34 +25,49 @@ class HeldClock extends SystemClock {
 let clock: HeldClock;
 beforeEach(() => void (clock = new HeldClock()));
 
-describe("WriteGather", () => {
-  let written: number[];
-  const writer = (id: number) => ({ writeResponse: () => void written.push(id) });
-  beforeEach(() => void (written = []));
+describe("RequestGather", () => {
+  const IDS = Array.from({ length: 300 }, (_, id) => id);
+  let begun: number[];
+  let gather: RequestGather;
+  const request = (id: number) => () => void begun.push(id);
 
-  it("writes at once for a single connection, and for responses that are far apart", () => {
-    const gather = new WriteGather(clock);
-    const only = writer(1);
-    gather.add(only);
-    gather.add(only);
-    clock.nowMs += 1;
-    gather.add(writer(2));
-    expect(written).toEqual([1, 1, 2]);
+  beforeEach(() => {
+    begun = [];
+    gather = new RequestGather(clock);
+  });
+
+  it("lets nothing wait for a single connection, or when few requests come at a time", () => {
+    const only = request(0);
+    IDS.forEach(() => gather.add(only));
+    for (const id of IDS) {
+      if (id % 3 === 0) clock.nowMs += 1;
+      gather.add(request(id));
+    }
+    expect(begun).toHaveLength(2 * IDS.length);
     expect(clock.due).toEqual([]);
   });
 
-  it("writes each response of a long turn once and in order, most of them before its end", () => {
-    const gather = new WriteGather(clock);
-    const ids = Array.from({ length: 300 }, (_, id) => id);
-    for (const id of ids) gather.add(writer(id));
-    expect(written.length).toBeGreaterThan(200);
-    expect(written.length).toBeLessThan(300);
+  it("begins each request of a long turn once and in order, most of them before its end", () => {
+    for (const id of IDS) gather.add(request(id));
+    expect(begun.length).toBeGreaterThan(200);
+    expect(begun.length).toBeLessThan(IDS.length);
     clock.endTurn();
-    expect(written).toEqual(ids);
+    expect(begun).toEqual(IDS);
+  });
+
+  it("stops gathering after one quiet turn", () => {
+    for (const id of IDS) gather.add(request(id));
+    clock.endTurn();
+    begun = [];
+    gather.add(request(1));
+    expect(begun).toEqual([]);
+    clock.endTurn();
+    gather.add(request(2));
+    expect(begun).toEqual([1, 2]);
   });
 });
 
-describe("a response that waits for the end of the turn", () => {
+describe("a request that waits for the end of the turn", () => {
   let endpoint: Endpoint;
   let other: RawClient;
   let client: RawClient;
@@ -62,8 +77,10 @@ describe("a response that waits for the end of the turn", () => {
     endpoint.database.answer = ({ input }) => input;
     other = await RawClient.connect(endpoint.port);
     client = await RawClient.connect(endpoint.port);
-    other.write(rawRequest("{}"));
-    await other.answer();
+    for (const one of [client, other, client, other]) {
+      one.write(rawRequest("{}"));
+      await one.answer();
+    }
     client.write(rawRequest('{"id":1}'));
     await expect.poll(() => clock.due.length).toBe(1);
   });
@@ -83,7 +100,7 @@ describe("a response that waits for the end of the turn", () => {
     expect((await client.answer()).text).toBe('{"id":2}');
   });
 
-  it("is written before a stop closes its connection", async () => {
+  it("is answered before a stop closes its connection", async () => {
     const stopped = endpoint.stop();
     await other.closed;
     clock.endTurn();
@@ -91,19 +108,22 @@ describe("a response that waits for the end of the turn", () => {
     await Promise.all([client.closed, stopped]);
   });
 
-  it("does not keep others from being written when its client is gone", async () => {
+  it("does not keep others from being answered when its client is gone", async () => {
     other.write(rawRequest('{"id":2}'));
-    await expect.poll(() => endpoint.database.calls.length).toBe(3);
+    await turns(4);
     client.socket.resetAndDestroy();
     await expect.poll(() => endpoint.figure("covey_http_connections")).toBe(1);
     clock.endTurn();
     expect((await other.answer()).text).toBe('{"id":2}');
   });
 
-  it("does not hold up a long one, whose memory is released", async () => {
-    other.write(rawRequest(JSON.stringify({ text: "x".repeat(20_000) })));
-    expect((await other.answer()).status).toBe(200);
-    expect(endpoint.memory.answers.bytes).toBe(0);
+  it("has its response written with the others of the turn, after all have been worked on", async () => {
+    other.write(rawRequest('{"id":2}'));
+    await turns(4);
+    expect(endpoint.database.calls).toHaveLength(4);
     clock.endTurn();
+    expect(endpoint.database.calls).toHaveLength(6);
+    expect((await client.answer()).text).toBe('{"id":1}');
+    expect((await other.answer()).text).toBe('{"id":2}');
   });
 });
