@@ -1,7 +1,7 @@
 /**
  * Two builds of Covey side by side: a cluster of each, the same load on one and then on the other, again and again.
  *
- *     node dist/bench/compare.js --with OTHER/dist [--rounds 12] [--warm-up 8] [the options in README.md]
+ *     node dist/bench/compare.js --with OTHER/dist [--rounds 12] [--warm-up 12] [the options in README.md]
  */
 import { writeFile } from "node:fs/promises";
 import { resolve } from "node:path";

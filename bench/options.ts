@@ -8,11 +8,11 @@ export const USAGE = `npm run bench -- [--quick] [--nodes 1,3] [--protocols ${PR
                [--connections 1,3,64] [--rates 500,1500] [--keys zipfian|uniform] [--items ${ITEM_COUNT}]
                [--encrypt-at-rest] [--durability fsync|os] [--json FILE] [--profile DIRECTORY]`;
 
-const NODES_MAX = 32;
+export const NODES_MAX = 32;
 const CONNECTIONS_MAX = 1_000;
 const RATE_MAX = 1_000_000;
 const ROUNDS_MAX = 1_000;
-const RATE_CONNECTIONS = 32;
+export const RATE_CONNECTIONS = 32;
 /** Flags that not every program has. */
 const SPECIAL_FLAGS = ["quick", "profile", "protocols", "with", "rounds", "warm-up", "svg", "docs"] as const;
 const DURABILITIES = ["fsync", "os"] as const;
@@ -62,7 +62,7 @@ export interface Load {
 /** How a program's command line differs from the others'. */
 interface Program {
   readonly flags: readonly (typeof SPECIAL_FLAGS)[number][];
-  readonly defaults: { protocols: string; operations: string; connections?: string; rounds?: string };
+  readonly defaults: { protocols: string; operations: string };
 }
 
 const MAIN: Program = {
@@ -94,7 +94,7 @@ export function parseOptions(args: readonly string[], { flags, defaults }: Progr
     items,
     encryptAtRest: values["encrypt-at-rest"],
     rounds: wholeNumber("--rounds", values.rounds, ROUNDS_MAX),
-    warmUpRounds: wholeNumber("--warm-up", values["warm-up"] ?? "8", ROUNDS_MAX),
+    warmUpRounds: wholeNumber("--warm-up", values["warm-up"] ?? "12", ROUNDS_MAX),
     updatesDocs: values.docs ?? false,
     ...(values.with !== undefined && { otherBuild: values.with }),
     ...(values.svg !== undefined && { svgFile: values.svg }),
@@ -158,11 +158,11 @@ function parseFlags(args: readonly string[]) {
   }
 }
 
-function wholeNumbers(flag: string, text: string, max: number): number[] {
+export function wholeNumbers(flag: string, text: string, max: number): number[] {
   return text.split(",").map((value) => wholeNumber(flag, value, max));
 }
 
-function wholeNumber(flag: string, text: string, max: number): number {
+export function wholeNumber(flag: string, text: string, max: number): number {
   const value = /^\d+$/.test(text) ? Number(text) : 0;
   if (value < 1 || value > max)
     throw new UsageError(`${flag}: "${text}" is not a whole number from 1 to ${max}`);

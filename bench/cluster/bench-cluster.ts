@@ -81,8 +81,18 @@ export class BenchCluster {
   async cpuMicroseconds(): Promise<number> {
     // Rendering its metrics costs a node milliseconds, which would be counted.
     if (process.platform === "linux") return cpuMicrosecondsOf(this.processIds);
-    const seconds = await Promise.all(this.#children.map(({ plan }) => cpuSecondsOf(plan, this.connection)));
-    return seconds.reduce((sum, of) => sum + of, 0) * 1e6;
+    return (await this.metrics()).reduce((sum, page) => sum + cpuSecondsIn(page), 0) * 1e6;
+  }
+
+  /** Each node's metrics in Prometheus's text format. Rejects when a node does not answer. */
+  metrics(): Promise<string[]> {
+    return Promise.all(
+      this.#children.map(async ({ plan, running, log }) => {
+        if (!running) throw new Error(`${plan.name} ended: ${log.reason()}`);
+        const address = `${LOCAL_HOST}:${plan.adminPort}`;
+        return (await this.connection.send({ address, path: "/metrics", service: "covey" })).text;
+      }),
+    );
   }
 
   /** Starts node `i` again, which was killed. Resolves when every node is ready; rejects when one is not in time. */
@@ -141,10 +151,8 @@ async function securedPlan(directory: string, { tls, auth, encryptAtRest }: Secu
   return { secretFile, isSecure: tls, flags: ["--auth", auth, "--encrypt-at-rest", String(encryptAtRest)] };
 }
 
-async function cpuSecondsOf(plan: NodePlan, connection: Connection): Promise<number> {
-  const address = `${LOCAL_HOST}:${plan.adminPort}`;
-  const { text } = await connection.send({ address, path: "/metrics", service: "covey" });
+function cpuSecondsIn(text: string): number {
   const figures = [...text.matchAll(CPU_SECONDS)].map(([, seconds]) => Number(seconds));
-  if (figures.length !== 2) throw new Error(`${plan.name} does not report its CPU time`);
+  if (figures.length !== 2) throw new Error("a node does not report its CPU time");
   return figures[0]! + figures[1]!;
 }

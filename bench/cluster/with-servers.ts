@@ -1,6 +1,6 @@
 /** Starts servers, and stops them however the program ends. */
-const SIGNALS = ["SIGINT", "SIGTERM"] as const;
-const EXIT_INTERRUPTED = 130;
+export const SIGNALS = ["SIGINT", "SIGTERM"] as const;
+export const EXIT_INTERRUPTED = 130;
 
 /** Runs `work` once all have started. On SIGINT and SIGTERM, it stops them and exits. */
 export async function withServers<Server extends { stop(): Promise<void> }, T>(

@@ -17,14 +17,10 @@ export interface Contender extends Metered {
 }
 
 /** Yields each load with its windows, by server and round. Rejects when an operation fails or a response is wrong. */
-export async function* contest(
-  servers: readonly Contender[],
-  options: BenchOptions,
-  loads = loadsOf(options),
-) {
+export async function* contest(servers: readonly Contender[], options: BenchOptions) {
   const run = (load: Load, rounds: number) => runRounds(servers, load, { ...options, rounds });
   const warm = new Set<string>();
-  for (const load of loads) {
+  for (const load of loadsOf(options)) {
     const { protocol, operation } = load;
     if (!warm.has(protocol + operation)) {
       // At full load, because V8 compiles code after a number of calls, not after a time.

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { filesystemIn } from "../../bench/machine.js";
+import { filesystemIn, machineTimesIn } from "../../bench/machine.js";
 
 const MOUNTS = "/dev/a / ext4 rw 0 0\ntmpfs /tmp tmpfs rw 0 0\n/dev/b /tmpfiles xfs rw 0 0\n";
 
@@ -12,4 +12,11 @@ test("a path is on the file system with the longest directory above it", () => {
 
 test("of two file systems on one directory the later one hides the other", () => {
   expect(filesystemIn(`${MOUNTS}none /tmp overlay rw 0 0\n`, "/tmp/bench")).toBe("overlay");
+});
+
+test("idle, waiting and stolen time are not busy time", () => {
+  expect(machineTimesIn("cpu  1 2 4 8 16 32 64 128 0 0\ncpu0 1")).toEqual({
+    busy: 1_030_000,
+    stolen: 1_280_000,
+  });
 });

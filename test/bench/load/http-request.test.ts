@@ -37,3 +37,9 @@ test("a request without a place for a revision refuses one", () => {
   const request = new HttpRequest("localhost:1", "GetItem", { TableName: "t" });
   expect(() => request.next(FIRST_REVISION)).toThrow(RangeError);
 });
+
+test("a prepared request can be aimed at any other item", () => {
+  const request = new HttpRequest("localhost:1", "PutItem", { Item: toWireItem(itemOf(0, FIRST_REVISION)) });
+  for (const item of [49_999_999, 1_234, 0])
+    expect(read(request.aimAt(item).next()).body.Item).toEqual(toWireItem(itemOf(item, FIRST_REVISION)));
+});

@@ -1,0 +1,75 @@
+/** The generated part of docs/performance.md. */
+import type { Machine } from "../machine.js";
+import { loadName, type BenchOptions } from "../options.js";
+import { machineLines } from "../report.js";
+import type { Result } from "./contest.js";
+import { ratioText, type Summary } from "./summary.js";
+
+const GENERATED = /(?<=<!-- results -->\n).*(?=<!-- end of results -->)/s;
+/** The servers that wait for their turn stay well below this. */
+const DISTURBING_CORES = 0.3;
+
+export interface Run extends Pick<
+  BenchOptions,
+  "items" | "keys" | "durability" | "encryptAtRest" | "rounds"
+> {
+  readonly machine: Machine;
+  readonly results: readonly Result[];
+}
+
+export function resultsMarkdown({
+  machine,
+  items,
+  keys,
+  durability,
+  encryptAtRest,
+  rounds,
+  results,
+}: Run): string {
+  return [
+    "| load | nodes | throughput ratio (quartiles) | operations/s | CPU µs per operation | p50 ms | p99 ms |",
+    "| --- | ---: | ---: | ---: | ---: | ---: | ---: |",
+    ...results.map(rowOf),
+    "",
+    `Pairs are Covey / dynalite. ${figure(items, 0)} items, ${keys} keys, durability \`${durability}\`, encryption at rest ${encryptAtRest ? "on" : "off"}, ${rounds} rounds.`,
+    `${machineLines(machine).join("; ")}.`,
+    "",
+    disturbanceOf(results.flatMap(({ own, other }) => [own, other])),
+  ].join("\n");
+}
+
+/** `page` with `markdown` and the chart in place of its last results. Throws when its markers are missing. */
+export function withResults(page: string, markdown: string): string {
+  if (!GENERATED.test(page)) throw new Error("the page has no markers for results");
+  const chart = "![Covey's throughput as a multiple of dynalite's](performance.svg)";
+  return page.replace(
+    GENERATED,
+    () => `\n${chart}\n\n${markdown}\n[All figures as JSON](performance.json).\n\n`,
+  );
+}
+
+function rowOf(result: Result): string {
+  const pair = (digits: number, of: (summary: Summary) => number) =>
+    `${figure(of(result.own), digits)} / ${figure(of(result.other), digits)}`;
+  const cells = [
+    loadName(result),
+    result.nodes,
+    ratioText(result.ratios.throughput),
+    pair(0, (summary) => summary.operationsPerSecond),
+    pair(0, (summary) => summary.serverCpuMicroseconds),
+    pair(2, (summary) => summary.latencyMs.p50),
+    pair(1, (summary) => summary.latencyMs.p99),
+  ];
+  return `| ${cells.join(" | ")} |`;
+}
+
+function disturbanceOf(summaries: readonly Summary[]): string {
+  const other = Math.max(...summaries.map((summary) => summary.otherCores));
+  const stolen = Math.max(...summaries.map((summary) => summary.stolenCores));
+  const verdict = other + stolen < DISTURBING_CORES ? "quiet" : "**disturbed**";
+  return `The machine was ${verdict}: during any one load, other processes used up to ${figure(other, 2)} cores, and the hypervisor withheld up to ${figure(stolen, 2)}.`;
+}
+
+function figure(value: number, digits: number): string {
+  return value.toLocaleString("en-US", { minimumFractionDigits: digits, maximumFractionDigits: digits });
+}

@@ -1,0 +1,23 @@
+/** The benchmark's end of dynalite-server.ts. Calls reject once that process has ended. */
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { fileURLToPath } from "node:url";
+import type { Contender } from "./contest.js";
+
+export async function startDynalite(): Promise<Contender & { stop(): Promise<void> }> {
+  const child = fork(fileURLToPath(new URL("dynalite-server.js", import.meta.url)));
+  const ended = new AbortController();
+  child.once("exit", (code, signal) => ended.abort(new Error(`dynalite ended with ${signal ?? code}`)));
+  const answer = async () => (await once(child, "message", { signal: ended.signal }))[0] as number;
+  return {
+    httpAddresses: [`127.0.0.1:${await answer()}`],
+    grpcAddresses: [],
+    cpuMicroseconds() {
+      if (child.connected) child.send("cpu");
+      return answer();
+    },
+    async stop() {
+      if (child.kill()) await once(child, "exit");
+    },
+  };
+}

@@ -1,0 +1,82 @@
+/** Makes the measured table and fills it over HTTP, on any server that speaks the DynamoDB API. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { HttpConnection } from "./http-connection.js";
+import { HttpRequest } from "./http-request.js";
+import { createTableInput, TABLE, type WireItem } from "./items.js";
+
+const BATCH_ITEMS = 25;
+const FILL_CONNECTIONS = 12;
+const RETRY_MS = 100;
+const ATTEMPTS_MAX = 600;
+
+/** One request at a time, in DynamoDB JSON. Rejects unless the status is 200. */
+export type Call = <Output>(operation: string, input: object) => Promise<Output>;
+
+/** The server is overloaded, or does not know of the new table yet. */
+class TransientError extends Error {}
+
+/** Runs `work` with `count` connections, spread over `addresses` (host:port), and closes them afterwards. */
+export async function withCalls<T>(
+  addresses: readonly string[],
+  count: number,
+  work: (calls: readonly Call[]) => Promise<T>,
+): Promise<T> {
+  const connections: HttpConnection[] = [];
+  const addressOf = (i: number) => addresses[i % addresses.length]!;
+  try {
+    for (let i = 0; i < count; i++) connections.push(await HttpConnection.open(addressOf(i)));
+    return await work(connections.map((connection, i) => callOver(connection, addressOf(i))));
+  } finally {
+    for (const connection of connections) connection.close();
+  }
+}
+
+/** Resolves when the items 0 to `items` - 1 are stored, or `signal` is aborted. Rejects when a batch is refused for a minute. */
+export function fillOverHttp(
+  addresses: readonly string[],
+  items: number,
+  itemOf: (number: number) => WireItem,
+  signal?: AbortSignal,
+): Promise<void> {
+  let next = 0;
+  const fill = async (call: Call) => {
+    while (next < items && !signal?.aborted) {
+      const length = Math.min(BATCH_ITEMS, items - next);
+      await writeBatch(
+        call,
+        Array.from({ length }, () => ({ PutRequest: { Item: itemOf(next++) } })),
+      );
+    }
+  };
+  return withCalls(addresses, FILL_CONNECTIONS, async (calls) => {
+    await calls[0]!("CreateTable", createTableInput);
+    await Promise.all(calls.map(fill));
+  });
+}
+
+function callOver(connection: HttpConnection, address: string): Call {
+  return async <Output>(operation: string, input: object) => {
+    const { status, body } = await connection.exchange(new HttpRequest(address, operation, input).next());
+    const text = body.toString();
+    if (status === 200) return JSON.parse(text) as Output;
+    const isTransient = status >= 500 || /Throttling|ThroughputExceeded|ResourceNotFound/.test(text);
+    throw new (isTransient ? TransientError : Error)(`${operation} failed with status ${status}: ${text}`);
+  };
+}
+
+async function writeBatch(call: Call, requests: object[]): Promise<void> {
+  let left: Record<string, object[]> = { [TABLE]: requests };
+  let cause: unknown;
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    try {
+      left = (await call<{ UnprocessedItems: typeof left }>("BatchWriteItem", { RequestItems: left }))
+        .UnprocessedItems;
+      if (left[TABLE] === undefined) return;
+    } catch (error) {
+      if (!(error instanceof TransientError)) throw error;
+      cause = error;
+    }
+    await sleep(RETRY_MS);
+  }
+  throw new Error(`a batch was not stored in ${ATTEMPTS_MAX} attempts`, { cause });
+}

@@ -1,0 +1,75 @@
+/**
+ * The soak's items, and what a read of each may return. An item's content follows from its number and revision, so gigabytes
+ * are checked with eight bytes per item. Even revisions are puts, odd ones updates, and every eighth is a deletion.
+ */
+import { randomBytes } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import type { WireItem } from "../load/items.js";
+
+export const PAGE_ITEMS = 10;
+/** Keeps a page below the 1 MB of a Query. */
+export const ITEM_BYTES_MAX = 100_000;
+export const MIXED_SIZES = [400, 4_000, 400, 32_000, 400, 4_000, 400, 32_000, 400, 4_000];
+const CYCLE = 8;
+/** Texts are cut from this many random characters, so that compression gains next to nothing. */
+const TEXT_STARTS = 4_000_037;
+
+export class DataSet {
+  readonly items: number;
+  readonly #sizes: readonly number[];
+  readonly #text = randomBytes(TEXT_STARTS).toString("base64");
+  readonly #acknowledged: Uint32Array;
+  readonly #sent: Uint32Array;
+
+  /** At least `bytes` of text, in items whose sizes in bytes go round `sizes`. */
+  constructor(bytes: number, sizes: readonly number[]) {
+    const meanBytes = sizes.reduce((sum, size) => sum + size) / sizes.length;
+    this.items = Math.ceil(bytes / meanBytes / PAGE_ITEMS) * PAGE_ITEMS;
+    this.#sizes = sizes;
+    // Items start anywhere in the cycle, so that rarely written ones are deleted too.
+    this.#acknowledged = new Uint32Array(this.items).map((_, number) => number % (CYCLE - 1));
+    this.#sent = this.#acknowledged.slice();
+  }
+
+  keyOf(number: number): WireItem {
+    return { pk: { S: `page-${Math.floor(number / PAGE_ITEMS)}` }, sk: { N: String(number) } };
+  }
+
+  /** By default, as the last write that was sent leaves it. */
+  itemOf(number: number, revision = this.#sent[number]!): WireItem {
+    const start = (number * 104_729 + (revision >> 1) * 7_919) % TEXT_STARTS;
+    const text = this.#text.slice(start, start + this.#sizes[number % this.#sizes.length]!);
+    return { ...this.keyOf(number), revision: { N: String(revision) }, text: { S: text } };
+  }
+
+  /** The write that the item gets next; `undefined` while the outcome of its last one is unknown. */
+  beginWrite(number: number): "put" | "update" | "delete" | undefined {
+    if (this.#sent[number] !== this.#acknowledged[number]) return undefined;
+    const revision = ++this.#sent[number]!;
+    if (revision === nextDeletion(revision)) return "delete";
+    return revision % 2 === 0 ? "put" : "update";
+  }
+
+  acknowledge(number: number): void {
+    this.#acknowledged[number] = this.#sent[number]!;
+  }
+
+  /** Call it before a read is sent. The function that it returns throws if the read found what it must not. */
+  beginRead(number: number, isStrong: boolean): (found: WireItem | undefined) => void {
+    const oldest = isStrong ? this.#acknowledged[number]! : 0;
+    return (found) => {
+      const newest = this.#sent[number]!;
+      const revision = found ? Number(found["revision"]?.["N"]) : nextDeletion(oldest);
+      if (!(revision >= oldest && revision <= newest))
+        throw new Error(
+          `item ${number} is ${found ? `at revision ${revision}` : "missing"}; expected ${oldest} to ${newest}`,
+        );
+      if (found && !isDeepStrictEqual(found, this.itemOf(number, revision)))
+        throw new Error(`item ${number} differs from what was written as revision ${revision}`);
+    };
+  }
+}
+
+function nextDeletion(revision: number): number {
+  return revision - (revision % CYCLE) + CYCLE - 1;
+}

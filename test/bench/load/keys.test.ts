@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { keyChooser, type Distribution } from "../../../bench/load/keys.js";
+
+const KEYS = 100;
+const DRAWS = 100_000;
+
+/** How often each key comes when the random numbers sweep evenly from 0 to 1. */
+function counts(distribution: Distribution): number[] {
+  let draw = 0;
+  const choose = keyChooser(distribution, KEYS, { next: () => (draw + 0.5) / DRAWS });
+  const found = new Array<number>(KEYS).fill(0);
+  for (; draw < DRAWS; draw++) found[choose()]!++;
+  return found;
+}
+
+test("zipfian keys follow the power law down to the rarest one", () => {
+  const byRank = counts("zipfian").sort((a, b) => b - a);
+  expect(byRank).toHaveLength(KEYS);
+  byRank.forEach((count, rank) => expect(Math.abs(count - byRank[0]! / (rank + 1) ** 0.99)).toBeLessThan(2));
+});
+
+test("popular keys are not neighbors", () => {
+  const found = counts("zipfian");
+  const [first, second] = found.toSorted((a, b) => b - a).map((count) => found.indexOf(count));
+  expect(Math.abs(first! - second!)).toBeGreaterThan(10);
+});
+
+test("uniform keys come equally often", () => {
+  expect(new Set(counts("uniform"))).toEqual(new Set([DRAWS / KEYS]));
+});
