@@ -20,8 +20,6 @@ import { BoundedReads } from "./memory/bounded-reads.js";
 import type { MemoryAccount } from "./memory/memory-account.js";
 import type { Metrics } from "./metrics/metrics.js";
 import { PageGuard } from "./page-guard.js";
-import { DEFAULT_PEER_LIMITS } from "./peer/peer-limits.js";
-import { peerChannelOptions } from "./peer/peer-service.js";
 import type { PeerTransport } from "./peer/peer-transport.js";
 import type { Gate } from "./security/gate.js";
 import { gateInterceptor } from "./security/grpc-gate.js";
@@ -144,10 +142,9 @@ export class Endpoints {
       services: [
         createDatabaseService({ runner, pipeline, clock, answers: memory.answers }),
         createClusterService(status, topology),
-        transport.service,
         stores,
       ],
-      channelOptions: peerChannelOptions(DEFAULT_PEER_LIMITS),
+      bareMethods: transport.methods,
       gate: gate && gateInterceptor({ gate, strangers: intake.strangers, clock, logger }),
       intake,
       clock,

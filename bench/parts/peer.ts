@@ -10,13 +10,11 @@ import { once } from "node:events";
 import { setImmediate } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { Server, ServerCredentials } from "@grpc/grpc-js";
 import { SystemClock, systemRandom } from "../../core/system.js";
+import { createGrpcServer } from "../../node/grpc/grpc-server.js";
 import { createLogger } from "../../node/logging.js";
 import { readFrame } from "../../node/peer/frame-reader.js";
 import { FrameWriter } from "../../node/peer/frame-writer.js";
-import { DEFAULT_PEER_LIMITS } from "../../node/peer/peer-limits.js";
-import { peerChannelOptions } from "../../node/peer/peer-service.js";
 import { PeerTransport } from "../../node/peer/peer-transport.js";
 import { RememberedStrings } from "../../node/peer/remembered-strings.js";
 import type { Accept, PeerMessage } from "../../replication/messages.js";
@@ -62,18 +60,19 @@ async function receive(): Promise<void> {
     if (!answering) clock.atTurnEnd(answer);
     answering = true;
   });
-  const server = new Server(peerChannelOptions(DEFAULT_PEER_LIMITS));
-  server.addService(transport.service.definition, transport.service.implementation);
-  const port = await new Promise<number>((resolve, reject) => {
-    server.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (error, bound) => {
-      if (error) reject(error);
-      else resolve(bound);
-    });
+  const server = createGrpcServer({
+    host: "127.0.0.1",
+    port: 0,
+    services: [],
+    bareMethods: transport.methods,
+    clock,
+    shutdownGraceMs: 0,
   });
+  const { port } = await server.start();
   transport.start();
   transport.setPeers(new Map([[SENDER, { address: "127.0.0.1:1" }]]));
   process.on("message", () => process.send!({ cpuMicroseconds: ownCpu() } satisfies Report));
-  process.once("disconnect", () => void transport.stop().then(() => server.forceShutdown()));
+  process.once("disconnect", () => void transport.stop().then(() => server.stop()));
   process.send!({ port } satisfies Report);
 }
 

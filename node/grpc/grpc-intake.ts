@@ -212,8 +212,8 @@ class WatchedStream {
   }
 }
 
-/** As gRPC names the other end of a connection. */
-function remoteOf(session: Http2Session | undefined): string {
+/** The other end of a connection, as "address:port". */
+export function remoteOf(session: Http2Session | undefined): string {
   const { remoteAddress, remotePort } = session?.socket ?? {};
   return `${remoteAddress}:${remotePort}`;
 }

@@ -12,6 +12,7 @@ import {
   type ServiceDefinition,
   type UntypedServiceImplementation,
 } from "@grpc/grpc-js";
+import type { Http2Server, ServerHttp2Stream } from "node:http2";
 import type { Clock } from "../../core/clock.js";
 import { MESSAGE_BYTES_MAX } from "../../proto/services.js";
 import { listenProblem } from "../listener.js";
@@ -26,13 +27,15 @@ export interface GrpcService {
   drain?(): void;
 }
 
+/** By path: methods that speak gRPC on the HTTP/2 stream themselves. The intake sees their calls; the gate does not. */
+export type BareMethods = ReadonlyMap<string, (stream: ServerHttp2Stream) => void>;
+
 export interface GrpcServerOptions {
   readonly host: string;
   /** 0 lets the operating system choose. */
   readonly port: number;
   readonly services: readonly GrpcService[];
-  /** Channel options that a service needs; they win over the defaults. */
-  readonly channelOptions?: ServerOptions | undefined;
+  readonly bareMethods?: BareMethods | undefined;
   /** What watches over messages and answers; absent: they are bounded in length only. */
   readonly intake?: GrpcIntake | undefined;
   /** Stands before every method; absent: no call needs a signature. */
@@ -57,8 +60,8 @@ const OPTIONS: ServerOptions = {
   "grpc.max_receive_message_length": MESSAGE_BYTES_MAX,
   "grpc.max_send_message_length": MESSAGE_BYTES_MAX,
   // Finds peers that vanished without a word: without it their streams would stay for hours.
-  "grpc.keepalive_time_ms": 20_000,
-  "grpc.keepalive_timeout_ms": 10_000,
+  "grpc.keepalive_time_ms": 10_000,
+  "grpc.keepalive_timeout_ms": 5_000,
   // A client needs one stream for all its requests; the bound is for those that make unary calls.
   "grpc.max_concurrent_streams": 1_000,
 };
@@ -68,7 +71,6 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   setLogVerbosity(logVerbosity.NONE);
   const server = new Server({
     ...OPTIONS,
-    ...options.channelOptions,
     interceptors: options.gate ? [options.gate] : [],
   });
   for (const { definition, implementation } of options.services) {
@@ -84,7 +86,8 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     start: async () => {
       const bound = await bind(server, options);
       // Still in the turn of the event loop in which the port was bound, so no connection has been accepted.
-      const { tls, intake } = options;
+      const { tls, intake, bareMethods } = options;
+      if (bareMethods !== undefined) for (const one of http2ServersOf(server)) serveBare(one, bareMethods);
       if (tls !== undefined)
         acceptors = http2ServersOf(server).map((one) => new TlsAcceptor(one, tls, "h2", intake?.strangers));
       intake?.start(server);
@@ -94,6 +97,18 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
     drain: () => void drain().catch(() => undefined),
     stop: drain,
   };
+}
+
+/** Takes the calls of `methods` away from the `stream` listeners that `server` has now. */
+export function serveBare(server: Http2Server, methods: BareMethods): void {
+  const listeners = server.listeners("stream");
+  server.removeAllListeners("stream");
+  server.on("stream", (stream, headers) => {
+    const method = methods.get(headers[":path"] ?? "");
+    // The library refuses other content types, which a web page could send.
+    if (method !== undefined && headers["content-type"]?.startsWith("application/grpc")) method(stream);
+    else for (const listener of listeners) listener.call(server, stream, headers);
+  });
 }
 
 function bind(server: Server, options: GrpcServerOptions): Promise<{ port: number }> {

@@ -11,7 +11,9 @@
 import type { IssuedCertificate } from "../../access/tls/node-certificates.js";
 import type { NodeId } from "../../core/ids.js";
 import type { PeerMessage } from "../../replication/messages.js";
+import { peerTlsOptions } from "../tls/peer-tls.js";
 import { backoffMs } from "./backoff.js";
+import { OpenedCall } from "./call/opened-call.js";
 import {
   compareStreams,
   judgeHello,
@@ -20,11 +22,10 @@ import {
   type GoodbyeReason,
   type Hello,
 } from "./hello.js";
-import { openStream } from "./open-stream.js";
 import type { PeerAddress, PeerContext } from "./peer-context.js";
 import { PROTOCOL_VERSION } from "./peer-limits.js";
-import type { StreamKind } from "./peer-service.js";
-import { newCounters, type PeerStream, type StreamOwner } from "./peer-stream.js";
+import { PEER_PATHS, type StreamKind } from "./peer-service.js";
+import { newCounters, PeerStream, type StreamOwner } from "./peer-stream.js";
 
 export interface LaneOwner {
   /** Where the peer is, as far as is known now. */
@@ -88,7 +89,12 @@ export class Lane implements StreamOwner {
     if (!this.opens || this.#released || this.#stream !== undefined || this.#cancelRetry !== undefined)
       return;
     this.#attempts++;
-    this.#stream = openStream(this.kind, this.#owner.peer, this.#context, this);
+    const { peer } = this.#owner;
+    const { certificates, clock, streamLimits } = this.#context;
+    const tls = certificates && peerTlsOptions(peer, certificates);
+    const call = new OpenedCall({ address: peer.address, path: PEER_PATHS[this.kind], tls }, clock);
+    this.#stream = new PeerStream(call, streamLimits[this.kind], this, this.#context);
+    this.#context.track(this.#stream);
     this.#stream.adopt(this, this.counters);
     this.#stream.sendHello(this.#hello(this.#attempts));
   }

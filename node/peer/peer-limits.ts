@@ -23,7 +23,7 @@ export interface PeerLimits {
   readonly messageBytesMax: number;
   /** Bytes that may wait for one stream. Past it the stream is closed and what waited is lost. */
   readonly queueBytesMax: number;
-  /** Bytes handed to gRPC and not yet written to the socket; what comes meanwhile gathers into larger frames. */
+  /** Bytes handed to HTTP/2 and not yet written to the socket; what comes meanwhile gathers into larger frames. */
   readonly inFlightBytesMax: number;
   /** How often each end pings. */
   readonly heartbeatMs: number;

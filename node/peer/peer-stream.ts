@@ -2,19 +2,19 @@
  * One gRPC stream to a peer, from either end: hellos, frames out and in, heartbeats, the end.
  *
  * A stream is `greeting` until both hellos were accepted, then `open`, then `closed` for ever. Frames leave at the end of
- * the turn in which something was sent. While gRPC has as much as may be in flight, what comes gathers in the outbox and
- * leaves in larger frames: a slow peer makes frames bigger, not more.
+ * the turn in which something was sent. While a frame is on its way to the socket, what comes gathers in the outbox:
+ * a slow peer makes frames bigger, not more.
  *
  * Established connections hang rather than close when the network is cut, so an end counts its own heartbeats since it
  * last heard anything and gives up after a few. It counts heartbeats, not time: a process that was paused fires one late
  * heartbeat, then reads what had waited, and does not blame its peers for its own sleep.
  */
-import type { ClientDuplexStream, ServerDuplexStream } from "@grpc/grpc-js";
 import type { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { PeerIdentity } from "../tls/peer-tls.js";
+import type { FrameCall } from "./call/frame-call.js";
 import { readFrame, type Frame } from "./frame-reader.js";
 import { FrameWriter } from "./frame-writer.js";
 import type { Goodbye, GoodbyeReason, Hello } from "./hello.js";
@@ -28,8 +28,8 @@ import { RememberedStrings } from "./remembered-strings.js";
  */
 const PING_EVERY = 4;
 const EMPTY_FRAME = Buffer.alloc(0);
-
-export type FrameCall = ClientDuplexStream<Buffer, Buffer> | ServerDuplexStream<Buffer, Buffer>;
+/** Room for a hello, a goodbye and heartbeats in a frame. */
+const FRAME_SIGNALS_BYTES = 65_536;
 
 /** Whoever answers for a stream. Called synchronously; may close the stream within any call. */
 export interface StreamOwner {
@@ -75,7 +75,7 @@ interface StreamContext {
 }
 
 export class PeerStream {
-  /** Resolves when gRPC has let go of the call. */
+  /** Resolves when the call is over. */
   readonly finished: Promise<void>;
 
   readonly #call: FrameCall;
@@ -90,8 +90,6 @@ export class PeerStream {
   #state: "greeting" | "open" | "closed" = "greeting";
   #peer: Hello | undefined;
   #flushScheduled = false;
-  #inFlightBytes = 0;
-  #blocked = false;
   #backlogged = false;
   #silentHeartbeats = 0;
   #heartbeats = 0;
@@ -112,19 +110,15 @@ export class PeerStream {
     this.#limits = limits;
     this.#owner = owner;
     this.#outbox = new Outbox(limits, queueMemory);
-    this.finished = new Promise((resolve) => {
-      call.once("close", () => resolve());
-      call.once("status", () => resolve());
+    this.finished = call.finished;
+    call.listen(limits.frameBytes + limits.messageBytesMax + FRAME_SIGNALS_BYTES, {
+      onFrame: (frame) => this.#receive(frame),
+      onWritten: () => {
+        if (this.#backlogged) this.#scheduleFlush();
+      },
+      onMalformed: (why) => this.close("protocolError", why),
+      onLost: (why) => this.#lost(why),
     });
-    call.on("data", (bytes: Buffer) => this.#receive(bytes));
-    call.on("drain", () => {
-      this.#blocked = false;
-      this.#flushBacklog();
-    });
-    call.on("end", () => this.#lost("the peer ended the stream"));
-    call.on("cancelled", () => this.#lost("the peer cancelled the stream"));
-    call.on("close", () => this.#lost("the stream was closed"));
-    call.on("error", (error: Error) => this.#lost(error.message));
   }
 
   get isOpen(): boolean {
@@ -137,7 +131,7 @@ export class PeerStream {
   }
 
   get queuedBytes(): number {
-    return this.#outbox.bytes + this.#inFlightBytes;
+    return this.#outbox.bytes + this.#call.inFlightBytes;
   }
 
   /** Messages that wait here; when the stream closes they are lost. */
@@ -165,13 +159,14 @@ export class PeerStream {
     if (this.#state === "closed") return;
     const frame = new FrameWriter();
     frame.hello(hello);
-    this.#write(frame.take());
+    this.#call.write(frame.take());
   }
 
   /** Both hellos are accepted; what was sent meanwhile may leave. */
   open(): void {
     if (this.#state !== "greeting") return;
     this.#state = "open";
+    this.#call.widenWindow();
     this.#scheduleFlush();
   }
 
@@ -208,7 +203,7 @@ export class PeerStream {
       return;
     } else if (this.#heartbeats++ % PING_EVERY > 0) {
       // What waits or is on its way is a sign of life too.
-      if (this.queuedBytes === 0) this.#write(EMPTY_FRAME);
+      if (this.queuedBytes === 0) this.#call.write(EMPTY_FRAME);
     } else {
       this.#pings++;
       this.#pingedAtMs = this.#clock.monotonicMs();
@@ -223,18 +218,18 @@ export class PeerStream {
     if (this.#state === "closed") return;
     const frame = new FrameWriter();
     frame.goodbye({ reason, detail });
-    this.#write(frame.take());
+    this.#call.write(frame.take());
     this.#call.end();
     this.#ended({ reason, detail }, "us");
   }
 
   /**
-   * Ends the stream without waiting for a peer that may not read. Only the opener can do so: an acceptor's last words
-   * wait, within the bound of what may be in flight, until the peer reads or gRPC's keepalive destroys the connection.
+   * Ends the stream without waiting for a peer that may not read. Only the opener does so: an acceptor's last words
+   * wait, within the bound of what may be in flight, until the peer reads or the call's time to end is over.
    */
   abandon(reason: GoodbyeReason, detail: string): void {
     if (this.#state === "closed") return;
-    if (!("cancel" in this.#call)) {
+    if (!this.#call.isOpener) {
       this.close(reason, detail);
       return;
     }
@@ -242,10 +237,9 @@ export class PeerStream {
     this.#ended({ reason, detail }, "us");
   }
 
-  /** Makes gRPC let go of a closed stream that does not end by itself. */
+  /** Cuts off a closed stream that does not end by itself. */
   cancel(): void {
-    if ("cancel" in this.#call) this.#call.cancel();
-    else this.#call.destroy();
+    this.#call.cancel();
   }
 
   #receive(bytes: Buffer): void {
@@ -308,41 +302,22 @@ export class PeerStream {
   #scheduleFlush(): void {
     if (this.#flushScheduled || this.#state !== "open") return;
     this.#flushScheduled = true;
-    this.#clock.atTurnEnd(() => {
-      this.#flushScheduled = false;
-      this.#flush();
-    });
+    this.#clock.atTurnEnd(this.#flush);
   }
 
-  #flush(): void {
+  readonly #flush = (): void => {
+    this.#flushScheduled = false;
     if (this.#state !== "open") return;
-    const counters = this.#counters;
-    this.#backlogged = false;
-    for (;;) {
-      if (this.#blocked || this.#inFlightBytes >= this.#limits.inFlightBytesMax) {
-        this.#backlogged = true;
-        return;
+    if (this.#call.inFlightBytes === 0) {
+      while (this.#outbox.bytes > 0 && this.#call.inFlightBytes < this.#limits.inFlightBytesMax) {
+        const frame = this.#outbox.take()!;
+        this.#counters.framesSent++;
+        this.#counters.bytesSent += frame.length;
+        this.#call.write(frame);
       }
-      const frame = this.#outbox.take();
-      if (frame === undefined) return;
-      counters.framesSent++;
-      counters.bytesSent += frame.length;
-      this.#write(frame);
     }
-  }
-
-  /** Goes on with what found no room; anything else waits for the end of its turn. */
-  #flushBacklog(): void {
-    if (this.#backlogged) this.#flush();
-  }
-
-  #write(frame: Buffer): void {
-    this.#inFlightBytes += frame.length;
-    this.#blocked = !this.#call.write(frame, () => {
-      this.#inFlightBytes -= frame.length;
-      this.#flushBacklog();
-    });
-  }
+    this.#backlogged = this.#outbox.bytes > 0;
+  };
 
   #lost(why: string): void {
     if (this.#state === "closed") return;

@@ -5,7 +5,7 @@
  * Nothing here waits for anybody: a message is encoded into its peer's next frame, or dropped and counted when there is
  * no link or its queue is full. Replication repeats what matters.
  */
-import type { ServerDuplexStream } from "@grpc/grpc-js";
+import type { ServerHttp2Stream } from "node:http2";
 import type { Logger } from "pino";
 import type { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
@@ -15,12 +15,15 @@ import type { Random } from "../../core/random.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import type { Transport, TransportListener } from "../../replication/transport.js";
 import type { StoreStart } from "../../storage/directory/store-edition.js";
+import { remoteOf } from "../grpc/grpc-intake.js";
+import type { BareMethods } from "../grpc/grpc-server.js";
 import { MemoryShare } from "../memory/memory-share.js";
+import { AcceptedCall } from "./call/accepted-call.js";
 import { judgeHello, type Goodbye, type Hello } from "./hello.js";
 import type { PeerAddress, PeerContext, PeerSelf } from "./peer-context.js";
 import { PeerLink, type LinkStatistics } from "./peer-link.js";
 import { bulkLimits, DEFAULT_PEER_LIMITS, type PeerLimits } from "./peer-limits.js";
-import { PEER_SERVICE, type StreamKind } from "./peer-service.js";
+import { PEER_PATHS, type StreamKind } from "./peer-service.js";
 import { PeerStream, type StreamOwner } from "./peer-stream.js";
 
 export interface PeerTransportOptions {
@@ -45,14 +48,11 @@ export interface PeerTransportOptions {
 const STRANGERS_MAX = 256;
 
 export class PeerTransport implements Transport {
-  /** To be added to a gRPC server that was made with `peerChannelOptions`. */
-  readonly service = {
-    definition: PEER_SERVICE,
-    implementation: {
-      exchange: (call: ServerDuplexStream<Buffer, Buffer>): void => this.#meet("exchange", call),
-      bulk: (call: ServerDuplexStream<Buffer, Buffer>): void => this.#meet("bulk", call),
-    },
-  };
+  /** For the node's gRPC server. */
+  readonly methods: BareMethods = new Map([
+    [PEER_PATHS.exchange, (stream) => this.#meet("exchange", stream)],
+    [PEER_PATHS.bulk, (stream) => this.#meet("bulk", stream)],
+  ]);
 
   readonly #context: PeerContext;
   readonly #listener: TransportListener;
@@ -166,7 +166,7 @@ export class PeerTransport implements Transport {
 
   /**
    * Says goodbye to all peers and resolves when every stream has ended, which is at most `stopTimeoutMs` later. The
-   * server that the service was added to is stopped afterwards, by its owner.
+   * server that serves `methods` is stopped afterwards, by its owner.
    */
   async stop(): Promise<void> {
     this.#stopped = true;
@@ -197,7 +197,7 @@ export class PeerTransport implements Transport {
   }
 
   /** A stream that somebody opened: its first frame must say who. */
-  #meet(kind: StreamKind, call: ServerDuplexStream<Buffer, Buffer>): void {
+  #meet(kind: StreamKind, http2Stream: ServerHttp2Stream): void {
     const door: StreamOwner = {
       onHello: (stream, hello) => this.#admit(kind, stream, hello),
       onMessage: () => undefined,
@@ -208,9 +208,10 @@ export class PeerTransport implements Transport {
         this.#reportRefusal(kind, stream.peer?.nodeId, goodbye, by);
       },
     };
+    const call = new AcceptedCall(http2Stream, this.#context.clock);
     const stream = new PeerStream(call, this.#context.streamLimits[kind], door, this.#context);
     this.#track(stream);
-    const remote = call.getPeer();
+    const remote = remoteOf(http2Stream.session);
     this.#accepted.set(remote, stream);
     void stream.finished.then(() => {
       if (this.#accepted.get(remote) === stream) this.#accepted.delete(remote);

@@ -51,12 +51,6 @@ const RULES: ReadonlyMap<string, Rule> = new Map([
   [clusterService.CommitUnsafeRecovery.path, { ...RECOVER, isChange: true }],
 ]);
 
-/** Nodes identify themselves by their certificates (C2). */
-const PEER_STREAMS: ReadonlySet<string> = new Set([
-  "/covey.peer.v1.Peer/Exchange",
-  "/covey.peer.v1.Peer/Bulk",
-]);
-
 const SERVICES = [SIGNING_SERVICE];
 const NO_BODY = new Uint8Array(0);
 /** How often an idle stream's credentials are looked up. */
@@ -88,15 +82,15 @@ export interface GrpcGateOptions {
 /** Must be the server's first interceptor. */
 export function gateInterceptor(options: GrpcGateOptions): ServerInterceptor {
   return ({ path, responseStream }, call) =>
-    // The library needs no more than the interface, and peers' frames are spared a layer.
+    // The library needs no more than the interface.
     isPeers(path, call)
       ? (call as ServerInterceptingCall)
       : new GatedCall(path, call, options).intercept(responseStream);
 }
 
-/** A stream's handler checks the certificate at once. That of a unary call would first let a stranger send a whole message. */
+/** Nodes identify themselves by their certificates (C2). The handler would first let a stranger send a whole message. */
 function isPeers(path: string, call: ServerInterceptingCallInterface): boolean {
-  if (path !== storesService.Compare.path) return PEER_STREAMS.has(path);
+  if (path !== storesService.Compare.path) return false;
   const { encrypted } = connectionOf(streamOf(call).session?.socket ?? {});
   return encrypted !== true || call.getAuthContext().sslPeerCertificate !== undefined;
 }

@@ -1,13 +1,20 @@
 /** Mutual TLS between nodes: each end must hold a certificate for the node and store that it claims to be (C2). */
 import { Client, credentials, type ChannelOptions } from "@grpc/grpc-js";
 import { X509Certificate } from "node:crypto";
-import { createSecureContext, type PeerCertificate } from "node:tls";
+import { createSecureContext, type PeerCertificate, type SecureContext } from "node:tls";
 import { ANY_NODE_NAME } from "../../access/tls/authority.js";
 import type { ExpectedNode, NodeCertificates } from "../../access/tls/node-certificates.js";
 
 /** A gRPC call, at either end. */
 interface Call {
   getAuthContext(): { readonly sslPeerCertificate?: PeerCertificate | undefined } | null;
+}
+
+interface PeerTlsOptions {
+  readonly secureContext: SecureContext;
+  readonly servername: string;
+  readonly rejectUnauthorized: true;
+  readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined;
 }
 
 /** A channel that sends nothing unless that node answers, whatever its host name. Without `certificates`: plaintext. */
@@ -17,15 +24,22 @@ export function dialPeer(
   options: ChannelOptions,
 ): Client {
   if (certificates === undefined) return new Client(peer.address, credentials.createInsecure(), options);
-  const { pem } = certificates.current;
-  const context = createSecureContext({ ...pem, minVersion: "TLSv1.3" });
-  const mutual = credentials.createFromSecureContext(context, {
+  const { secureContext, checkServerIdentity, servername } = peerTlsOptions(peer, certificates);
+  const mutual = credentials.createFromSecureContext(secureContext, { checkServerIdentity });
+  return new Client(peer.address, mutual, { ...options, "grpc.ssl_target_name_override": servername });
+}
+
+/** For a connection that fails unless that node answers, whatever its host name. */
+export function peerTlsOptions(peer: ExpectedNode, certificates: NodeCertificates): PeerTlsOptions {
+  return {
+    secureContext: createSecureContext({ ...certificates.current.pem, minVersion: "TLSv1.3" }),
+    servername: ANY_NODE_NAME,
+    rejectUnauthorized: true,
     checkServerIdentity: (_host, { raw }) => {
       const problem = certificates.problemWith(new X509Certificate(raw), peer);
       return problem === undefined ? undefined : new Error(problem);
     },
-  });
-  return new Client(peer.address, mutual, { ...options, "grpc.ssl_target_name_override": ANY_NODE_NAME });
+  };
 }
 
 /** What identifies the other end of a call: the certificate of the handshake, or a later one for the same key (C5). */

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { readFrame } from "../../../node/peer/frame-reader.js";
 import { FrameWriter } from "../../../node/peer/frame-writer.js";
 import type { Goodbye } from "../../../node/peer/hello.js";
-import { PEER_SERVICE } from "../../../node/peer/peer-service.js";
+import { PEER_SERVICE } from "./grpc-peer-service.js";
 import { RememberedStrings } from "../../../node/peer/remembered-strings.js";
 import type { PeerMessage } from "../../../replication/messages.js";
 import { PeerGroup } from "./peer-group.js";

@@ -6,9 +6,9 @@ import { SeededRandom } from "../../../core/random.js";
 import { SystemClock } from "../../../core/system.js";
 import type { NodeId } from "../../../core/ids.js";
 import { http2ServersOf, type GrpcIntake } from "../../../node/grpc/grpc-intake.js";
-import { DEFAULT_PEER_LIMITS, type PeerLimits } from "../../../node/peer/peer-limits.js";
+import { serveBare } from "../../../node/grpc/grpc-server.js";
+import type { PeerLimits } from "../../../node/peer/peer-limits.js";
 import type { LinkStatistics } from "../../../node/peer/peer-link.js";
-import { peerChannelOptions } from "../../../node/peer/peer-service.js";
 import { PeerTransport } from "../../../node/peer/peer-transport.js";
 import type { ControlMessage, PeerMessage } from "../../../replication/messages.js";
 import type { NodeCertificates } from "../../../access/tls/node-certificates.js";
@@ -102,14 +102,14 @@ export class PeerNode {
 
   /** Binds a server, to a new port. */
   async listen(): Promise<void> {
-    this.#server = new Server(peerChannelOptions(DEFAULT_PEER_LIMITS));
-    this.#server.addService(this.transport.service.definition, this.transport.service.implementation);
+    this.#server = new Server();
     const port = await new Promise<number>((resolve, reject) => {
       this.#server.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (error, bound) => {
         if (error) reject(error);
         else resolve(bound);
       });
     });
+    serveBare(http2ServersOf(this.#server)[0]!, this.transport.methods);
     if (this.#tls !== undefined) new TlsAcceptor(http2ServersOf(this.#server)[0]!, this.#tls, "h2");
     this.#intake?.start(this.#server);
     this.address = `127.0.0.1:${port}`;

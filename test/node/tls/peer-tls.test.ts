@@ -9,7 +9,7 @@ import { channelCredentialsOf } from "../../../client/tls.js";
 import { SystemClock } from "../../../core/system.js";
 import { createGrpcServer } from "../../../node/grpc/grpc-server.js";
 import { readFrame } from "../../../node/peer/frame-reader.js";
-import { PEER_SERVICE } from "../../../node/peer/peer-service.js";
+import { PEER_SERVICE } from "../peer/grpc-peer-service.js";
 import { RememberedStrings } from "../../../node/peer/remembered-strings.js";
 import { createStoresService, StoreQuestions } from "../../../node/peer/store-questions.js";
 import { OperatorCertificate } from "../../../node/tls/operator-certificate.js";

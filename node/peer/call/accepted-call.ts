@@ -1,0 +1,41 @@
+/** The server's end of a call that another node opened. */
+import { status } from "@grpc/grpc-js";
+import type { ServerHttp2Stream } from "node:http2";
+import type { Clock } from "../../../core/clock.js";
+import { CONTENT_TYPE, FrameCall } from "./frame-call.js";
+
+export class AcceptedCall extends FrameCall {
+  readonly isOpener = false;
+  readonly #stream: ServerHttp2Stream;
+
+  constructor(stream: ServerHttp2Stream, clock: Clock) {
+    super(stream, clock);
+    this.#stream = stream;
+    stream.once("wantTrailers", () => {
+      stream.sendTrailers({ "grpc-status": status.OK });
+      // Trailers leave at the end of the turn. A caller that keeps its side open would then still hold a place.
+      clock.atTurnEnd(() => stream.close());
+    });
+  }
+
+  override write(frame: Buffer): void {
+    this.#respond();
+    super.write(frame);
+  }
+
+  override end(): void {
+    this.#respond();
+    super.end();
+  }
+
+  cancel(): void {
+    this.#stream.destroy();
+  }
+
+  /** As late as possible: until then the intake can refuse the call with a status of its own. */
+  #respond(): void {
+    const stream = this.#stream;
+    if (stream.headersSent || stream.closed || stream.destroyed) return;
+    stream.respond({ ":status": 200, "content-type": CONTENT_TYPE }, { waitForTrailers: true });
+  }
+}
