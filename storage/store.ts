@@ -2,8 +2,8 @@
  * What a node keeps on disk: byte strings in ordered column families, written in atomic batches.
  *
  * Two implementations pass one contract suite: `RocksStore` (real) and `MemoryStore` (tests and the simulator).
- * Keys order by unsigned bytes and are not empty. Every byte array handed over belongs to the store until the promise
- * settles; every one it hands out belongs to the caller.
+ * Keys order by unsigned bytes and are not empty. What is handed to `write` must never change afterwards: the store may
+ * keep it. Every byte array that it hands out belongs to the caller.
  */
 
 /** One column family: `0 … partitionCount - 1` for partitions, then the two below. */
@@ -73,8 +73,8 @@ export interface Store extends Reader {
   /**
    * Applies `mutations` in order, atomically across column families.
    *
-   * Writes of one turn, and those that arrive while a batch is being written, join into one batch (group commit);
-   * they are applied in the order of the calls. The promise resolves when the batch is visible to reads and, as `sync`
+   * Writes that are called together, and those that arrive during a sync, share one sync (group commit);
+   * they are applied in the order of the calls. The promise resolves when the write is visible to reads and, as `sync`
    * asks, after it and every earlier write are on stable storage. It rejects only when the store has failed or was
    * closed before the call. After a failure every further call rejects with the same cause and `onFailure` has been
    * called once: a failed sync is never retried (R15).

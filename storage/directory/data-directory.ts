@@ -28,9 +28,12 @@ import { unlessMissing } from "./missing-file.js";
 import type { StoreKeeper } from "./store-keeper.js";
 import type { Durability } from "../store.js";
 
-export const DATA_FORMAT = 4;
-/** The same without sealed tables. It becomes the current format when opened: older builds would misread what follows. */
-const UNSEALED_FORMAT = 3;
+export const DATA_FORMAT = 5;
+/**
+ * Format 4 has no journal, and format 3 no sealed tables either. They become the current format when opened: older builds
+ * would misread what follows.
+ */
+const READABLE_FORMATS = [3, 4, DATA_FORMAT];
 
 /** Kept when a retired directory is emptied: the rest of the cluster may have no other copy (K4, K5). */
 export const SECRET_FILE_NAME = "cluster-secret";
@@ -42,7 +45,7 @@ const BYTES_MAX = 64 * 1024;
 const NOT_FOREIGN = new Set([LOCK_NAME, `${FILE_NAME}.new`, "lost+found", SECRET_FILE_NAME]);
 
 const identitySchema = z.object({
-  format: z.literal([UNSEALED_FORMAT, DATA_FORMAT]),
+  format: z.literal(READABLE_FORMATS),
   nodeId: z.string().min(1),
   /** The secret key that the node id is made of; a copy of the directory has it too. Absent: the id is made of none. */
   key: z.string().optional(),
@@ -317,7 +320,7 @@ async function readIdentity(path: string): Promise<Identity | undefined> {
   if (bytes === undefined) return undefined;
   try {
     const { format } = parseDocument(z.object({ format: z.int() }), bytes, BYTES_MAX);
-    if (format !== DATA_FORMAT && format !== UNSEALED_FORMAT) throw new UnknownFormatError(path, format);
+    if (!READABLE_FORMATS.includes(format)) throw new UnknownFormatError(path, format);
     const identity = parseDocument(identitySchema, bytes, BYTES_MAX);
     if (identity.key !== undefined && !isKeyOf(identity.nodeId, identity.key))
       throw new FormatError("key", "does not match the node id");

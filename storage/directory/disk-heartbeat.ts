@@ -23,12 +23,12 @@ export interface DiskHeartbeatOptions {
   readonly clock: Clock;
   /** Called once, when the disk answers with a failure: it is not to be trusted any more (R15). */
   readonly onFailure: (cause: unknown) => void;
-  readonly fileSync?: FileSync;
+  readonly fileSync?: Pick<FileSync, "fdatasync">;
 }
 
 export class DiskHeartbeat {
   readonly #options: DiskHeartbeatOptions;
-  readonly #sync: FileSync;
+  readonly #sync: Pick<FileSync, "fdatasync">;
   readonly #file: FileHandle;
   #cancel: () => void;
   /** Since when the disk owes an answer; undefined when it owes none. */

@@ -14,16 +14,29 @@ export interface FileSync {
   fdatasync(descriptor: number): Promise<void>;
   /** The same for all of a file's metadata; for a directory: the names in it. */
   fsync(descriptor: number): Promise<void>;
+  /** Writes to a file that was opened with `DURABLE_WRITES`, and waits until the bytes are on stable storage. */
+  writeDurably(descriptor: number, bytes: Uint8Array, position: number): Promise<void>;
 }
+
+/** A flag for `open`. Only on Linux is O_DSYNC known to be as good as fdatasync; on macOS it leaves the drive's cache alone. */
+export const DURABLE_WRITES = process.platform === "linux" ? fs.constants.O_DSYNC : 0;
 
 /** The operating system's own. */
 export const systemFileSync: FileSync = {
   fdatasync: promisify(fs.fdatasync),
   fsync: promisify(fs.fsync),
+  writeDurably: (descriptor, bytes, position) =>
+    new Promise((resolve, reject) => {
+      fs.write(descriptor, bytes, 0, bytes.length, position, (error, written) => {
+        if (error !== null) reject(error);
+        else if (written < bytes.length) reject(new Error(`wrote only ${written} of ${bytes.length} bytes`));
+        else resolve(DURABLE_WRITES === 0 ? systemFileSync.fdatasync(descriptor) : undefined);
+      });
+    }),
 };
 
 /** Makes the names in a directory durable. */
-export async function syncDirectory(path: string, sync: FileSync): Promise<void> {
+export async function syncDirectory(path: string, sync: Pick<FileSync, "fsync">): Promise<void> {
   const directory = await open(path, "r");
   try {
     await sync.fsync(directory.fd);
@@ -33,7 +46,7 @@ export async function syncDirectory(path: string, sync: FileSync): Promise<void>
 }
 
 /** Replaces or makes the file: after a crash it holds either its old content or all of the new. Durable when it resolves. */
-export async function replaceFile(path: string, content: string, sync: FileSync): Promise<void> {
+export async function replaceFile(path: string, content: string | Uint8Array, sync: FileSync): Promise<void> {
   const temporary = `${path}.new`;
   const file = await open(temporary, "w", 0o600);
   try {

@@ -21,6 +21,7 @@ import {
   StoreForeignError,
 } from "../errors.js";
 import { syncDirectory, systemFileSync, type FileSync } from "../directory/file-sync.js";
+import { JournalFile } from "../journal/journal-file.js";
 import { removeOldInfoLogs } from "./info-log.js";
 import { RocksStore } from "./rocks-store.js";
 import type { Durability } from "../store.js";
@@ -28,7 +29,7 @@ import { SyncWatermark } from "./sync-watermark.js";
 import { WalSync } from "./wal-sync.js";
 
 export interface RocksStoreOptions {
-  /** The store's own directory; made when it is not there. It keeps the database, the ballast and the watermark. */
+  /** The store's own directory; made when it is not there. It keeps the database, the journal, the ballast and the watermark. */
   readonly directory: string;
   /** Q. The same at every open of one directory. */
   readonly partitionCount: number;
@@ -55,7 +56,7 @@ export interface RocksStoreOptions {
    * indexes and filters again. Each busy partition has a few, and about one for each 64 MiB of data.
    */
   readonly openFilesMax?: number | undefined;
-  /** Called after each sync of the write-ahead log, with its duration in milliseconds. */
+  /** Called after each sync of the journal or the write-ahead log, with its duration in milliseconds. */
   readonly onSync?: (durationMs: number) => void;
   /** How bytes reach stable storage. Default: the operating system's calls. */
   readonly fileSync?: FileSync;
@@ -123,6 +124,7 @@ export async function openRocksStore(options: RocksStoreOptions): Promise<RocksS
       families: [...families, db.defaultColumnFamily],
       database,
       wal,
+      journalFile: new JournalFile(directory, fileSync),
       watermark: await SyncWatermark.open(directory, fileSync),
       clock,
       durability: options.durability ?? "fsync",

@@ -1,21 +1,26 @@
 /**
  * The store on disk: one RocksDB database, one column family for each partition and two for the node.
  *
- * This file only joins the parts: `GroupCommit` decides what is written and synced together, `NativeWriter` puts
- * operations of all families into one native batch, `RocksView` reads, `WalSync` brings the log to stable storage,
- * `WalBound` keeps it short, and `SyncWatermark` notices when some of it was lost.
+ * This file only joins the parts: `GroupCommit` makes writes durable in the journal and hands them to RocksDB later,
+ * `NativeWriter` puts operations of all families into one native batch, `RocksView` reads, `WalSync` brings RocksDB's
+ * log to stable storage, `WalBound` keeps it short, and `SyncWatermark` notices when some of it was lost.
  *
  * Beside the partitions' families there is RocksDB's `default`, which cannot be left out; it holds the store's own
- * record, the number of the newest group of writes.
+ * record (`store-position.ts`).
  */
+import { randomBytes } from "node:crypto";
 import type RocksDB from "rocksdb-native";
 import type { Clock } from "../../core/clock.js";
 import { compareBytes } from "../../core/bytes.js";
-import { GroupCommit } from "./group-commit.js";
+import { GroupCommit } from "../journal/group-commit.js";
+import { Journal } from "../journal/journal.js";
+import type { JournalFile } from "../journal/journal-file.js";
+import { SALT_BYTES } from "../journal/journal-record.js";
 import { backgroundErrorIn, trimInfoLog } from "./info-log.js";
 import { NativeWriter } from "./native-batches.js";
 import { RocksView } from "./rocks-view.js";
 import { readStoreFigures, type StoreFigures } from "./store-figures.js";
+import { positionRecord, recover, type Recovery, type StorePosition } from "./store-position.js";
 import type { SyncWatermark } from "./sync-watermark.js";
 import {
   mutationBytes,
@@ -32,17 +37,11 @@ import { Upkeep } from "./upkeep.js";
 import { WalBound } from "./wal-bound.js";
 import type { WalSync } from "./wal-sync.js";
 
-/** Unsynced log that starts a sync though no write waits for one: 600 MB of it made the next syncs crawl. */
-const UNSYNCED_BYTES_MAX = 8 * 1024 * 1024;
-
 /** The part of the log's bound that may be written before the bound is looked at again. */
 const UPKEEP_PARTS = 8;
 
 /** While nothing is written, only one upkeep in so many looks at the disk: RocksDB may still be compacting, and fail. */
 const IDLE_UPKEEPS = 10;
-
-/** In the `default` family: the number of the newest group, a big-endian 64-bit integer. */
-const GROUP_KEY = Buffer.from("group");
 
 export interface RocksStoreParts {
   readonly db: RocksDB;
@@ -52,11 +51,12 @@ export interface RocksStoreParts {
   readonly database: string;
   /** Started. */
   readonly wal: WalSync;
+  readonly journalFile: JournalFile;
   readonly watermark: SyncWatermark;
   readonly clock: Clock;
   readonly durability: Durability;
   readonly walBytesMax: number;
-  /** Called after each sync of the log, with its duration. */
+  /** Called after each sync of the journal or the log, with its duration. */
   readonly onSync: (durationMs: number) => void;
   /** Called once when the store has failed. */
   readonly onFailure: (cause: unknown) => void;
@@ -81,22 +81,22 @@ export class RocksStore implements Store {
   readonly #upkeep: Upkeep;
   /** The family after all of `Store`'s. */
   readonly #ownFamily: Family;
-  readonly #groupBytes = Buffer.alloc(8);
+  /** Of this run's journal records. */
+  readonly #salt = randomBytes(SALT_BYTES);
   #writeCount = 0;
-  #appliedGroup: number;
-  #syncedGroup = 0;
-  #unsyncedBytes = 0;
+  /** Sequence numbers: the newest write that RocksDB has, and the newest that it has synced. */
+  #applied = 0;
+  #synced = 0;
   #bytesSinceUpkeep = 0;
-  /** The newest group, and the newest one that was synced, at the last upkeep; and how often nothing has changed since. */
-  #upkeptGroups: readonly [applied: number, synced: number] = [-1, -1];
+  /** The newest write, and the newest one that was synced, at the last upkeep; and how often nothing has changed since. */
+  #upkept: readonly [written: number, synced: number] = [-1, -1];
   #idleUpkeeps = 0;
   /** Figures that are being read. */
   readonly #readings = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
 
-  private constructor(parts: RocksStoreParts, view: RocksView, recoveredGroup: number) {
-    const { db, families, clock } = parts;
-    const atTurnEnd = clock.atTurnEnd.bind(clock);
+  private constructor(parts: RocksStoreParts, view: RocksView, recovery: Recovery) {
+    const { db, families, clock, journalFile, watermark } = parts;
     this.#parts = parts;
     this.partitionCount = families.length - 3;
     this.nodeFamily = this.partitionCount;
@@ -104,10 +104,24 @@ export class RocksStore implements Store {
     this.#ownFamily = this.partitionCount + 2;
     this.#writer = new NativeWriter(db.session(), families);
     this.#view = view;
-    this.#commit = new GroupCommit(
-      { apply: (writes) => this.#apply(writes), sync: () => this.#sync() },
-      { atTurnEnd, onFailure: parts.onFailure },
-    );
+    const { bytes, memory } = journalFile;
+    const write = (blocks: Buffer, position: number) =>
+      this.#timed(() => journalFile.write(blocks, position));
+    this.#commit = new GroupCommit({
+      target: {
+        reader: view,
+        apply: async (mutations, sequence) => {
+          // Not before the first write: until then, the next open must still find that the journal is missing.
+          if (!journalFile.isOpen) await journalFile.open();
+          await this.#apply(mutations, { sequence, salt: this.#salt });
+        },
+        sync: () => this.#sync(),
+      },
+      journal: new Journal({ bytes, memory, write }, this.#salt),
+      // Never below what is recorded: the numbers after a loss must not count as synced before they are.
+      sequence: Math.max(recovery.position.sequence, watermark.recorded),
+      onFailure: parts.onFailure,
+    });
     this.#walBound = new WalBound({
       directory: parts.database,
       familyCount: families.length,
@@ -119,9 +133,7 @@ export class RocksStore implements Store {
       work: () => this.#maintain(),
       onFailure: (cause) => this.#commit.fail(cause),
     });
-    // Never below what is recorded: the numbers after a loss must not count as synced before they are.
-    this.#appliedGroup = Math.max(recoveredGroup, parts.watermark.recorded);
-    this.recoveredBelowSync = recoveredGroup < parts.watermark.recorded;
+    this.recoveredBelowSync = recovery.hasGap || recovery.position.sequence < watermark.recorded;
   }
 
   /** The store of a database that has just been opened. */
@@ -130,14 +142,19 @@ export class RocksStore implements Store {
       frozen: false,
       atTurnEnd: parts.clock.atTurnEnd.bind(parts.clock),
     });
-    let group: Uint8Array | undefined;
+    let store: RocksStore | undefined;
     try {
-      group = await view.get(parts.families.length - 1, GROUP_KEY);
+      const recovery = await recover(view, parts.families.length - 1, parts.journalFile);
+      store = new RocksStore(parts, view, recovery);
+      if (recovery.mutations.length > 0) {
+        await store.#apply(recovery.mutations, recovery.position);
+        await store.#sync();
+      }
     } catch (error) {
+      if (store !== undefined) store.#writer.close();
       await view.close();
       throw error;
     }
-    const store = new RocksStore(parts, view, group === undefined ? 0 : readGroup(group));
     store.#upkeep.start();
     return store;
   }
@@ -148,36 +165,43 @@ export class RocksStore implements Store {
 
   get(family: Family, key: Uint8Array): Promise<Uint8Array | undefined> {
     const refusal = this.#commit.refusal;
-    return refusal === undefined ? this.#view.get(family, key) : Promise.reject(refusal);
+    return refusal === undefined ? this.#commit.behind.get(family, key) : Promise.reject(refusal);
   }
 
   getMany(family: Family, keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
     const refusal = this.#commit.refusal;
-    return refusal === undefined ? this.#view.getMany(family, keys) : Promise.reject(refusal);
+    return refusal === undefined ? this.#commit.behind.getMany(family, keys) : Promise.reject(refusal);
   }
 
   scan(family: Family, range: Range): Promise<Row[]> {
     const refusal = this.#commit.refusal;
-    return refusal === undefined ? this.#view.scan(family, range) : Promise.reject(refusal);
+    return refusal === undefined ? this.#commit.behind.scan(family, range) : Promise.reject(refusal);
   }
 
   write(mutations: readonly Mutation[], { sync }: { readonly sync: Sync }): Promise<void> {
     this.#writeCount++;
     const durable = sync === "always" || (sync === "group" && this.#parts.durability === "fsync");
-    return this.#commit.write(mutations, { durable });
+    return this.#commit.write(mutations, durable ? "durable" : sync === "group" ? "applied" : "visible");
   }
 
   snapshot(): Snapshot {
     const refusal = this.#commit.refusal;
     if (refusal !== undefined) throw refusal;
     const { db, families, clock } = this.#parts;
-    const view = new RocksView(db, families, { frozen: true, atTurnEnd: clock.atTurnEnd.bind(clock) });
-    this.#snapshots.add(view);
+    const taken = this.#commit.behind.atThisPoint(() => {
+      const view = new RocksView(db, families, { frozen: true, atTurnEnd: clock.atTurnEnd.bind(clock) });
+      this.#snapshots.add(view);
+      return view;
+    });
+    // If the store fails first, reads say so, and there is nothing to close.
+    const toClose = taken.catch(() => undefined);
     return {
-      get: (family, key) => view.get(family, key),
-      getMany: (family, keys) => view.getMany(family, keys),
-      scan: (family, range) => view.scan(family, range),
+      get: async (family, key) => (await taken).get(family, key),
+      getMany: async (family, keys) => (await taken).getMany(family, keys),
+      scan: async (family, range) => (await taken).scan(family, range),
       close: async () => {
+        const view = await toClose;
+        if (view === undefined) return;
         this.#snapshots.delete(view);
         await view.close();
       },
@@ -191,6 +215,7 @@ export class RocksStore implements Store {
     const refusal = this.#commit.refusal;
     if (refusal !== undefined) throw refusal;
     if (compareBytes(gte, lt) >= 0) return 0;
+    await this.#commit.behind.flush();
     return this.#withSession(family, async (session) =>
       Number(await session.approximateSize(gte, lt, { includeMemtables: true })),
     );
@@ -214,56 +239,53 @@ export class RocksStore implements Store {
     await this.#upkeep.stop();
     await Promise.allSettled(this.#readings);
     await Promise.all([this.#view, ...this.#snapshots].map((view) => view.close()));
+    const { db, wal, journalFile, watermark } = this.#parts;
+    if (!this.#commit.failed && journalFile.isOpen) {
+      const position = { sequence: this.#applied, salt: undefined };
+      await this.#apply([], position).catch((cause: unknown) => this.#commit.fail(cause));
+    }
     this.#writer.close();
-    const { db, wal, watermark } = this.#parts;
-    if (!this.#commit.failed) await watermark.record(this.#syncedGroup);
+    if (!this.#commit.failed) await watermark.record(this.#synced);
+    await journalFile.close();
     await wal.close();
     await db.close();
   }
 
-  async #apply(writes: readonly (readonly Mutation[])[]): Promise<void> {
+  async #apply(mutations: readonly Mutation[], position: StorePosition): Promise<void> {
     const walNumber = this.#parts.wal.currentNumber;
-    const group = this.#appliedGroup + 1;
-    let bytes = 0;
-    for (const mutations of writes) {
-      bytes += mutationBytes(mutations);
-      for (const mutation of mutations) this.#writer.add(mutation);
-    }
-    this.#groupBytes.writeBigUInt64BE(BigInt(group));
-    this.#writer.add({ family: this.#ownFamily, key: GROUP_KEY, value: this.#groupBytes });
+    for (const mutation of mutations) this.#writer.add(mutation);
+    this.#writer.add(positionRecord(this.#ownFamily, position));
     await this.#writer.apply();
-    this.#appliedGroup = group;
+    this.#applied = position.sequence;
     // Only now: a flush that ran before the batch was applied has not flushed it.
-    for (const mutations of writes) {
-      for (const { family } of mutations) this.#walBound.written(family, walNumber);
-    }
+    for (const { family } of mutations) this.#walBound.written(family, walNumber);
     this.#walBound.written(this.#ownFamily, walNumber);
-    this.#unsyncedBytes += bytes;
-    this.#bytesSinceUpkeep += bytes;
-    if (this.#unsyncedBytes > UNSYNCED_BYTES_MAX) this.#commit.syncSoon();
+    this.#bytesSinceUpkeep += mutationBytes(mutations);
     if (this.#bytesSinceUpkeep > this.#parts.walBytesMax / UPKEEP_PARTS) this.#upkeep.runSoon();
   }
 
   async #sync(): Promise<void> {
-    const group = this.#appliedGroup;
-    const bytes = this.#unsyncedBytes;
-    const { wal, clock, onSync } = this.#parts;
+    const applied = this.#applied;
+    await this.#timed(() => this.#parts.wal.sync());
+    this.#synced = applied;
+  }
+
+  async #timed(sync: () => Promise<void>): Promise<void> {
+    const { clock, onSync } = this.#parts;
     const startMs = clock.monotonicMs();
-    await wal.sync();
+    await sync();
     onSync(clock.monotonicMs() - startMs);
-    this.#syncedGroup = group;
-    this.#unsyncedBytes -= bytes;
   }
 
   async #maintain(): Promise<void> {
-    const [applied, synced] = this.#upkeptGroups;
-    const isIdle = applied === this.#appliedGroup && synced === this.#syncedGroup;
+    const [written, synced] = this.#upkept;
+    const isIdle = written === this.#commit.sequence && synced === this.#synced;
     this.#idleUpkeeps = isIdle ? (this.#idleUpkeeps + 1) % IDLE_UPKEEPS : 0;
     if (this.#idleUpkeeps > 0) return;
-    this.#upkeptGroups = [this.#appliedGroup, this.#syncedGroup];
+    this.#upkept = [this.#commit.sequence, this.#synced];
     this.#bytesSinceUpkeep = 0;
-    if (this.#unsyncedBytes > 0) this.#commit.syncSoon();
-    await this.#parts.watermark.record(this.#syncedGroup);
+    this.#commit.checkpointSoon();
+    await this.#parts.watermark.record(this.#synced);
     await this.#walBound.enforce();
     await trimInfoLog(this.#parts.database);
     const errors = await this.#parts.db.getProperty("rocksdb.background-errors");
@@ -286,8 +308,4 @@ export class RocksStore implements Store {
       await session.close();
     }
   }
-}
-
-function readGroup(value: Uint8Array): number {
-  return Number(Buffer.from(value.buffer, value.byteOffset, value.byteLength).readBigUInt64BE());
 }

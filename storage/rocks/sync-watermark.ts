@@ -2,8 +2,8 @@
  * Notices that recovery ended below what had been synced (R15).
  *
  * After a crash RocksDB replays its log up to the first record that it cannot read and calls that the end: right for a
- * write that was torn, silent loss for one that had been synced and acknowledged. So every group of writes carries the next number
- * of a sequence, in the same batch, and a small file beside the database says which number had been synced. A database that comes back
+ * write that was torn, silent loss for one that had been synced and acknowledged. So every batch carries the sequence
+ * number of its newest write, and a small file beside the database says which number had been synced. A database that comes back
  * with less has forgotten promises, and its node must not vote.
  *
  * The file is written about once a second, not with every sync: what is noticed is damage to anything older than that. A

@@ -25,11 +25,11 @@ interface LogFile {
 export class WalSync {
   readonly #db: CurrentWal;
   readonly #directory: string;
-  readonly #sync: FileSync;
+  readonly #sync: Omit<FileSync, "writeDurably">;
   /** Files that may hold what no sync has covered. Invariant: ascending; the last was current when last asked. */
   #files: LogFile[] = [];
 
-  constructor(db: CurrentWal, directory: string, sync: FileSync) {
+  constructor(db: CurrentWal, directory: string, sync: Omit<FileSync, "writeDurably">) {
     this.#db = db;
     this.#directory = directory;
     this.#sync = sync;

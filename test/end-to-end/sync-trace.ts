@@ -19,7 +19,7 @@ export function tracedTo(trace: string): string[] {
     "-ttt",
     "-T",
     "-e",
-    "trace=fsync,fdatasync",
+    "trace=fsync,fdatasync,pwrite64,openat",
     "-e",
     "signal=none",
   ].concat("-o", trace);
@@ -31,21 +31,27 @@ export function tracedTo(trace: string): string[] {
  *     4711 1764000000.123456 fdatasync(25</data/000012.log> <unfinished ...>
  *     4711 1764000000.123777 <... fdatasync resumed>) = 0 <0.000321>
  */
-const CALL = /^(?<thread>\d+) +(?<time>[\d.]+) f(?:data)?sync\(\d+<(?<path>[^>]*)>(?<rest>.*)$/;
-const RESUMED = /^(?<thread>\d+) +[\d.]+ <\.\.\. f(?:data)?sync resumed>(?<rest>.*)$/;
-const SUCCEEDED = /^\) += 0 <(?<seconds>[\d.]+)>$/;
+const CALL =
+  /^(?<thread>\d+) +(?<time>[\d.]+) (?<name>f(?:data)?sync|pwrite64)\(\d+<(?<path>[^>]*)>(?<rest>.*)$/;
+const RESUMED = /^(?<thread>\d+) +[\d.]+ <\.\.\. (?:f(?:data)?sync|pwrite64) resumed>(?<rest>.*)$/;
+const SUCCEEDED = /\) += \d+ <(?<seconds>[\d.]+)>$/;
+/** A write counts as a sync if its file was opened like this. */
+const OPENED = /^\d+ +[\d.]+ openat\([^"]*"(?<path>[^"]*)", [\w|]*O_DSYNC/;
 
 /** The calls that have succeeded so far, in order of their ends. */
 export function readSyncs(trace: string): Sync[] {
   const syncs: Sync[] = [];
   /** Calls under way, by thread. */
   const begun = new Map<string, { path: string; startMs: number }>();
+  const syncedFiles = new Set<string | undefined>();
   for (const line of readFileSync(trace, "utf8").split("\n")) {
+    syncedFiles.add(OPENED.exec(line)?.groups?.["path"]);
     const call = CALL.exec(line)?.groups;
     const resumed = call ? undefined : RESUMED.exec(line)?.groups;
     const { thread, rest } = call ?? resumed ?? {};
     if (thread === undefined || rest === undefined) continue;
-    if (call) begun.set(thread, { path: call["path"]!, startMs: Number(call["time"]) * 1000 });
+    if (call?.["name"] === "pwrite64" && !syncedFiles.has(call["path"])) begun.delete(thread);
+    else if (call) begun.set(thread, { path: call["path"]!, startMs: Number(call["time"]) * 1000 });
     const seconds = SUCCEEDED.exec(rest)?.groups?.["seconds"];
     const sync = begun.get(thread);
     if (seconds !== undefined && sync) syncs.push({ ...sync, endMs: sync.startMs + Number(seconds) * 1000 });

@@ -1,7 +1,7 @@
 /**
  * Goal: a write is acknowledged when a majority has it on stable storage, and not before. Method: strace, outside of the nodes, sees
  * every sync of the operating system; one client writes one item at a time, and between sending and answer at least two nodes
- * must have begun and ended a sync of their write-ahead log. With `durability: os` nodes sync for reasons of their own only, and
+ * must have begun and ended a sync of their journal or write-ahead log. With `durability: os` nodes sync for reasons of their own only, and
  * there must be no more syncs while all these writes are made than time and ballots account for: far less than one per write.
  */
 import { join } from "node:path";
@@ -15,7 +15,7 @@ const TABLE = "messages";
 const WRITES = 100;
 const PARTITIONS = 8;
 const CLOCK_TICKS = 20;
-const WAL = /\/\d+\.log$/;
+const WAL = /\/(\d+\.log|journal)$/;
 /** How often a node syncs what nobody waits for. Milliseconds. */
 const UPKEEP_MS = 1_000;
 const NODES = 3;

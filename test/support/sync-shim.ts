@@ -1,5 +1,5 @@
 /**
- * Makes a process's fsync and fdatasync slow, or fail, while it runs: a library of a few lines of C, compiled when it is
+ * Makes a process's fsync, fdatasync and O_DSYNC writes slow, or fail, while it runs: a library of a few lines of C, compiled when it is
  * needed and preloaded. Before each sync it reads a control file, "milliseconds failing", such as "120 0" or "0 1", and adds a
  * byte to another file for each sync that it delays or fails.
  */
@@ -13,6 +13,7 @@ const SOURCE = `
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -46,6 +47,13 @@ static int fault(void) {
   }
 WRAP(fsync)
 WRAP(fdatasync)
+
+ssize_t pwrite64(int descriptor, const void *bytes, size_t length, off64_t position) {
+  static ssize_t (*real)(int, const void *, size_t, off64_t);
+  if (!real) real = dlsym(RTLD_NEXT, "pwrite64");
+  if ((fcntl(descriptor, F_GETFL) & O_DSYNC) && fault()) { errno = EIO; return -1; }
+  return real(descriptor, bytes, length, position);
+}
 `;
 
 export class SyncShim {

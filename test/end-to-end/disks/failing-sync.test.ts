@@ -57,7 +57,9 @@ describe.skipIf(shim === undefined)("with syncs", () => {
     expect(await nodes().ended(1)).toBe("exit code 74");
     const said = nodes().log(1).slice(logBytes).split("\n");
     expect(said.filter((line) => line.startsWith("covey: "))).toEqual([
-      expect.stringMatching(/^covey: the store failed: EIO: i\/o error, f(data)?sync \(data directory .+\)$/),
+      expect.stringMatching(
+        /^covey: the store failed: EIO: i\/o error, (f(data)?sync|write) \(data directory .+\)$/,
+      ),
     ]);
     expect(said.filter((line) => line.includes('"level":"fatal"'))).toHaveLength(1);
     await writer.more(WRITES);

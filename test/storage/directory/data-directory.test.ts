@@ -136,18 +136,18 @@ describe("a data directory", () => {
     await (await open()).close();
   });
 
-  it("of format 3 is opened, and gets the format that builds without encryption refuse", async () => {
+  it.each([3, 4])("of format %i is opened, and gets a format that older builds refuse", async (format) => {
     await (await open()).close();
     const file = join(path, "covey.json");
-    await writeFile(file, JSON.stringify({ ...JSON.parse(await readFile(file, "utf8")), format: 3 }));
+    await writeFile(file, JSON.stringify({ ...JSON.parse(await readFile(file, "utf8")), format }));
     await (await open()).close();
-    expect(JSON.parse(await readFile(file, "utf8"))).toMatchObject({ format: 4, bootCount: 2 });
+    expect(JSON.parse(await readFile(file, "utf8"))).toMatchObject({ format: 5, bootCount: 2 });
   });
 
   it("is refused when its format is unknown, and is left as it was", async () => {
     await (await open()).close();
     const file = join(path, "covey.json");
-    const newer = (await readFile(file, "utf8")).replace('"format": 4', '"format": 5');
+    const newer = (await readFile(file, "utf8")).replace('"format": 5', '"format": 6');
     await writeFile(file, newer);
     await expect(open()).rejects.toMatchObject({ code: "UnknownFormat" });
     expect(await readFile(file, "utf8")).toBe(newer);

@@ -5,7 +5,7 @@ import type { FileSync } from "../../../storage/directory/file-sync.js";
 import { makeDirectory, removeDirectory } from "../rocks-directory.js";
 
 /** Time and the disk are moved by hand. */
-class Bench implements FileSync {
+class Bench implements Pick<FileSync, "fdatasync"> {
   nowMs = 0;
   readonly failures: unknown[] = [];
   readonly #waiting: { resolve: () => void; reject: (error: Error) => void }[] = [];

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { cp, readdir, stat, truncate, writeFile } from "node:fs/promises";
+import { cp, readdir, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { systemFileSync, type FileSync } from "../../../storage/directory/file-sync.js";
@@ -24,6 +24,12 @@ class WatchedSync implements FileSync {
   fdatasync(descriptor: number): Promise<void> {
     this.count++;
     return this.failure === undefined ? systemFileSync.fdatasync(descriptor) : Promise.reject(this.failure);
+  }
+
+  writeDurably(descriptor: number, blocks: Uint8Array, position: number): Promise<void> {
+    this.count++;
+    if (this.failure !== undefined) return Promise.reject(this.failure);
+    return systemFileSync.writeDurably(descriptor, blocks, position);
   }
 
   fsync(descriptor: number): Promise<void> {
@@ -169,6 +175,7 @@ describe("a RocksDB store's write-ahead log", () => {
         .at(-1)!,
     );
     await truncate(log, Math.floor((await stat(log)).size / 2));
+    await rm(join(directory, "journal"));
     const damaged = await openStore(directory);
     expect(damaged.recoveredBelowSync).toBe(true);
     expect(await textAt(damaged, "19")).toBeUndefined();

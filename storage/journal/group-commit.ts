@@ -1,0 +1,128 @@
+/**
+ * Group commit: writes are numbered, and all that have gathered become durable together. Usually one record of the
+ * journal does that. When the journal cannot take them, a checkpoint does: it applies all writes to the database and
+ * syncs that. A write waits for at most the rest of one sync and one of its own, however many others there are.
+ *
+ * Invariant (J1): every write before `#unsynced` is durable, or in the one group that is being synced.
+ *
+ * Source: DeWitt et al., "Implementation Techniques for Main Memory Database Systems", SIGMOD 1984, section 5.2.
+ */
+import { StoreClosedError, StoreFailedError } from "../errors.js";
+import { mutationBytes, type Mutation } from "../store.js";
+import type { Journal } from "./journal.js";
+import { Rounds } from "./rounds.js";
+import { WriteBehind, type BatchTarget } from "./write-behind.js";
+
+/** So many bytes start a checkpoint though no write waits for one: 600 MB of unsynced log made the next syncs crawl. */
+const CHECKPOINT_BYTES = 8 * 1024 * 1024;
+
+const DONE = Promise.resolve();
+
+export interface CommitTarget extends BatchTarget {
+  /** Makes everything that was applied before the call durable. One call at a time. */
+  sync(): Promise<void>;
+}
+
+export interface GroupCommitOptions {
+  readonly target: CommitTarget;
+  readonly journal: Journal;
+  /** New writes are numbered after this. */
+  readonly sequence: number;
+  /** Called once, when applying or syncing failed. */
+  readonly onFailure: (cause: unknown) => void;
+}
+
+export class GroupCommit {
+  /** Reads go through it. */
+  readonly behind: WriteBehind;
+  readonly #options: GroupCommitOptions;
+  #sequence: number;
+  #checkpointed: number;
+  #bytesSinceCheckpoint = 0;
+  /** The newest writes, in order. */
+  #unsynced: (readonly Mutation[])[] = [];
+  readonly #syncs = new Rounds(() => this.#sync(), this.fail.bind(this));
+  readonly #checkpoints = new Rounds(() => this.#checkpoint(), this.fail.bind(this));
+  /** Later writes wait for it too, so that they resolve in order. */
+  #backPressure = DONE;
+  #closed = false;
+  #failure: StoreFailedError | undefined;
+
+  constructor(options: GroupCommitOptions) {
+    this.#options = options;
+    this.#sequence = options.sequence;
+    this.#checkpointed = options.sequence;
+    this.behind = new WriteBehind(options.target, (cause) => this.fail(cause));
+  }
+
+  /** The number of the newest write. */
+  get sequence(): number {
+    return this.#sequence;
+  }
+
+  get failed(): boolean {
+    return this.#failure !== undefined;
+  }
+
+  /** What every call is refused with, once there is something. */
+  get refusal(): Error | undefined {
+    return this.#failure ?? (this.#closed ? new StoreClosedError() : undefined);
+  }
+
+  /** Resolves when reads see the write, when the database has it, or when it and all before it are durable. */
+  write(mutations: readonly Mutation[], until: "visible" | "applied" | "durable"): Promise<void> {
+    const refusal = this.refusal;
+    if (refusal !== undefined) return Promise.reject(refusal);
+    const bytes = mutationBytes(mutations);
+    this.behind.add(mutations, ++this.#sequence, bytes);
+    this.#unsynced.push(mutations);
+    this.#bytesSinceCheckpoint += bytes;
+    if (this.#bytesSinceCheckpoint > CHECKPOINT_BYTES) this.checkpointSoon();
+    if (until === "durable") return this.#syncs.next();
+    if (until === "applied") return this.behind.flush();
+    if (this.behind.isBacklogged) this.#backPressure = this.behind.flush();
+    return this.#backPressure;
+  }
+
+  /** Starts a checkpoint that no write waits for. */
+  checkpointSoon(): void {
+    if (this.#failure === undefined) void this.#checkpoints.next();
+  }
+
+  /** Ends the store for ever: all that waits, and all that comes, is rejected. Later calls change nothing. */
+  fail(cause: unknown): void {
+    if (this.#failure !== undefined) return;
+    this.#failure = new StoreFailedError(cause);
+    for (const part of [this.#syncs, this.#checkpoints, this.behind]) part.abort(this.#failure);
+    this.#options.onFailure(cause);
+  }
+
+  /** Refuses new writes. Resolves when all others are settled and, unless the store has failed, checkpointed. */
+  async close(): Promise<void> {
+    this.#closed = true;
+    this.checkpointSoon();
+    for (const part of [this.#syncs, this.#checkpoints, this.behind]) await part.idle();
+  }
+
+  #sync(): Promise<void> {
+    const { journal } = this.#options;
+    const writes = this.#unsynced;
+    if (writes.length === 0) return DONE;
+    this.#unsynced = [];
+    const appended = journal.append({ first: this.#sequence - writes.length + 1, writes });
+    if (journal.needsCheckpoint && this.#checkpoints.isIdle) this.checkpointSoon();
+    return appended ?? this.#checkpoints.next();
+  }
+
+  async #checkpoint(): Promise<void> {
+    const sequence = this.#sequence;
+    if (sequence === this.#checkpointed) return;
+    this.#bytesSinceCheckpoint = 0;
+    await this.behind.flush();
+    await this.#options.target.sync();
+    this.#checkpointed = sequence;
+    this.#options.journal.checkpointed(sequence);
+    const newer = this.#sequence - sequence;
+    this.#unsynced.splice(0, Math.max(0, this.#unsynced.length - newer));
+  }
+}

@@ -1,0 +1,56 @@
+/**
+ * The journal's file. All its blocks are written once when it is made, so that a later write changes no metadata that
+ * the file system would have to sync.
+ */
+import { constants } from "node:fs";
+import { open, readFile, stat, type FileHandle } from "node:fs/promises";
+import { join } from "node:path";
+import { DURABLE_WRITES, replaceFile, type FileSync } from "../directory/file-sync.js";
+import { unlessMissing } from "../directory/missing-file.js";
+import type { JournalMedium } from "./journal.js";
+
+const FILE_NAME = "journal";
+/** At full load, half of it lasts for a quarter of a second: time enough for a checkpoint. */
+const FILE_BYTES = 8 * 1024 * 1024;
+/** For larger groups, writing their bytes twice costs more than a checkpoint. */
+const RECORD_BYTES_MAX = 512 * 1024;
+
+export class JournalFile implements JournalMedium {
+  readonly bytes = FILE_BYTES;
+  readonly memory = Buffer.alloc(RECORD_BYTES_MAX);
+  readonly #path: string;
+  readonly #sync: FileSync;
+  #handle: FileHandle | undefined;
+
+  constructor(directory: string, sync: FileSync) {
+    this.#path = join(directory, FILE_NAME);
+    this.#sync = sync;
+  }
+
+  get isOpen(): boolean {
+    return this.#handle !== undefined;
+  }
+
+  /** All of it; undefined when it is missing or has the wrong size. */
+  async read(): Promise<Buffer | undefined> {
+    return (await this.#isWhole()) ? readFile(this.#path) : undefined;
+  }
+
+  /** Opens it for writing. Makes it first if `read` would find none. */
+  async open(): Promise<void> {
+    if (!(await this.#isWhole())) await replaceFile(this.#path, Buffer.alloc(FILE_BYTES), this.#sync);
+    this.#handle = await open(this.#path, constants.O_WRONLY | DURABLE_WRITES);
+  }
+
+  write(blocks: Buffer, position: number): Promise<void> {
+    return this.#sync.writeDurably(this.#handle!.fd, blocks, position);
+  }
+
+  async close(): Promise<void> {
+    await this.#handle?.close();
+  }
+
+  async #isWhole(): Promise<boolean> {
+    return (await unlessMissing(stat(this.#path)))?.size === FILE_BYTES;
+  }
+}

@@ -1,0 +1,93 @@
+/**
+ * The journal's disk format. A record holds consecutive writes and takes whole blocks, so that a torn write damages no
+ * earlier record. Integers are big-endian.
+ *
+ *     record   = salt (8 bytes) | CRC-32 of body (4) | length of body (4) | body | zeros up to the end of the block
+ *     body     = sequence number of the first write (6) | write*
+ *     write    = number of mutations (varint) | mutation*
+ *     mutation = kind (1) | family (varint) | key | value or end of range, if any
+ *
+ * The salt is random for each run of the store. Neither a record of an earlier run nor a user's item that imitates a
+ * record has it. Source: SQLite's file format, section 4.1 (the salt of the write-ahead log).
+ */
+import { crc32 } from "node:zlib";
+import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
+import type { Mutation } from "../store.js";
+
+export const BLOCK_BYTES = 4096;
+export const SALT_BYTES = 8;
+const HEAD_BYTES = SALT_BYTES + 8;
+/** More than a record, a write or a mutation takes beyond its keys and values. */
+const OVERHEAD_BYTES_MAX = 32;
+
+const Kind = { put: 0, delete: 1, deleteRange: 2 } as const;
+
+export interface JournalRecord {
+  /** The sequence number of the first write; the others follow it. */
+  readonly first: number;
+  readonly writes: readonly (readonly Mutation[])[];
+}
+
+/** Encodes one record at a time into the same memory. */
+export class RecordWriter extends ByteWriter {
+  readonly #salt: Uint8Array;
+
+  /** `memory` is a whole number of blocks. */
+  constructor(salt: Uint8Array, memory: Buffer) {
+    super(0);
+    this.buffer = memory;
+    this.#salt = salt;
+  }
+
+  /** Whole blocks, valid until the next call. Undefined: the record does not fit the memory. */
+  encode({ first, writes }: JournalRecord): Buffer | undefined {
+    this.truncate(0);
+    this.raw(this.#salt).uint32(0).uint32(0).uint48(first);
+    for (const mutations of writes) {
+      if (!this.#hasRoomFor(0)) return undefined;
+      this.varint(mutations.length);
+      for (const { family, key, value, end } of mutations) {
+        const second = value ?? end;
+        if (!this.#hasRoomFor(key.length + (second?.length ?? 0))) return undefined;
+        const kind = value !== undefined ? Kind.put : end === undefined ? Kind.delete : Kind.deleteRange;
+        this.byte(kind).varint(family).bytes(key);
+        if (second !== undefined) this.bytes(second);
+      }
+    }
+    const { buffer, used } = this;
+    buffer.writeUInt32BE(crc32(buffer.subarray(HEAD_BYTES, used)), SALT_BYTES);
+    buffer.writeUInt32BE(used - HEAD_BYTES, SALT_BYTES + 4);
+    const end = Math.ceil(used / BLOCK_BYTES) * BLOCK_BYTES;
+    return buffer.fill(0, used, end).subarray(0, end);
+  }
+
+  #hasRoomFor(bytes: number): boolean {
+    return this.used + bytes + OVERHEAD_BYTES_MAX <= this.buffer.length;
+  }
+}
+
+/** Every intact record with this salt, wherever it is in the file, oldest first. Their bytes are views of `file`. */
+export function findRecords(file: Buffer, salt: Uint8Array): JournalRecord[] {
+  const records: JournalRecord[] = [];
+  for (let at = 0; at + BLOCK_BYTES <= file.length; at += BLOCK_BYTES) {
+    const head = new ByteReader(file, at);
+    if (!head.raw(SALT_BYTES).equals(salt)) continue;
+    const [checksum, length] = [head.uint32(), head.uint32()];
+    const body = file.subarray(head.position, head.position + length);
+    if (length > 0 && crc32(body) === checksum) records.push(decodeBody(new ByteReader(body)));
+  }
+  return records.sort((a, b) => a.first - b.first);
+}
+
+function decodeBody(body: ByteReader): JournalRecord {
+  const first = body.uint48();
+  const writes: Mutation[][] = [];
+  while (!body.atEnd) writes.push(Array.from({ length: body.varint() }, () => decodeMutation(body)));
+  return { first, writes };
+}
+
+function decodeMutation(body: ByteReader): Mutation {
+  const [kind, family, key] = [body.byte(), body.varint(), body.bytes()];
+  if (kind === Kind.put) return { family, key, value: body.bytes() };
+  return kind === Kind.delete ? { family, key } : { family, key, end: body.bytes() };
+}

@@ -1,0 +1,86 @@
+/**
+ * The journal makes a group of writes durable with one write to a file of fixed size (ADR 0011). It needs to hold a
+ * write only until a checkpoint has made it durable in the database.
+ *
+ * The two halves of the file are filled in turn. Invariant: a half is overwritten only when all its writes are
+ * checkpointed (J2), and nothing is written before a checkpoint has stored this run's salt (J3).
+ */
+import type { Mutation } from "../store.js";
+import { findRecords, RecordWriter, type JournalRecord } from "./journal-record.js";
+
+/** Where records go. */
+export interface JournalMedium {
+  /** Its size: an even number of blocks. */
+  readonly bytes: number;
+  /** To encode records in; at most half of `bytes`. */
+  readonly memory: Buffer;
+  /** Resolves when the blocks are on stable storage. */
+  write(blocks: Buffer, position: number): Promise<void>;
+}
+
+export class Journal {
+  readonly #medium: JournalMedium;
+  readonly #writer: RecordWriter;
+  /** Where the half in use begins, and how much of it is used. Bytes. */
+  #start = 0;
+  #used = 0;
+  /** The sequence number of the newest write in the half in use, and in the other half. */
+  #newest = 0;
+  #newestInOther = 0;
+  /** Undefined before the first checkpoint of this run. */
+  #checkpointed: number | undefined;
+
+  constructor(medium: JournalMedium, salt: Uint8Array) {
+    this.#medium = medium;
+    this.#writer = new RecordWriter(salt, medium.memory);
+  }
+
+  /** True while the other half may not be overwritten. */
+  get needsCheckpoint(): boolean {
+    return this.#newestInOther > (this.#checkpointed ?? 0);
+  }
+
+  /** The salt and all writes up to `sequence` are durable in the database. */
+  checkpointed(sequence: number): void {
+    this.#checkpointed = sequence;
+  }
+
+  /** Resolves when the record is durable; one call at a time. Undefined: the journal cannot take it. */
+  append(record: JournalRecord): Promise<void> | undefined {
+    if (this.#checkpointed === undefined) return undefined;
+    const blocks = this.#writer.encode(record);
+    if (blocks === undefined) return undefined;
+    const halfBytes = this.#medium.bytes / 2;
+    if (this.#used + blocks.length > halfBytes) {
+      if (this.needsCheckpoint) return undefined;
+      this.#start = halfBytes - this.#start;
+      this.#used = 0;
+      this.#newestInOther = this.#newest;
+    }
+    const position = this.#start + this.#used;
+    this.#used += blocks.length;
+    this.#newest = record.first + record.writes.length - 1;
+    return this.#medium.write(blocks, position);
+  }
+}
+
+export interface Replay {
+  /** The writes that the database lacks, in order. */
+  readonly writes: readonly (readonly Mutation[])[];
+  /** Writes that had been durable are lost. */
+  readonly hasGap: boolean;
+}
+
+/**
+ * What a journal adds to a database that has all writes up to `sequence` (J4). A record is written only when every
+ * write before it is durable, so a crash cannot leave a gap: only damage can.
+ */
+export function replayOf(file: Buffer, salt: Uint8Array, sequence: number): Replay {
+  const writes: (readonly Mutation[])[] = [];
+  for (const record of findRecords(file, salt)) {
+    const next = sequence + writes.length + 1;
+    if (record.first > next) return { writes, hasGap: true };
+    for (const mutations of record.writes.slice(next - record.first)) writes.push(mutations);
+  }
+  return { writes, hasGap: false };
+}

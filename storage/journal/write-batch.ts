@@ -1,0 +1,64 @@
+/** Writes that wait to be applied together, with an index for reads. Of several mutations of one key, the last is kept. */
+import { compareBytes } from "../../core/bytes.js";
+import type { Family, Mutation, Range } from "../store.js";
+
+export class WriteBatch {
+  /** In order; undefined where a later one has the same key. */
+  readonly #mutations: (Mutation | undefined)[] = [];
+  /** The position of the newest put or delete, by the hash of its key. A string for each key would cost five times as much. */
+  readonly #positions = new Map<number, number>();
+  readonly #rangeDeletions: Mutation[] = [];
+
+  get mutations(): Mutation[] {
+    return this.#mutations.filter((mutation) => mutation !== undefined);
+  }
+
+  add(mutation: Mutation): void {
+    const { family, key, value, end } = mutation;
+    if (value === undefined && end !== undefined) {
+      this.#rangeDeletions.push(mutation);
+    } else {
+      const hash = hashOf(family, key);
+      const earlier = this.#positions.get(hash);
+      if (earlier !== undefined && hasKey(this.#mutations[earlier]!, family, key))
+        this.#mutations[earlier] = undefined;
+      this.#positions.set(hash, this.#mutations.length);
+    }
+    this.#mutations.push(mutation);
+  }
+
+  /** The put or delete that decides the key's value. Undefined: the batch leaves the key alone. */
+  find(family: Family, key: Uint8Array): Mutation | "unknown" | undefined {
+    for (const range of this.#rangeDeletions)
+      if (range.family === family && isWithin(key, range.key, range.end!)) return "unknown";
+    const position = this.#positions.get(hashOf(family, key));
+    if (position === undefined) return undefined;
+    const mutation = this.#mutations[position]!;
+    return hasKey(mutation, family, key) ? mutation : "unknown";
+  }
+
+  /** Whether the batch may change a row of the range. */
+  touches(family: Family, { gte, lt }: Pick<Range, "gte" | "lt">): boolean {
+    for (const mutation of this.#mutations) {
+      if (mutation?.family !== family) continue;
+      const { key, end } = mutation;
+      if (isWithin(key, gte, lt) || (end !== undefined && isWithin(gte, key, end))) return true;
+    }
+    return false;
+  }
+}
+
+function hasKey(mutation: Mutation, family: Family, key: Uint8Array): boolean {
+  return mutation.family === family && compareBytes(mutation.key, key) === 0;
+}
+
+function isWithin(key: Uint8Array, gte: Uint8Array, lt: Uint8Array): boolean {
+  return compareBytes(gte, key) <= 0 && compareBytes(key, lt) < 0;
+}
+
+/** FNV-1a, cut to a small integer. A collision only makes a read wait for the batch. */
+function hashOf(family: Family, key: Uint8Array): number {
+  let hash = Math.imul(0x811c9dc5 ^ family, 0x01000193);
+  for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key[i]!, 0x01000193);
+  return hash >>> 2;
+}

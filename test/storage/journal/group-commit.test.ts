@@ -1,0 +1,107 @@
+import { beforeEach, describe, expect, it } from "vitest";
+import { bytes, put } from "../store-contract.js";
+import { ModelDisk } from "./model-disk.js";
+
+let disk: ModelDisk;
+/** Keys whose writes have settled. */
+let log: string[];
+
+function write(key: string, until: "visible" | "applied" | "durable", value = "v"): void {
+  disk.commit.write([put(0, key, value)], until).then(
+    () => log.push(key),
+    (error: Error) => log.push(`${key}: ${error.name}`),
+  );
+}
+
+beforeEach(async () => {
+  disk = new ModelDisk();
+  log = [];
+  // The first write of a run takes a checkpoint.
+  await Promise.all([disk.commit.write([], "durable"), disk.endAll()]);
+  Object.assign(disk.begun, { apply: 0, sync: 0 });
+});
+
+describe("group commit", () => {
+  it("makes writes durable with one record, and those that come meanwhile with the next", async () => {
+    write("a", "durable");
+    write("b", "durable");
+    write("visible", "visible");
+    await disk.end("apply");
+    write("c", "durable");
+    write("d", "durable");
+    expect(log).toEqual(["visible"]);
+    await disk.end("journal");
+    expect(log).toEqual(["visible", "a", "b"]);
+    await disk.end("journal");
+    expect(log).toEqual(["visible", "a", "b", "c", "d"]);
+    expect(disk.begun).toEqual({ journal: 2, apply: 0, sync: 0 });
+  });
+
+  it("takes a checkpoint for a group that is too large for the journal", async () => {
+    write("large", "durable", "v".repeat(10_000));
+    await disk.end("apply");
+    expect(log).toEqual([]);
+    await disk.end("sync");
+    expect(log).toEqual(["large"]);
+    expect(disk.begun.journal).toBe(0);
+  });
+
+  it("has the database apply a write that waits for that, without a sync", async () => {
+    write("a", "applied");
+    await disk.end("sync");
+    expect(log).toEqual([]);
+    await disk.end("apply");
+    expect(log).toEqual(["a"]);
+    expect(disk.begun).toEqual({ journal: 0, apply: 1, sync: 0 });
+  });
+
+  it("serves reads without applying anything", async () => {
+    write("a", "visible");
+    const { behind } = disk.commit;
+    expect(await behind.get(0, bytes("a"))).toEqual(bytes("v"));
+    expect(await behind.get(1, bytes("a"))).toBeUndefined();
+    expect(await behind.scan(0, { gte: bytes("b"), lt: bytes("c"), limit: 1 })).toEqual([]);
+  });
+
+  it("lets writers wait, in order, while the database does not keep up", async () => {
+    const keys = Array.from({ length: 10_000 }, (_, i) => `${i}`);
+    for (const key of keys) write(key, "visible");
+    for (let i = 0; i < 4; i++) await disk.end("apply");
+    write("last", "visible");
+    expect(log.length).toBeLessThan(keys.length);
+    await disk.endAll();
+    expect(log).toEqual([...keys, "last"]);
+  });
+
+  it.each(["journal", "apply", "sync"] as const)(
+    "fails for ever, and repeats nothing, when %s fails",
+    async (kind) => {
+      write("syncing", "durable");
+      disk.commit.checkpointSoon();
+      await disk.end("apply");
+      write("applying", "applied");
+      write("waiting", "durable");
+      const cause = new Error("EIO");
+      await disk.end(kind, cause);
+      const begun = { ...disk.begun };
+      write("later", "visible");
+      await Promise.all([disk.commit.close(), disk.endAll()]);
+      expect(log.sort()).toEqual(
+        ["applying", "later", "syncing", "waiting"].map((key) => `${key}: StoreFailedError`),
+      );
+      expect(disk.commit.refusal).toMatchObject({ code: "StoreFailed", cause });
+      expect(disk.failures).toEqual([cause]);
+      expect(disk.begun).toEqual(begun);
+    },
+  );
+
+  it("closes when all that was accepted is applied and synced", async () => {
+    write("a", "visible");
+    void disk.commit.close().then(() => log.push("closed"));
+    write("late", "visible");
+    await disk.end("apply");
+    expect(log).toEqual(["a", "late: StoreClosedError"]);
+    await disk.end("sync");
+    expect(log.at(-1)).toBe("closed");
+  });
+});

@@ -1,0 +1,68 @@
+/** Recovery of a real store. A copy of an open store's files is what a killed process leaves. */
+import { cp, readFile, rm, truncate, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { BLOCK_BYTES } from "../../../storage/journal/journal-record.js";
+import { makeDirectory, openStore, removeDirectory, stillClock } from "../rocks-directory.js";
+import { bytes, put } from "../store-contract.js";
+
+let directory: string;
+const pathOf = (...names: string[]): string => join(directory, ...names);
+
+/** Writes the keys one by one to the store `from`, and leaves a crashed copy in `to`. The first takes a checkpoint. */
+async function crashAfter(keys: string, from: string, to: string): Promise<void> {
+  const store = await openStore(pathOf(from), { clock: stillClock });
+  for (const key of keys) await store.write([put(0, key, "v")], { sync: "group" });
+  await cp(pathOf(from), pathOf(to), { recursive: true });
+  await store.close();
+}
+
+async function found(name: string): Promise<{ keys: string; isLossy: boolean }> {
+  const store = await openStore(pathOf(name));
+  const rows = await store.scan(0, { gte: bytes("a"), lt: bytes("~"), limit: 100 });
+  await store.close();
+  return { keys: Buffer.concat(rows.map(({ key }) => key)).toString(), isLossy: store.recoveredBelowSync };
+}
+
+async function damageRecord(number: number): Promise<void> {
+  const file = await readFile(pathOf("crashed", "journal"));
+  file[number * BLOCK_BYTES + 24]! ^= 1;
+  await writeFile(pathOf("crashed", "journal"), file);
+}
+
+beforeEach(async () => {
+  directory = await makeDirectory();
+  await crashAfter("abcde", "closed", "crashed");
+});
+
+afterEach(() => removeDirectory(directory));
+
+describe("a store after a crash", () => {
+  it("replays its journal, also after another crash", async () => {
+    await crashAfter("", "crashed", "second");
+    await crashAfter("xy", "second", "third");
+    expect(await found("third")).toEqual({ keys: "abcdexy", isLossy: false });
+  });
+
+  it("drops a torn last record", async () => {
+    await damageRecord(3);
+    expect(await found("crashed")).toEqual({ keys: "abcd", isLossy: false });
+  });
+
+  it("reports damage before the last record until it is written to, and never replays what followed it", async () => {
+    await damageRecord(1);
+    for (let i = 0; i < 2; i++) expect(await found("crashed")).toEqual({ keys: "ab", isLossy: true });
+    await crashAfter("x", "crashed", "second");
+    expect(await found("second")).toEqual({ keys: "abx", isLossy: false });
+  });
+
+  it.each(Object.entries({ removed: rm, truncated: truncate }))("reports a journal that was %s", async (_, lose) => {
+    await lose(pathOf("crashed", "journal"));
+    for (let i = 0; i < 2; i++) expect(await found("crashed")).toEqual({ keys: "a", isLossy: true });
+  });
+});
+
+it("a store that was closed needs no journal", async () => {
+  await rm(pathOf("closed", "journal"));
+  expect(await found("closed")).toEqual({ keys: "abcde", isLossy: false });
+});
