@@ -9,6 +9,7 @@ import { Arrivals } from "./requests/arrivals.js";
 import { Forwarding } from "./requests/forwarding.js";
 import { CatchUpSlots } from "./context/catch-up-slots.js";
 import { ClientRequests } from "./requests/client-requests.js";
+import { CommitNotices } from "./context/commit-notices.js";
 import { Digests } from "./digests.js";
 import { ElectionCounters } from "./context/election-counters.js";
 import { HandoffCounters } from "./context/handoff-counters.js";
@@ -76,6 +77,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   readonly #quorumReads: QuorumReads;
   readonly #standIns: StandIns | undefined;
   readonly #turnScheduler: TurnScheduler;
+  readonly #notices: CommitNotices;
   readonly #ticker: Ticker;
   readonly #forwarding: Forwarding;
   readonly #clientRequests: ClientRequests;
@@ -96,7 +98,10 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#configurations = [...options.configurations];
     this.#peers = this.#findPeers();
     this.partitionCount = options.configurations.length - 1;
-    const { self, boot, store, clock, random, transport, settings, continueTrace } = options;
+    const { self, boot, store, clock, random, settings, continueTrace } = options;
+    const { systemPartition } = this;
+    const transport = new CommitNotices({ ...options, waitMs: settings.tellCommitMs, systemPartition });
+    this.#notices = transport;
     const fail = (error: unknown): void => this.#fail(error);
     const configurationOf = (partition: PartitionId): Configuration => this.configurationOf(partition);
     const replicaOf = (partition: PartitionId): PartitionReplica | undefined => this.replicaOf(partition);
@@ -127,7 +132,6 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
         this.#ticker.hurry();
         this.#turnScheduler.wake(replica);
       },
-      wakeLater: (replica) => this.#turnScheduler.wakeLater(replica),
       fail,
     };
     this.#scrub = new Scrub(this.#context, () => this.#replicas.values());
@@ -147,7 +151,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#forwarding = new Forwarding({ ...this.#context, arrivals, replicaOf });
     this.#clientRequests = new ClientRequests({
       ...this.#context,
-      systemPartition: this.systemPartition,
+      systemPartition,
       arrivals,
       configurationOf,
       replicaOf,
@@ -202,6 +206,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#stopped = true;
     this.#ticker.stop();
     this.#turnScheduler.stop();
+    this.#notices.flush();
     this.#clientRequests.stop();
     this.#arrivals.stop();
     this.#forwarding.expire(Infinity);

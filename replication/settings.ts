@@ -15,8 +15,8 @@ export interface ReplicationSettings {
    */
   readonly gatherMsMax: number;
   /**
-   * How long a commit index may wait for an entry to travel with before it is sent by itself. Milliseconds. Longer saves
-   * messages; eventual reads at other replicas lag by as much.
+   * How long a commit index may wait for another message to travel with before it is sent by itself. Milliseconds. Longer saves
+   * frames; meanwhile eventual reads at other replicas ask the proposer (R37).
    */
   readonly tellCommitMs: number;
   /** Bounds of the pause before a request is tried at another replica. Milliseconds. */
@@ -79,7 +79,7 @@ export const DEFAULT_REPLICATION_SETTINGS: ReplicationSettings = {
   tickMs: 50,
   digestMs: 200,
   gatherMsMax: 4,
-  tellCommitMs: 10,
+  tellCommitMs: 50,
   retryMs: [10, 80],
   quorumReadAfterMs: 500,
   queueCountMax: 4_096,

@@ -46,8 +46,6 @@ export interface NodeContext extends NodeParts {
   readonly onCorruption: (found: Corruption) => void;
   /** Has `flush` called at the end of this turn. */
   readonly wake: (partition: Wakeable) => void;
-  /** Has `tellCommit` called a little later, for all partitions together. */
-  readonly wakeLater: (partition: Wakeable) => void;
   /** The store failed or an invariant broke: the node must stop (R15). */
   readonly fail: (error: unknown) => void;
 }

@@ -8,7 +8,6 @@ import { Turn, type Wakeable } from "./turn.js";
 export class TurnScheduler {
   readonly #options: Pick<NodeContext, "store" | "clock" | "settings" | "fail">;
   #awake = new Set<Wakeable>();
-  #untold = new Set<Wakeable>();
   #isScheduled = false;
   /** Durable writes on their way to the disk. */
   #writing = 0;
@@ -38,18 +37,6 @@ export class TurnScheduler {
     };
     const cancel = this.#options.clock.after(this.#options.settings.gatherMsMax, open);
     this.#openGate = open;
-  }
-
-  /** Commit indexes that no entry carried are told together: one frame instead of many. */
-  wakeLater(partition: Wakeable): void {
-    if (this.#untold.size === 0) {
-      this.#options.clock.after(this.#options.settings.tellCommitMs, () => {
-        const untold = this.#untold;
-        this.#untold = new Set();
-        if (!this.#stopped) for (const each of untold) each.tellCommit();
-      });
-    }
-    this.#untold.add(partition);
   }
 
   /** The node has failed: nothing is written any more, and nobody is told of what was. */

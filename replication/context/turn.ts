@@ -20,5 +20,4 @@ export class Turn {
 /** A partition that has something to do at the end of a turn. */
 export interface Wakeable {
   flush(turn: Turn): void;
-  tellCommit(): void;
 }

@@ -66,13 +66,15 @@ export class CurrentReads {
     const { afterIndex } = read.request;
     const { clock, consensus, answer } = this.#options;
     if (this.isCurrent(afterIndex)) return answer(read);
+    const index = Math.max(this.#dueIndex, afterIndex);
+    const isInDoubt = !consensus.isLeading && index > consensus.commitIndex;
     this.#waiting.push({
       read,
-      question: consensus.isLeading ? 0 : this.#isLeaving ? this.#asked : this.#asked + 1,
-      index: Math.max(this.#dueIndex, afterIndex),
+      question: !isInDoubt ? 0 : this.#isLeaving ? this.#asked : this.#asked + 1,
+      index,
       untilMs: clock.monotonicMs() + WAIT_MS,
     });
-    if (!consensus.isLeading && this.#asked === this.#answered) this.#ask();
+    if (isInDoubt && this.#asked === this.#answered) this.#ask();
     this.#watch();
   }
 

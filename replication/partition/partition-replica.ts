@@ -304,13 +304,6 @@ export class PartitionReplica {
     this.#currentReads.sendElsewhere();
   }
 
-  /** Nothing else has carried the commit index to the followers. */
-  tellCommit(): void {
-    if (this.#closed || !this.consensus.hasUntoldCommit) return;
-    this.consensus.tellCommit();
-    this.#context.wake(this);
-  }
-
   tick(nowMs: number): void {
     this.consensus.tick(nowMs);
     this.#pipeline.expire(nowMs);
@@ -367,9 +360,11 @@ export class PartitionReplica {
     const { clock, transport } = this.#context;
     if (this.#reads.isWaitingForBallot && this.consensus.isOpen) this.#reads.ballotOpened();
     this.#pipeline.evaluate(clock.monotonicMs(), clock.wallMs());
+    if (this.consensus.hasUntoldCommit) this.consensus.tellCommit();
     const output = this.consensus.takeOutput();
     this.#leadership.count(output.lost);
     if (output.lost) this.#lost();
+    // Before any write is answered, so that a commit notice rides with the answer.
     for (const { to, message } of output.send) transport.send(to, this.#pipeline.traces.sent(message));
     this.#write(output, turn);
     this.#pipeline.traces.flushed(turn, output.write !== undefined);
@@ -378,7 +373,6 @@ export class PartitionReplica {
       for (const entry of due) this.#pipeline.committed(entry);
       this.#applied.apply(due, turn);
     }
-    if (output.committed.length > 0 && this.consensus.hasUntoldCommit) this.#context.wakeLater(this);
     for (const { id, index } of output.readsReady) this.#reads.ready(id, index);
     for (const request of output.diskRequests) this.#answerFromDisk(request);
   }

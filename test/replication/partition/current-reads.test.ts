@@ -65,6 +65,14 @@ describe("an eventual read (R37)", () => {
     expect(questions()).toBe(1);
   });
 
+  it("at the coordinator asks nobody: the commit notice came with the answer to the write", async () => {
+    await put(1, 1);
+    expect((await read(1)).value).toBe(1);
+    expect(questions()).toBe(0);
+    // The entry for both followers, and one notice.
+    expect(sent.filter((kind) => kind === "accept")).toHaveLength(3);
+  });
+
   it("that follows no write asks nobody and waits for nothing", async () => {
     for (let i = 0; i < 20; i++) for (const node of [0, 1, 2]) expect((await read(node)).value).toBe(0);
     expect(sent.filter((kind) => kind !== "digest")).toEqual([]);
