@@ -1,8 +1,15 @@
 /** Stands between an HTTP/2 server and grpc-js, which does much for a call before any gate sees it (W7). */
 import { status } from "@grpc/grpc-js";
-import type { Http2Server, Http2Session, IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
+import {
+  constants,
+  type Http2Server,
+  type Http2Session,
+  type IncomingHttpHeaders,
+  type ServerHttp2Stream,
+} from "node:http2";
 import type { Clock } from "../../core/clock.js";
 import type { Strangers } from "../../core/connections/strangers.js";
+import { allowanceOn } from "../security/grpc-gate.js";
 
 /** Calls on a connection before it has authenticated. */
 const STRANGER_CALLS_MAX = 64;
@@ -10,6 +17,8 @@ const STRANGER_CALLS_MAX = 64;
 const BURST_CALLS_MAX = 1_024;
 /** gRPC allows eight digits and a unit. The library searches a longer text slowly. */
 const TIMEOUT_LENGTH_MAX = 16;
+/** About what it takes to open and close a call. The work is spread over too many callbacks to be timed. */
+const CALL_MS = 0.3;
 
 /** Takes over the `stream` listeners that `server` has now. */
 export function screenCalls(server: Http2Server, strangers: Strangers, clock: Clock): void {
@@ -17,6 +26,7 @@ export function screenCalls(server: Http2Server, strangers: Strangers, clock: Cl
   const counts = new WeakMap<Http2Session, number>();
 
   const letIn = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {
+    if (!isAffordable(stream)) return;
     const { "grpc-encoding": encoding = "identity", "grpc-timeout": timeout = "" } = headers;
     // The library would inflate any number of messages at once, outside of the memory account.
     if (encoding !== "identity")
@@ -46,6 +56,24 @@ export function screenCalls(server: Http2Server, strangers: Strangers, clock: Cl
       else if (!stream.destroyed) letIn(stream, headers);
     });
   });
+}
+
+/** Charges a call during which nothing was allowed, signed or not, to the principal of its connection (W9). */
+function isAffordable(stream: ServerHttp2Stream): boolean {
+  const session = stream.session!;
+  const allowance = allowanceOn(session);
+  if (allowance === undefined) return true;
+  if (allowance.isExhausted) {
+    // Open calls go on. Clients repeat this one on a new connection, where the gate tells them what is wrong.
+    stream.close(constants.NGHTTP2_REFUSED_STREAM);
+    session.close();
+    return false;
+  }
+  const { timesAllowed } = allowance;
+  stream.once("close", () => {
+    if (allowance.timesAllowed === timesAllowed) allowance.charge(CALL_MS);
+  });
+  return true;
 }
 
 function refuse(stream: ServerHttp2Stream, code: status, message: string): void {

@@ -5,6 +5,7 @@ import type { CoveyError } from "../../core/errors.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { databaseService, OPERATION_ID_METADATA, type UnaryOperation } from "../../proto/services.js";
+import { allowanceExhausted } from "../security/allowance.js";
 import { passOf } from "../security/grpc-gate.js";
 import { conversions } from "./conversions.js";
 import { StreamFollowers } from "./follow-stream.js";
@@ -45,11 +46,16 @@ export function createDatabaseService(options: DatabaseServiceOptions): GrpcServ
 function unaryHandler(operation: UnaryOperation, { runner, clock, answers }: DatabaseServiceOptions) {
   const { request, response } = conversions[operation];
   return (call: ServerUnaryCall<object, object>, callback: sendUnaryData<object>) => {
+    const pass = passOf(call);
+    pass?.allowance?.start();
     runner
       .run({
         operation,
-        pass: passOf(call),
-        input: () => request.toJson(call.request),
+        pass,
+        input: () => {
+          if (pass?.allowance?.isExhausted === true) throw allowanceExhausted();
+          return request.toJson(call.request);
+        },
         output: (body) => {
           const heldBytes = holdAnswer(answers, body.length, operation);
           // The library says so when the client has got the answer, too.
@@ -66,6 +72,7 @@ function unaryHandler(operation: UnaryOperation, { runner, clock, answers }: Dat
         (message) => callback(null, message),
         (error: CoveyError) => callback(serviceError(error)),
       );
+    pass?.allowance?.stop();
   };
 }
 

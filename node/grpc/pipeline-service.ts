@@ -14,6 +14,7 @@ import { errorOfAttempt, type Attempt } from "../attempt.js";
 import { parseInput } from "../http/input.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
+import { allowanceExhausted } from "../security/allowance.js";
 import { onPassEnd, passOf } from "../security/grpc-gate.js";
 import { passEnded, type Pass } from "../security/pass.js";
 import { CallSession } from "./call-session.js";
@@ -110,18 +111,24 @@ class PipelineStream {
     if (this.#pass?.renew() === false) this.#refusal ??= passEnded();
     const calls = frame.calls ?? [];
     if (calls.length > FRAME_CALLS_MAX) {
-      // Calls of earlier frames lose their replies.
       const message = `a frame has more than ${FRAME_CALLS_MAX} calls`;
-      this.#stream.emit(
-        "error",
-        serviceError(new CoveyError("ValidationException", message, { outcome: "unknown" })),
-      );
-      this.#stream.pause();
-      return;
+      return this.#abort(new CoveyError("ValidationException", message, { outcome: "unknown" }));
     }
-    for (const call of calls) this.#onCall(call);
+    const allowance = this.#pass?.allowance;
+    for (const call of calls) {
+      if (allowance?.isExhausted === true) return this.#abort(allowanceExhausted("unknown"));
+      allowance?.start();
+      this.#onCall(call);
+      allowance?.stop();
+    }
     this.#callsSincePause += Math.max(1, calls.length);
     if (this.#callsSincePause >= FRAME_CALLS_MAX) this.#pauseForOthers();
+  }
+
+  /** Calls in flight lose their replies. */
+  #abort(error: CoveyError): void {
+    this.#stream.emit("error", serviceError(error));
+    this.#stream.pause();
   }
 
   /** One read from the socket can bring a million calls (W8). */

@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import { constants, deflate, gunzip, gzip, inflate } from "node:zlib";
 import { CoveyError, quoted } from "../../core/errors.js";
 import type { MemoryShare } from "../memory/memory-share.js";
+import type { Allowance } from "../security/allowance.js";
 import { RequestTooLarge } from "./request-body.js";
 
 /** "deflate" is the format of RFC 1950, with a header and a checksum around the deflated data. */
@@ -21,6 +22,14 @@ const GZIP_BYTES_MIN = 18;
 const EXPANSION_MAX = 1_032;
 /** How much longer deflated requests, which do not say their length, are expected to become. */
 const EXPANSION_USUAL = 16;
+/** About how fast zlib unpacks. It does so on another thread, where it cannot be timed. */
+const BYTES_PER_MS = 1_000_000;
+
+/** What unpacking is charged to. */
+interface Accounts {
+  readonly memory: MemoryShare;
+  readonly allowance: Allowance | undefined;
+}
 
 /**
  * The body as it was before `contentEncoding` was applied. Another buffer than `body` was taken from `memory`, and the caller
@@ -31,7 +40,7 @@ export async function decodeBody(
   body: Buffer,
   contentEncoding: string,
   bytesMax: number,
-  memory: MemoryShare,
+  accounts: Accounts,
 ): Promise<Buffer> {
   const encoding = contentEncoding.trim().toLowerCase();
   if (encoding === "identity" || encoding === "") return body;
@@ -41,9 +50,9 @@ export async function decodeBody(
   const expectedBytes = encoding === "gzip" ? claimedBytes(body) : body.length * EXPANSION_USUAL;
   if (encoding === "gzip" && expectedBytes > bytesMax) throw new RequestTooLarge(bytesMax);
   const unpacked =
-    (await unpack(body, encoding, Math.min(expectedBytes, bytesMax), memory)) ??
+    (await unpack(body, encoding, Math.min(expectedBytes, bytesMax), accounts)) ??
     // It is longer than expected, as a gzip in several parts is.
-    (await unpack(body, encoding, bytesMax, memory));
+    (await unpack(body, encoding, bytesMax, accounts));
   if (unpacked === undefined) throw new RequestTooLarge(bytesMax);
   return unpacked;
 }
@@ -61,9 +70,10 @@ async function unpack(
   body: Buffer,
   coding: Coding,
   bytesMax: number,
-  memory: MemoryShare,
+  { memory, allowance }: Accounts,
 ): Promise<Buffer | undefined> {
   memory.take(bytesMax);
+  allowance?.charge(bytesMax / BYTES_PER_MS);
   let unpacked: Buffer | undefined;
   try {
     // One piece of the right length: small ones leave holes in the heap that the operating system never gets back.

@@ -20,6 +20,7 @@ import type { MemoryAccount } from "../memory/memory-account.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
 import type { PageGuard } from "../page-guard.js";
+import { allowanceExhausted } from "../security/allowance.js";
 import type { Authentication, Connection, Gate, GateRequest } from "../security/gate.js";
 import { audited, ownerOf, type Pass } from "../security/pass.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
@@ -197,12 +198,21 @@ export class DynamoDbHandler {
       bytesTaken = body.length;
       exchange.pass = head && gate.admit(head, claim, body);
       strangers.trust(post.connection, ownerOf(exchange.pass));
+      const allowance = exchange.pass?.allowance;
       if (headers.contentEncoding !== undefined) {
-        const plain = await decodeBody(body, headers.contentEncoding, requestBytesMax, memory.unpacked);
+        if (allowance?.isExhausted === true) throw allowanceExhausted();
+        const plain = await decodeBody(body, headers.contentEncoding, requestBytesMax, {
+          memory: memory.unpacked,
+          allowance,
+        });
         if (plain !== body) bytesUnpacked = plain.length;
         body = plain;
       }
-      answer = await this.#answer(exchange, target, body);
+      if (allowance?.isExhausted === true) throw allowanceExhausted();
+      allowance?.start();
+      const answering = this.#answer(exchange, target, body);
+      allowance?.stop();
+      answer = await answering;
       heldBytes = holdAnswer(memory.answers, answer.body.length, target?.operation);
     } catch (thrown) {
       if (thrown instanceof RequestAborted) {

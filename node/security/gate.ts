@@ -5,7 +5,7 @@
 import type { AuditEvent, AuditLog } from "../../access/audit-log.js";
 import type { Need } from "../../access/need.js";
 import { refusalOf } from "../../access/policies/authorizer.js";
-import type { AccessKey, AccessKeys, Caller } from "../../access/principal.js";
+import type { AccessKey, AccessKeys, Caller, Principal } from "../../access/principal.js";
 import { scopeOf } from "../../access/signatures/client-scope.js";
 import { FailureCounts } from "../../access/signatures/failure-counts.js";
 import { identitiesUnavailable, SharedRefresh } from "../../access/signatures/shared-refresh.js";
@@ -14,7 +14,8 @@ import type { Clock } from "../../core/clock.js";
 import type { ConnectionEnds } from "../../core/connections/strangers.js";
 import { CoveyError, isPassing, type ErrorCode } from "../../core/errors.js";
 import type { Logger } from "../logging.js";
-import { unrecognized, type Change, type Pass } from "./pass.js";
+import { Allowance } from "./allowance.js";
+import { unrecognized, userOrRoleOf, type Change, type Pass } from "./pass.js";
 
 /** The setting `auth` (D3). */
 export type Authentication = "verify" | "warn" | "any" | "none";
@@ -44,6 +45,7 @@ export interface GateRequest extends SignedHead {
 /** Other ids are neither looked for at other nodes nor logged: they may be a secret in the wrong field. */
 const ACCESS_KEY_ID = /^A[KS]IA[A-Z0-9]{8,32}$/;
 const WARNINGS_MAX = 10_000;
+const ALLOWANCES_MAX = 10_000;
 const MESSAGE_LENGTH_MAX = 2_048;
 
 export class Gate {
@@ -53,6 +55,7 @@ export class Gate {
     refused: new Map<ErrorCode, number>(),
     connectionsClosed: 0,
     refreshes: 0,
+    allowancesExhausted: 0,
   };
   readonly #options: GateOptions;
   readonly #verifier = new Verifier();
@@ -61,6 +64,8 @@ export class Gate {
   readonly #authenticated = new WeakSet<Connection>();
   readonly #flooding = new WeakSet<Connection>();
   readonly #warned = new Set<string>();
+  /** By user or role, oldest first. */
+  readonly #allowances = new Map<string, Allowance>();
   readonly #isEnforcing: boolean;
 
   constructor(options: GateOptions) {
@@ -147,12 +152,15 @@ export class Gate {
       isSecureTransport: request.connection.encrypted === true,
     };
     let wasAllowed = false;
+    const allowance = this.#allowanceOf(principal);
     return {
       caller,
+      allowance,
       scope: scopeOf(principal),
       authorize: (need, needCount) => {
         this.#authorize(request, caller, need, needCount);
         wasAllowed = true;
+        allowance?.allowed();
       },
       renew: () => {
         const key = this.#find(claim);
@@ -165,6 +173,29 @@ export class Gate {
         if (change.errorCode === undefined || wasAllowed) this.#record(request, change, caller);
       },
     };
+  }
+
+  #allowanceOf(principal: Principal): Allowance | undefined {
+    if (!this.#isEnforcing || principal.kind === "administrator") return undefined;
+    const owner = userOrRoleOf(principal);
+    let allowance = this.#allowances.get(owner);
+    if (allowance === undefined) {
+      if (this.#allowances.size >= ALLOWANCES_MAX)
+        this.#allowances.delete(this.#allowances.keys().next().value!);
+      allowance = new Allowance(this.#options.clock, () => this.#exhausted(owner));
+      this.#allowances.set(owner, allowance);
+    }
+    return allowance;
+  }
+
+  #exhausted(principal: string): void {
+    this.counts.allowancesExhausted++;
+    if (this.#warned.has(principal) || this.#warned.size >= WARNINGS_MAX) return;
+    this.#warned.add(principal);
+    this.#options.logger.warn(
+      { principal },
+      "principal throttled because its refused requests take too much time",
+    );
   }
 
   #anonymousPass(request: GateRequest): Pass {

@@ -9,7 +9,7 @@ import {
   type ServerInterceptingCallInterface,
   type ServerInterceptor,
 } from "@grpc/grpc-js";
-import type { ServerHttp2Stream } from "node:http2";
+import type { Http2Session, ServerHttp2Stream } from "node:http2";
 import type { Clock } from "../../core/clock.js";
 import type { Strangers } from "../../core/connections/strangers.js";
 import { CoveyError } from "../../core/errors.js";
@@ -23,6 +23,7 @@ import {
 import { errorOfAttempt } from "../attempt.js";
 import { serviceError } from "../grpc/status.js";
 import type { Logger } from "../logging.js";
+import { allowanceExhausted, type Allowance } from "./allowance.js";
 import type { Connection, Gate, GateRequest } from "./gate.js";
 import { ownerOf, passEnded, type Pass } from "./pass.js";
 
@@ -57,13 +58,21 @@ const NO_BODY = new Uint8Array(0);
 const RENEWAL_MS = 1_000;
 /** How long it then has to answer what is in progress. */
 const ENDING_MS = 60_000;
+/** About what the library spends on a message, however short. */
+const MESSAGE_MS = 0.02;
 
+const allowances = new WeakMap<Http2Session, Allowance | undefined>();
 const passes = new WeakMap<Metadata, Pass>();
 const endings = new WeakMap<Metadata, () => void>();
 
 /** Undefined if the server has no gate. */
 export function passOf(call: { readonly metadata: Metadata }): Pass | undefined {
   return passes.get(call.metadata);
+}
+
+/** Of the principal that has last signed a call on the connection. */
+export function allowanceOn(session: Http2Session): Allowance | undefined {
+  return allowances.get(session);
 }
 
 /** Lets a stream end itself when its credentials end. Otherwise it is cut off. */
@@ -131,6 +140,7 @@ class GatedCall {
                 if (this.#stream.closed || this.#stream.destroyed || this.#stream.headersSent) return;
                 this.#pass = pass;
                 passes.set(metadata, pass);
+                if (pass.allowance !== undefined) this.#chargeDecoding(pass.allowance, metadata);
                 if (isStream) this.#endWith(pass, metadata);
                 next(metadata);
               },
@@ -163,8 +173,8 @@ class GatedCall {
     const rawHeaders = ["host", this.#call.getHost()];
     for (const [name, values] of Object.entries(metadata.toJSON()))
       if (name !== "host") rawHeaders.push(name, values.join(","));
-    const socket = this.#stream.session?.socket;
-    const connection = connectionOf(socket ?? {});
+    const { session } = this.#stream;
+    const connection = connectionOf(session?.socket ?? {});
     const request: GateRequest = {
       method: "POST",
       url: this.#path,
@@ -174,11 +184,36 @@ class GatedCall {
       name: this.#name,
     };
     const pass = gate.admit(request, await gate.check(request), NO_BODY);
+    if (session !== undefined) allowances.set(session, pass.allowance);
+    if (pass.allowance?.isExhausted === true) throw allowanceExhausted();
     strangers.trust(connection, ownerOf(pass));
     const rule = RULES.get(this.#path);
     if (rule === undefined) throw new CoveyError("AccessDeniedException", `nobody may call ${this.#path}`);
     if (rule.action !== undefined) pass.authorize?.({ action: rule.action, resource: "*" });
     return pass;
+  }
+
+  /** The library decodes a message before any interceptor sees it (W9). */
+  #chargeDecoding(allowance: Allowance, metadata: Metadata): void {
+    const call = this.#call as unknown as { handler: { deserialize(bytes: Buffer): unknown } };
+    const { handler } = call;
+    let refusal: CoveyError | undefined;
+    const deserialize = (bytes: Buffer): unknown => {
+      if (refusal === undefined && allowance.isExhausted) {
+        // Earlier calls of a pipeline lose their replies.
+        refusal = allowanceExhausted(this.#name === "Pipeline" ? "unknown" : "none");
+        this.#refuse(refusal, metadata);
+      }
+      if (refusal !== undefined) throw refusal;
+      allowance.charge(MESSAGE_MS);
+      allowance.start();
+      try {
+        return handler.deserialize(bytes);
+      } finally {
+        allowance.stop();
+      }
+    };
+    call.handler = { ...handler, deserialize };
   }
 
   /** Refuses the call if not. Operations of the database are judged when they run. */

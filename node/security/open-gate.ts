@@ -41,6 +41,11 @@ export async function openGate(
     () => counts.connectionsClosed,
   );
   counter(
+    "covey_auth_allowances_exhausted_total",
+    "Times that a user or role was throttled because its refused requests took too much time.",
+    () => counts.allowancesExhausted,
+  );
+  counter(
     "covey_auth_refreshes_total",
     "Times that identities were read again because an access key was unknown.",
     () => counts.refreshes,

@@ -1,8 +1,9 @@
 /** What the gate gives a request, or a gRPC stream, that it has let in. */
 import type { AuditEvent } from "../../access/audit-log.js";
 import type { Authorize } from "../../access/need.js";
-import type { Caller } from "../../access/principal.js";
+import type { Caller, Principal } from "../../access/principal.js";
 import { CoveyError } from "../../core/errors.js";
+import type { Allowance } from "./allowance.js";
 
 export type Change = Pick<AuditEvent, "service" | "name" | "parameters" | "errorCode">;
 
@@ -12,6 +13,8 @@ export interface Pass {
   /** Of its operation ids and transaction tokens (A5). */
   readonly scope?: string;
   readonly authorize?: Authorize;
+  /** Absent for the administrator, and unless policies are enforced. */
+  readonly allowance?: Allowance | undefined;
   /** For streams and for requests that wait: takes up changed policies. False when the access key or session has ended (A6). */
   renew(): boolean;
   /** Adds a change, or a failed attempt at one, to the audit log. */
@@ -21,7 +24,11 @@ export interface Pass {
 /** To whom its connection is counted (W5). All sessions of a role count as one, since their names are free. */
 export function ownerOf(pass: Pass | undefined): string | undefined {
   const principal = pass?.caller?.principal;
-  return principal?.roleArn ?? principal?.arn;
+  return principal && userOrRoleOf(principal);
+}
+
+export function userOrRoleOf({ roleArn, arn }: Principal): string {
+  return roleArn ?? arn;
 }
 
 /** Clients repeat the call on a new stream, whose opening either succeeds with new credentials or tells what is wrong. */

@@ -1,0 +1,122 @@
+/** The time spent on a principal's refused requests is limited (W9). */
+import { gzipSync } from "node:zlib";
+import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import type { Credentials } from "../../../../core/signature.js";
+import type { RequestContext } from "../../../../database/database.js";
+import { covey } from "../../../../proto/generated/covey.js";
+import { databaseService, pipelineMethod } from "../../../../proto/services.js";
+import { Endpoint } from "../../http/endpoint.js";
+import { RawClient } from "../../http/raw-client.js";
+import { framed, getItem, GrpcPort, statusOf } from "./signed-clients.js";
+import { TestGate } from "./test-gate.js";
+
+let world: TestGate;
+let nobody: Credentials;
+let costMs: number;
+beforeEach(() => {
+  world = new TestGate();
+  nobody = world.user("nobody", "s3:*");
+  costMs = 40;
+});
+
+function answer({ context, input }: { context: RequestContext; input: unknown }): object {
+  world.clock.nowMs += costMs;
+  const { action = "dynamodb:GetItem" } = input as { action?: string };
+  context.authorize!({ action, resource: "*" });
+  return {};
+}
+
+describe("over HTTP", () => {
+  let client: RawClient;
+  beforeEach(async () => {
+    const limits = { requestBytesMax: 16_000_000 };
+    const endpoint = await new Endpoint({
+      authentication: "verify",
+      gate: world.gate,
+      limits,
+      memoryBytesMax: 2 ** 29,
+    }).start();
+    endpoint.database.answer = answer;
+    client = await RawClient.connect(endpoint.port);
+    return () => endpoint.stop();
+  });
+
+  /** Resolves to how the last one ended. */
+  async function send(request: Buffer, times = 1): Promise<string> {
+    let text = "";
+    for (let i = 0; i < times; i++) {
+      client.write(request);
+      ({ text } = await client.answer());
+    }
+    return /#(\w+)/.exec(text)?.[1] ?? "served";
+  }
+
+  it("throttles that principal alone, and only for a while", async () => {
+    expect(await send(getItem(world, nobody), 6)).toBe("AccessDeniedException");
+    expect(await send(getItem(world, nobody))).toBe("ThrottlingException");
+    expect(await send(getItem(world, world.alice), 10)).toBe("served");
+    world.clock.nowMs += 1_000;
+    expect(await send(getItem(world, nobody))).toBe("AccessDeniedException");
+    expect(world.logLines).toEqual([expect.stringContaining("user/nobody")]);
+  });
+
+  it("does not throttle between allowed requests, even after a pause of the process", async () => {
+    for (costMs of [40, 40, 40, 40, 40, 40, 40, 5_000, 5_000]) {
+      await send(getItem(world, nobody));
+      expect(await send(getItem(world, nobody, '{"action":"s3:Get"}'))).toBe("served");
+    }
+  });
+
+  it("counts unpacking", async () => {
+    const request = getItem(world, nobody, gzipSync(Buffer.alloc(15e6, 0xff)), {
+      "content-encoding": "gzip",
+    });
+    expect(await send(request, 15)).toBe("ThrottlingException");
+  });
+});
+
+describe("over gRPC", () => {
+  const { path } = databaseService.GetItem;
+  let port: GrpcPort;
+  beforeEach(async () => {
+    port = await GrpcPort.start(world);
+    port.fixture.database.answer = answer;
+    return () => port.fixture.stop();
+  });
+  const call = (who: Credentials) => statusOf(port.open(port.connect(), path, who).end(framed()));
+
+  it("counts unary calls", async () => {
+    for (let i = 0; i < 6; i++) expect(await call(nobody)).toBe("7");
+    expect([await call(nobody), await call(world.alice)]).toEqual(["8", "0"]);
+  });
+
+  it("counts decoding, and stops it on calls that are open already", async () => {
+    const early = port.open(port.connect(), path, nobody);
+    const decode = vi.spyOn(covey.v1.GetItemRequest, "decode").mockImplementation(() => {
+      world.clock.nowMs += costMs;
+      throw new RangeError("too many fields");
+    });
+    onTestFinished(() => decode.mockRestore());
+    for (let i = 0; i < 6; i++) await call(nobody);
+    expect(await statusOf(early.end(framed()))).toBe("8");
+    expect(decode).toHaveBeenCalledTimes(6);
+  });
+
+  it("ends a pipeline in the middle of a frame, with an unknown outcome", async () => {
+    const calls = Array(100).fill({ operation: "GetItem", body: Buffer.from("{}") });
+    const stream = port.open(port.connect(), pipelineMethod.path, nobody);
+    expect(await statusOf(stream.end(framed(pipelineMethod.requestSerialize({ calls }))))).toBe("2");
+    expect(port.fixture.database.executions).toHaveLength(6);
+  });
+
+  it("closes a connection whose calls are only opened and reset", async () => {
+    const session = port.connect();
+    for (let round = 0; round < 16 && !session.closed; round++) {
+      const streams = Array.from({ length: 50 }, () => port.open(session, pipelineMethod.path, nobody));
+      await statusOf(port.open(session, "/unknown", nobody));
+      for (const stream of streams) stream.destroy();
+    }
+    expect(session.closed).toBe(true);
+    expect(await call(nobody)).toBe("8");
+  });
+});
