@@ -36,7 +36,7 @@ const PRINCIPALS_PART = 3 / 4;
 
 export class Strangers {
   readonly #connectionsMax: number;
-  readonly #bytesMax: number;
+  readonly #bytesMax: (heldBytes: number) => number;
   /** By `connectionKey`. */
   readonly #byKey = new Map<string, Place>();
   /** Spares every request but the first the building of a key. */
@@ -46,8 +46,8 @@ export class Strangers {
   readonly #owned = new Holdings<Place>(({ owner = "" }) => owner);
   #trusted = 0;
 
-  /** `connectionsMax` is for all connections to the port, `bytesMax` for the strangers among them. */
-  constructor(connectionsMax: number, bytesMax: number = Infinity) {
+  /** `connectionsMax` is for all connections to the port, `bytesMax` for the strangers among them, given what they hold. */
+  constructor(connectionsMax: number, bytesMax: (heldBytes: number) => number = () => Infinity) {
     this.#connectionsMax = connectionsMax;
     this.#bytesMax = bytesMax;
   }
@@ -84,12 +84,19 @@ export class Strangers {
     return this.#find(connection)?.owner !== undefined;
   }
 
+  /** As given to `trust`; undefined if the connection has not authenticated. */
+  ownerOf(connection: ConnectionEnds): string | undefined {
+    return this.#find(connection)?.owner;
+  }
+
   /** Counts bytes that are kept for a connection; negative ones are given back. May close this connection or others. */
   hold(connection: ConnectionEnds, bytes: number): void {
     const place = this.#find(connection);
     if (place?.state !== "stranger") return;
     this.#bytes.add(place, bytes);
-    while (this.#bytes.total > this.#bytesMax) this.#closeOne(this.#bytes);
+    if (bytes <= 0) return;
+    const bytesMax = this.#bytesMax(this.#bytes.total);
+    while (this.#bytes.total > bytesMax) this.#closeOne(this.#bytes);
   }
 
   /** Closes every connection, authenticated or not. */

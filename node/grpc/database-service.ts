@@ -7,6 +7,7 @@ import type { MemoryShare } from "../memory/memory-share.js";
 import { databaseService, OPERATION_ID_METADATA, type UnaryOperation } from "../../proto/services.js";
 import { allowanceExhausted } from "../security/allowance.js";
 import { passOf } from "../security/grpc-gate.js";
+import { ownerOf } from "../security/pass.js";
 import { conversions } from "./conversions.js";
 import { StreamFollowers } from "./follow-stream.js";
 import type { GrpcService } from "./grpc-server.js";
@@ -43,10 +44,14 @@ export function createDatabaseService(options: DatabaseServiceOptions): GrpcServ
   };
 }
 
-function unaryHandler(operation: UnaryOperation, { runner, clock, answers }: DatabaseServiceOptions) {
+function unaryHandler(
+  operation: UnaryOperation,
+  { runner, clock, answers: allAnswers }: DatabaseServiceOptions,
+) {
   const { request, response } = conversions[operation];
   return (call: ServerUnaryCall<object, object>, callback: sendUnaryData<object>) => {
     const pass = passOf(call);
+    const answers = allAnswers.of(ownerOf(pass));
     pass?.allowance?.start();
     runner
       .run({

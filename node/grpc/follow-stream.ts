@@ -86,6 +86,7 @@ class Follower {
   readonly #options: FollowerOptions;
   readonly #shardCounts: ShardCounts;
   readonly #owner: string | undefined;
+  #heldBytes = 0;
   #isStopped = false;
   /** Ends the wait that is under way. */
   #wake: () => void = () => undefined;
@@ -120,8 +121,15 @@ class Follower {
       if (!(error instanceof CoveyError)) throw error;
       if (!this.#call.cancelled) this.#call.emit("error", serviceError(error));
     } finally {
+      this.#isStopped = true;
+      this.#releasePages();
       this.#count(-counted);
     }
+  }
+
+  #releasePages(): void {
+    this.#options.answers.of(this.#owner).release(this.#heldBytes);
+    this.#heldBytes = 0;
   }
 
   #count(shards: number): void {
@@ -179,22 +187,22 @@ class Follower {
       return closed;
     }
     const pages = await Promise.all(due.map((shard) => this.#read(shard)));
-    const { answers } = this.#options;
     for (const [i, page] of pages.entries()) {
       if (page === undefined) continue;
       if (page.isClosed) closed.add(due[i]!);
-      const heldBytes = holdAnswer(answers, page.body?.length ?? 0, undefined);
       await this.#send(page);
-      answers.release(heldBytes);
     }
+    this.#releasePages();
     return closed;
   }
 
   /** `undefined`: there is nothing to tell. */
   async #read(shard: Shard): Promise<Response | undefined> {
-    const { clock } = this.#options;
+    const { clock, answers } = this.#options;
     try {
       const body = await this.#run("GetRecords", { ShardIterator: shard.iterator });
+      if (this.#isStopped) return undefined;
+      this.#heldBytes += holdAnswer(answers.of(this.#owner), body.length, "GetRecords");
       const { Records, NextShardIterator } = JSON.parse(Buffer.from(body).toString("utf8")) as {
         readonly Records: readonly unknown[];
         readonly NextShardIterator?: string;

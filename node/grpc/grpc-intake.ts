@@ -100,7 +100,9 @@ export class GrpcIntake {
     if (from === "clients" && this.#connections.hasTooManyCalls(stream))
       return refuse(stream, attempt, "open calls");
     if (!this.#connections.begin(stream, from)) return refuse(stream, attempt, "open connections");
-    const watched = new WatchedStream(stream, { kind: kindOf(path), attempt }, this.#options);
+    const owner = (): string | undefined =>
+      stream.session && this.strangers.ownerOf(stream.session.socket ?? {});
+    const watched = new WatchedStream(stream, { kind: kindOf(path), attempt, owner }, this.#options);
     this.#streams.add(watched);
     stream.once("close", () => {
       this.#streams.delete(watched);
@@ -127,7 +129,15 @@ function attemptOf(path: string, headers: IncomingHttpHeaders): Attempt {
   };
 }
 
+interface WatchedCall {
+  readonly kind: StreamKind;
+  readonly attempt: Attempt;
+  /** Who has authenticated its connection. Known once data is read, which is after the gate. */
+  readonly owner: () => string | undefined;
+}
+
 class WatchedStream {
+  readonly #owner: WatchedCall["owner"];
   readonly #stream: ServerHttp2Stream;
   readonly #attempt: Attempt;
   readonly #kind: StreamKind;
@@ -136,20 +146,18 @@ class WatchedStream {
   readonly #onData = (bytes: Buffer): void => this.#received(bytes);
   #isMembers = false;
   readonly #framing = new MessageFraming();
+  #memory: MemoryShare | undefined;
   #heldBytes = 0;
   /** Since when a message has been on its way; undefined while none is. */
   #receivingMs: number | undefined;
   /** Since when the client has taken nothing of what waits for it. */
   #sendingMs: number | undefined;
 
-  constructor(
-    stream: ServerHttp2Stream,
-    { kind, attempt }: { readonly kind: StreamKind; readonly attempt: Attempt },
-    options: IntakeOptions,
-  ) {
+  constructor(stream: ServerHttp2Stream, { kind, attempt, owner }: WatchedCall, options: IntakeOptions) {
     this.#stream = stream;
     this.#attempt = attempt;
     this.#kind = kind;
+    this.#owner = owner;
     this.#options = options;
     this.#remote = remoteOf(stream.session);
     if (kind === "unary") this.#receivingMs = options.clock.monotonicMs();
@@ -203,8 +211,9 @@ class WatchedStream {
 
   /** False when so much does not fit. */
   #hold(bytes: number): boolean {
-    const { memory } = this.#options;
     const more = bytes - this.#heldBytes;
+    if (more === 0) return true;
+    const memory = (this.#memory ??= this.#options.memory.of(this.#owner()));
     if (more > 0 && !memory.fits(more, this.#heldBytes)) return false;
     memory.add(more);
     this.#heldBytes = bytes;

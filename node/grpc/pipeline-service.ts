@@ -16,7 +16,7 @@ import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
 import { allowanceExhausted } from "../security/allowance.js";
 import { onPassEnd, passOf } from "../security/grpc-gate.js";
-import { passEnded, type Pass } from "../security/pass.js";
+import { ownerOf, passEnded, type Pass } from "../security/pass.js";
 import { CallSession } from "./call-session.js";
 import type { ClusterView } from "./cluster-view.js";
 import type { OperationRunner } from "./operation-runner.js";
@@ -69,6 +69,7 @@ class PipelineStream {
   readonly #stream: Stream;
   readonly #options: PipelineOptions;
   readonly #pass: Pass | undefined;
+  readonly #memory: Pick<MemoryAccount, "messages" | "answers">;
   readonly #onClosed: () => void;
   #replies: Reply[] = [];
   /** Taken for replies that the client has not got yet: all of them, and those that are not in a frame yet. */
@@ -87,6 +88,8 @@ class PipelineStream {
   constructor(stream: Stream, options: PipelineOptions, onClosed: () => void) {
     this.#stream = stream;
     this.#pass = passOf(stream);
+    const owner = ownerOf(this.#pass);
+    this.#memory = { messages: options.memory.messages.of(owner), answers: options.memory.answers.of(owner) };
     // A write that lost its reply would be repeated in the next session, which may be another principal (A5).
     onPassEnd(stream, () => this.drain(passEnded()));
     this.#options = options;
@@ -149,7 +152,7 @@ class PipelineStream {
       this.#fail(call, throttled("calls on this stream"));
       return;
     }
-    const { messages, answers } = this.#options.memory;
+    const { messages, answers } = this.#memory;
     const callBytes = call.body?.length ?? 0;
     if (!messages.fits(callBytes)) {
       this.#fail(call, throttled("memory for calls"));
@@ -191,7 +194,7 @@ class PipelineStream {
 
   #finish(reply: Reply, call: Call): void {
     this.#inFlight--;
-    this.#options.memory.messages.release(call.body?.length ?? 0);
+    this.#memory.messages.release(call.body?.length ?? 0);
     const partition = call.proposerOfPartition;
     if (typeof partition === "number") {
       const proposer = this.#options.cluster.proposerOf(partition);
@@ -239,7 +242,7 @@ class PipelineStream {
 
   #release(bytes: number): void {
     this.#heldBytes -= bytes;
-    this.#options.memory.answers.release(bytes);
+    this.#memory.answers.release(bytes);
   }
 
   #closeWhenDone(): void {

@@ -18,8 +18,8 @@ export function deliverAnswer(
   { clock, limits, memory }: DeliveryOptions,
 ): void {
   sendAnswer(response, reply);
-  const { heldBytes } = reply;
-  if (socket.destroyed) return memory.answers.release(heldBytes);
+  const { heldBytes, owner } = reply;
+  if (socket.destroyed) return memory.answers.of(owner).release(heldBytes);
   if (heldBytes === 0 && socket.writableLength === 0) return;
   const cancel = clock.after(limits.httpSendTimeoutMs, () => socket.destroy());
   let isHeld = true;
@@ -28,7 +28,7 @@ export function deliverAnswer(
     isHeld = false;
     cancel();
     socket.off("close", end);
-    memory.answers.release(heldBytes);
+    memory.answers.of(owner).release(heldBytes);
   };
   response.once("finish", end);
   // An answer that waits behind another on its connection never hears of the end.

@@ -181,6 +181,9 @@ export class DynamoDbHandler {
     };
     const recorder = target?.recorder ?? this.#targets.unknown;
     const { memory, gate, strangers } = this.#options;
+    // Until its signature is verified, a body counts for whoever has authenticated its connection (W10).
+    const requests = gate ? memory.requests.of(strangers.ownerOf(post.connection)) : memory.requests;
+    let owner: string | undefined;
     let bytesTaken = 0;
     let bytesUnpacked = 0;
     let heldBytes = 0;
@@ -193,16 +196,17 @@ export class DynamoDbHandler {
       const head = gate && headOf(exchange);
       const checked = head && gate.check(head);
       const claim = checked instanceof Promise ? await checked : checked;
-      const read = post.readBody(memory.requests);
+      const read = post.readBody(requests);
       let body = read instanceof Promise ? await read : read;
       bytesTaken = body.length;
       exchange.pass = head && gate.admit(head, claim, body);
-      strangers.trust(post.connection, ownerOf(exchange.pass));
+      owner = ownerOf(exchange.pass);
+      strangers.trust(post.connection, owner);
       const allowance = exchange.pass?.allowance;
       if (headers.contentEncoding !== undefined) {
         if (allowance?.isExhausted === true) throw allowanceExhausted();
         const plain = await decodeBody(body, headers.contentEncoding, requestBytesMax, {
-          memory: memory.unpacked,
+          memory: memory.unpacked.of(owner),
           allowance,
         });
         if (plain !== body) bytesUnpacked = plain.length;
@@ -213,7 +217,7 @@ export class DynamoDbHandler {
       const answering = this.#answer(exchange, target, body);
       allowance?.stop();
       answer = await answering;
-      heldBytes = holdAnswer(memory.answers, answer.body.length, target?.operation);
+      heldBytes = holdAnswer(memory.answers.of(owner), answer.body.length, target?.operation);
     } catch (thrown) {
       if (thrown instanceof RequestAborted) {
         recorder.countError(thrown.name);
@@ -223,12 +227,12 @@ export class DynamoDbHandler {
       problem = thrown instanceof Error ? thrown.name : "unknown";
       answer = this.#closingFloods(post.connection, this.#failure(exchange, recorder, thrown));
     } finally {
-      memory.requests.release(bytesTaken);
-      memory.unpacked.release(bytesUnpacked);
+      requests.release(bytesTaken);
+      if (bytesUnpacked > 0) memory.unpacked.of(owner).release(bytesUnpacked);
     }
     recorder.observeMs(this.#options.clock.monotonicMs() - exchange.startMs);
     exchange.trace?.end(problem);
-    return { requestId, date: this.#date.now(), answer: this.#final(headers, answer), heldBytes };
+    return { requestId, date: this.#date.now(), answer: this.#final(headers, answer), heldBytes, owner };
   }
 
   /** A client went away before its request was complete. */

@@ -5,6 +5,7 @@
 import type { Server } from "node:http";
 import { Strangers } from "../../core/connections/strangers.js";
 import { closeServer, createHttpServer, listen } from "../listener.js";
+import type { MemoryShare } from "../memory/memory-share.js";
 import { figuresOf } from "../metrics/figures.js";
 import type { Metrics } from "../metrics/metrics.js";
 import { DynamoDbHandler, type HandlerOptions } from "./dynamodb-handler.js";
@@ -32,9 +33,9 @@ export interface DynamoDbServer {
 export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbServer {
   const { clock, limits, metrics } = options;
   // A signature can be verified only when its body is complete (W6).
-  const unverifiedBytesMax =
-    options.authentication === "verify" ? options.memory.requests.bytesMax / 2 : Infinity;
-  const strangers = new Strangers(limits.httpConnectionsMax, unverifiedBytesMax);
+  const strangers = new Strangers(limits.httpConnectionsMax, (heldBytes) =>
+    options.authentication === "verify" ? unverifiedBytesMax(options.memory.requests, heldBytes) : Infinity,
+  );
   const handler = new DynamoDbHandler({ ...options, strangers, metrics: metrics.requests });
   const server = createHttpServer(
     {
@@ -65,6 +66,11 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
       return closeServer(server, clock, limits.shutdownGraceMs, () => fastPath.close());
     },
   };
+}
+
+/** Half of the share, or less while principals hold much: one of them could otherwise fill the rest as a stranger. */
+function unverifiedBytesMax({ bytesMax, freeBytes }: MemoryShare, heldBytes: number): number {
+  return Math.max(bytesMax / 16, Math.min(bytesMax / 2, (3 / 4) * (freeBytes + heldBytes)));
 }
 
 function registerFigures(

@@ -31,6 +31,8 @@ export interface Reply {
   readonly answer: Answer;
   /** Taken from the memory for answers, until the client has the answer. */
   readonly heldBytes: number;
+  /** The user or role in whose part of that memory they are. */
+  readonly owner?: string | undefined;
 }
 
 /** Whether the answer tells the client that it is the last one on its connection. */

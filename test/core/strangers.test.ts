@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { Strangers } from "../../core/connections/strangers.js";
 
 function port(connectionsMax: number, bytesMax?: number) {
-  const strangers = new Strangers(connectionsMax, bytesMax);
+  const strangers = new Strangers(connectionsMax, () => bytesMax ?? Infinity);
   const server = Object.assign(new EventEmitter(), { maxConnections: 0 });
   strangers.watch(server);
   const closed: string[] = [];

@@ -52,6 +52,8 @@ export class FastConnection {
   /** The client has not taken all of the last answer yet; so much of it counts as held. */
   #sending = false;
   #heldBytes = 0;
+  /** In whose part of the memory the unfinished body or the answer is. */
+  #owner: string | undefined;
   #draining = false;
   /** When the connection was made, the last answer was taken, or the first piece of the next request came. */
   #sinceMs: number;
@@ -126,7 +128,8 @@ export class FastConnection {
 
   /** A part of a body counts as a whole one does. False when it does not fit. */
   #takes(bytes: number): boolean {
-    const memory = this.#options.handler.memory.requests;
+    this.#owner = this.#options.strangers.ownerOf(this.#socket);
+    const memory = this.#options.handler.memory.requests.of(this.#owner);
     const more = bytes - this.#bytesTaken;
     if (!memory.fits(more)) return false;
     memory.take(more);
@@ -138,7 +141,7 @@ export class FastConnection {
   /** The request of which a part had come is complete, or no longer ours. */
   #release(): void {
     this.#head = undefined;
-    this.#options.handler.memory.requests.release(this.#bytesTaken);
+    this.#options.handler.memory.requests.of(this.#owner).release(this.#bytesTaken);
     this.#options.strangers.hold(this.#socket, -this.#bytesTaken);
     this.#bytesTaken = 0;
   }
@@ -172,13 +175,14 @@ export class FastConnection {
   readonly #onReply = (reply: Reply | undefined): void => {
     if (reply === undefined) return;
     if (this.#socket.writable) this.#send(reply);
-    else this.#options.handler.memory.answers.release(reply.heldBytes);
+    else this.#options.handler.memory.answers.of(reply.owner).release(reply.heldBytes);
   };
 
   #send(reply: Reply): void {
     const { limits, clock } = this.#options;
     const flushed = writeAnswer(this.#socket, reply, limits.httpKeepAliveTimeoutMs);
     this.#heldBytes = reply.heldBytes;
+    this.#owner = reply.owner;
     const isLast = closesConnection(reply.answer);
     if (flushed && !isLast) return this.#goOn();
     this.#sending = true;
@@ -189,7 +193,7 @@ export class FastConnection {
   /** The client has taken the last answer, or is gone. */
   #taken(): void {
     this.#sending = false;
-    this.#options.handler.memory.answers.release(this.#heldBytes);
+    this.#options.handler.memory.answers.of(this.#owner).release(this.#heldBytes);
     this.#heldBytes = 0;
   }
 

@@ -1,0 +1,86 @@
+/** One principal cannot take all of the memory for requests or answers (W10). */
+import { expect, it, onTestFinished } from "vitest";
+import { databaseService, pipelineMethod } from "../../../../proto/services.js";
+import { Endpoint } from "../../http/endpoint.js";
+import { RawClient } from "../../http/raw-client.js";
+import { framed, getItem, GrpcPort, statusOf } from "./signed-clients.js";
+import { TestGate } from "./test-gate.js";
+
+const world = new TestGate();
+const hog = world.user("hog", "*");
+const PATIENT = { timeout: 10_000, interval: 5 };
+const { path, requestSerialize } = databaseService.GetItem;
+
+it.each([30_000, 100_000])("unfinished bodies of %i bytes, also on new connections", async (bytes) => {
+  const limits = {
+    requestBytesMax: bytes,
+    httpReceiveTimeoutMs: 60_000,
+    httpConnectionsMax: 100,
+    shutdownGraceMs: 10,
+  };
+  const options = { gate: world.gate, memoryBytesMax: 4 * 16 * bytes, limits };
+  const endpoint = await new Endpoint({ authentication: "verify", ...options }).start();
+  onTestFinished(() => endpoint.stop());
+  const ask = async (client: RawClient, request: Buffer): Promise<number> => {
+    client.write(request);
+    return (await client.answer()).status;
+  };
+  const body = "{}".padEnd(bytes);
+  const alice = await RawClient.connect(endpoint.port);
+  for (let i = 0; i < 26; i++) {
+    const client = await RawClient.connect(endpoint.port);
+    if (i < 18) await ask(client, getItem(world, hog));
+    client.write(getItem(world, hog, body).subarray(0, -1));
+    for (let turn = 0; turn < 3; turn++) await ask(alice, getItem(world, world.alice));
+  }
+  expect(await ask(alice, getItem(world, world.alice, body))).toBe(200);
+  await endpoint.stop();
+  const { requests } = endpoint.memory;
+  await expect
+    .poll(() => [requests.bytes, requests.of("arn:aws:iam::000000000000:user/hog").bytes], PATIENT)
+    .toEqual([0, 0]);
+});
+
+async function startGrpc(): Promise<GrpcPort> {
+  const port = await GrpcPort.start(world, { memoryBytesMax: 8 * 100_000 });
+  onTestFinished(() => port.fixture.stop());
+  return port;
+}
+
+it("unfinished gRPC messages", async () => {
+  const port = await startGrpc();
+  const message = framed(requestSerialize({ tableName: "x".repeat(10_000) }));
+  const session = port.connect();
+  for (let i = 0; i < 12; i++) port.open(session, path, hog).write(message.subarray(0, -1));
+  await expect.poll(() => port.fixture.memory.messages.refused, PATIENT).toBeGreaterThan(2);
+  expect(await statusOf(port.open(port.connect(), path, world.alice).end(message))).toBe("0");
+});
+
+it.each([
+  [path, framed()],
+  [
+    pipelineMethod.path,
+    framed(pipelineMethod.requestSerialize({ calls: [{ operation: "GetItem", body: Buffer.from("{}") }] })),
+  ],
+  [databaseService.FollowStream.path, framed()],
+])("unread answers of %s", async (hogsPath, message) => {
+  const port = await startGrpc();
+  const { database, memory } = port.fixture;
+  const Item = { a: { S: "x".repeat(17_000) } };
+  const stream = {
+    StreamDescription: { Shards: [{ ShardId: "s" }] },
+    Records: [Item],
+    NextShardIterator: "i",
+  };
+  database.answer = ({ operation }) => (operation === "GetItem" ? { Item } : stream);
+  const session = port.connect({ initialWindowSize: 0 });
+  for (let i = 0; i < 8; i++) {
+    const call = port.open(session, hogsPath, hog);
+    if (hogsPath === pipelineMethod.path) call.write(message);
+    else call.end(message);
+  }
+  await expect.poll(() => memory.answers.refused, PATIENT).toBeGreaterThan(0);
+  expect(await statusOf(port.open(port.connect(), path, world.alice).end(framed()))).toBe("0");
+  session.destroy();
+  await expect.poll(() => memory.answers.bytes, PATIENT).toBe(0);
+});
