@@ -49,6 +49,8 @@ export interface ReplicationOptions extends NodeParts {
   readonly neighbourhood?: Neighbourhood;
   /** The node must stop: the store failed or an invariant broke (R15). Called at most once. */
   readonly onFailure: (error: unknown) => void;
+  /** The machine has thrown on a command, and only that request has failed. Absent: the node must stop. */
+  readonly onCommandBug?: (partition: PartitionId, error: unknown) => void;
   /** The system group's state changed on this node. */
   readonly onSystemApplied?: OnApplied;
   /** Something on this node's disk, or on that of a peer whose replica was compared with ours, is not what it should be. */
@@ -126,6 +128,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       yields: (configuration) =>
         options.diskStalled?.() === true ||
         (this.#successor !== undefined && votersOf(configuration).some(this.#successor)),
+      onCommandBug: options.onCommandBug ?? ((_partition, error) => this.#context.fail(error)),
       onOutbox: (partition) => options.onOutbox?.(partition),
       onCorruption: (found) => options.onCorruption?.(found),
       wake: (replica) => {

@@ -266,6 +266,7 @@ export class Participant {
       neighbourhood: this.#neighbourhood(),
       isLeaving: (nodeId) => this.#isLeaving(nodeId),
       onFailure: fail,
+      onCommandBug: (partition, err) => logger.error({ partition, err }, "unhandled error in command"),
       onSystemApplied: (index, keys) => this.#systemGroup.applied(index, keys),
       onCorruption: (found) => {
         if (found.kind === "rowDiffers") logger.error(found, "row differs between replicas");

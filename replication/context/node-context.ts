@@ -40,6 +40,8 @@ export interface NodeContext extends NodeParts {
   readonly counters: IntegrityCounters;
   /** Others are better asked: the disk has not answered for a while, or the node is about to stop and another voter is not. */
   readonly yields: (configuration: Configuration) => boolean;
+  /** The machine has thrown on a command, which has failed without changing anything. To be logged. */
+  readonly onCommandBug: (partition: PartitionId, error: unknown) => void;
   /** A replica of this node has changes in its outbox that can be read from its view. */
   readonly onOutbox: (partition: PartitionId) => void;
   /** To be logged. */

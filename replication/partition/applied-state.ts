@@ -38,6 +38,8 @@ export interface AppliedStateOptions {
   /** A pause has ended: there may be something to apply. */
   readonly wake: () => void;
   readonly readFailed: (error: unknown) => void;
+  /** The machine has thrown on a read, and the store is not the cause. */
+  readonly onBug: (error: unknown) => void;
 }
 
 export class AppliedState {
@@ -80,6 +82,14 @@ export class AppliedState {
       },
       (error: unknown) => {
         if (error instanceof CoveyError && !isPassing(error)) return settle({ kind: "refused", error });
+        // The store throws neither of these. Passed on, the read would fail at every replica.
+        if (error instanceof RangeError || error instanceof TypeError) {
+          this.#options.onBug(error);
+          return settle({
+            kind: "refused",
+            error: new CoveyError("InternalServerError", "the read failed because of an internal error"),
+          });
+        }
         if (!(error instanceof CoveyError)) this.#options.readFailed(error);
         settle({ kind: "elsewhere", hint: undefined });
       },

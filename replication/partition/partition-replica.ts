@@ -93,6 +93,7 @@ export class PartitionReplica {
       onOutbox: () => context.onOutbox(partition),
       wake: () => context.wake(this),
       readFailed: (error) => this.readFailed(error),
+      onBug: (error) => context.onCommandBug(partition, error),
     });
     this.consensus = new Replica({
       partition,
@@ -136,6 +137,7 @@ export class PartitionReplica {
         continueTrace: context.continueTrace,
         wake: () => context.wake(this),
         fail: (error) => this.readFailed(error),
+        onBug: (error) => context.onCommandBug(partition, error),
       },
       this.visibleIndex,
     );

@@ -10,7 +10,7 @@ import type { LogIndex, PartitionId } from "../../core/ids.js";
 import type { ContinueTrace } from "../../core/request-trace.js";
 import { MISS } from "../../storage/cache/row-cache.js";
 import { decodeEntry, encodeWriteEntry } from "../consensus/entry.js";
-import type { PartitionMachine, WriteCommand } from "../machine.js";
+import type { Evaluation, PartitionMachine, WriteCommand } from "../machine.js";
 import type { LogEntry } from "../messages.js";
 import { OperationTable, type FoundOperation } from "../log/operation-table.js";
 import { lockKey, type Locks } from "../log/locks.js";
@@ -71,6 +71,8 @@ export interface PipelineOptions {
   /** Something is ready to be evaluated at the end of this turn. */
   readonly wake: () => void;
   readonly fail: (error: unknown) => void;
+  /** The machine has thrown on a command. */
+  readonly onBug: (error: unknown) => void;
 }
 
 export class WritePipeline {
@@ -200,7 +202,13 @@ export class WritePipeline {
   }
 
   #admit(write: PendingRequest): void {
-    const command = this.#options.machine.decodeWrite(write.request.command);
+    let command: WriteCommand;
+    try {
+      command = this.#options.machine.decodeWrite(write.request.command);
+    } catch (error) {
+      this.#failAlone(write, error);
+      return;
+    }
     const mapKeys = command.keys.map(bytesToMapKey);
     let stamp = this.#visibleIndex;
     const loaded = new Array<Uint8Array | undefined>(mapKeys.length).fill(undefined);
@@ -265,7 +273,12 @@ export class WritePipeline {
       dependsOn = Math.max(dependsOn, pending.index);
       return pending.value;
     };
-    const evaluation = command.evaluate({ values, position, agreedMs, lockOf: isFree ? noLock : lockOf });
+    let evaluation: Evaluation;
+    try {
+      evaluation = command.evaluate({ values, position, agreedMs, lockOf: isFree ? noLock : lockOf });
+    } catch (error) {
+      return this.#failAlone(write, error);
+    }
     if (evaluation.kind === "tooEarly") {
       this.#early.push(write);
       return true;
@@ -321,6 +334,15 @@ export class WritePipeline {
     const repeated = this.#repeated.get(index);
     if (repeated === undefined) this.#repeated.set(index, [write]);
     else repeated.push(write);
+  }
+
+  /**
+   * Decoding and evaluating change nothing, so the partition can go on; if the node ended, retries would end every proposer
+   * in turn. The failure is not in the log, so another attempt may still take effect (R11).
+   */
+  #failAlone(write: PendingRequest, error: unknown): true {
+    this.#options.onBug(error);
+    return this.#settle(write, this.#leftUnknown("an internal error occurred at the proposer"));
   }
 
   /** The client is told at once: to try again here would only hold its request. */

@@ -49,6 +49,7 @@ export class Proposer {
   isCached = false;
   /** Keys that were read from the store. */
   loadedKeys = 0;
+  readonly bugs: unknown[] = [];
   readonly #store = new Map<string, Uint8Array>();
   #loads: (() => void)[] = [];
   #marks: number[] = [];
@@ -69,6 +70,7 @@ export class Proposer {
         locks: new Locks(),
         reads: this.reads,
         wake: () => undefined,
+        onBug: (error) => this.bugs.push(error),
         fail: (error) => {
           throw error;
         },

@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { done, Proposer, results } from "./lone-proposer.js";
 
 describe("a write at the proposer", () => {
@@ -230,4 +230,24 @@ describe("a deadline", () => {
     await proposer.finish();
     expect(proposed).toHaveLength(1);
   });
+});
+
+it.each(["decoded", "evaluated"])("a command that throws while it is %s fails alone", async (step) => {
+  const proposer = new Proposer();
+  await proposer.open();
+  const bug = new Error("a bug");
+  const evaluate = (): never => {
+    throw bug;
+  };
+  const before = proposer.add("x");
+  vi.spyOn(proposer.machine, "decodeWrite").mockImplementationOnce(
+    step === "decoded" ? evaluate : () => ({ keys: [], evaluate }),
+  );
+  const [poison, after] = [proposer.add("x"), proposer.add("x")];
+  await proposer.finish();
+  expect(poison).toMatchObject([
+    { kind: "refused", error: { code: "InternalServerError", outcome: "unknown" } },
+  ]);
+  expect([results(before), results(after)]).toEqual([done(null), done(1)]);
+  expect([proposer.bugs, proposer.pipeline.count]).toEqual([[bug], 0]);
 });
