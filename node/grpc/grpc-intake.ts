@@ -21,6 +21,7 @@ import { throttled } from "../../core/errors.js";
 import { OPERATION_ID_METADATA } from "../../proto/services.js";
 import { errorOfAttempt, type Attempt } from "../attempt.js";
 import type { MemoryShare } from "../memory/memory-share.js";
+import { allowanceOn } from "../security/grpc-gate.js";
 import { screenCalls } from "./call-screen.js";
 import { GrpcConnections } from "./grpc-connections.js";
 import { MessageFraming } from "./message-framing.js";
@@ -47,6 +48,10 @@ const PEER_STREAM_PATHS = "/covey.peer.v1.Peer/";
 const PEER_PATHS = "/covey.peer.v1.";
 /** Longer than any hello. */
 const PEER_FIRST_BYTES_MAX = 64 * 1024;
+
+/** A shorter piece of a message costs more than its bytes do: about so much (W9). */
+const PIECE_BYTES_MIN = 64;
+const PIECE_MS = 0.01;
 
 const SWEEP_MS = 1_000;
 
@@ -196,6 +201,14 @@ class WatchedStream {
       refuse(this.#stream, this.#attempt, "bytes before a hello");
     else if (!this.#hold(isUnary ? this.#heldBytes + bytes.length : unfinishedBytes))
       refuse(this.#stream, this.#attempt, "unfinished messages");
+    else if (bytes.length < PIECE_BYTES_MIN && unfinishedBytes > 0) this.#chargePiece();
+  }
+
+  #chargePiece(): void {
+    const { session } = this.#stream;
+    const allowance = session && allowanceOn(session);
+    allowance?.charge(PIECE_MS);
+    if (allowance?.isExhausted === true) session?.destroy();
   }
 
   /** True from when a member of the cluster is known to have opened the stream. */

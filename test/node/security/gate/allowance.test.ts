@@ -109,6 +109,16 @@ describe("over gRPC", () => {
     expect(port.fixture.database.executions).toHaveLength(6);
   });
 
+  it("closes a connection that sends a message byte by byte", async () => {
+    costMs = 39.7;
+    for (let i = 0; i < 5; i++) await call(nobody);
+    const session = port.connect();
+    const stream = port.open(session, path, nobody);
+    for (const byte of framed(Buffer.alloc(1_000)).subarray(0, -1))
+      await new Promise((written) => stream.write(Buffer.of(byte), written));
+    await expect.poll(() => session.destroyed, { timeout: 10_000 }).toBe(true);
+  });
+
   it("closes a connection whose calls are only opened and reset", async () => {
     const session = port.connect();
     for (let round = 0; round < 16 && !session.closed; round++) {
