@@ -22,7 +22,10 @@ const HEADER = "/* eslint-disable */\n// Made by `npm run proto` from the .proto
 
 const NUMBER_READER_TYPE = `
 /** The only kind of reader that decode takes. */
-export class NumberReader extends $protobuf.BufferReader {}
+export class NumberReader extends $protobuf.BufferReader {
+    /** Reads a string that is the key of a map. */
+    mapKey(): string;
+}
 `;
 
 /** Takes the place of protobufjs's reader in the generated module. Integers beyond 2^53 are rounded. */
@@ -35,6 +38,10 @@ class $Reader extends $protobuf.BufferReader {
 
     static create(bytes) {
         return new $Reader(bytes);
+    }
+
+    mapKey() {
+        return this.stringVerify();
     }
 
     uint64() {
@@ -120,7 +127,8 @@ function withNumberReader(module: string): string {
     'import { Buffer as $Buffer } from "node:buffer";\nimport $protobuf from "protobufjs/minimal.js";\n',
   );
   const aliased = replaceOnce(imported, "const $Reader = $protobuf.Reader, ", `${NUMBER_READER}\nconst `);
-  return aliased.replaceAll(/\$util\.Long \? \$util\.Long\.fromBits\(0,0,(true|false)\) : 0/g, "0");
+  const keyed = aliased.replaceAll(" key = reader.stringVerify();", " key = reader.mapKey();");
+  return keyed.replaceAll(/\$util\.Long \? \$util\.Long\.fromBits\(0,0,(true|false)\) : 0/g, "0");
 }
 
 function withoutLong(types: string): string {

@@ -24,11 +24,24 @@ export interface Method<Request, Response> {
 /** Decoding costs by fields, not by bytes, and comes before authorization (W8). A field takes at least two bytes. */
 const FIELDS_MAX = 1_000_000;
 
+/** V8 hashes strings from this length on by their length alone, so as names they take quadratic time (W8). */
+export const LONG_NAME_LENGTH = 16_384;
+/** In one request. An item has room for 24. */
+export const LONG_NAMES_MAX = 128;
+
 /** The most calls in one frame of a pipeline (W8). */
 export const FRAME_CALLS_MAX = 4_096;
 
 class BoundedReader extends NumberReader {
   #fields = 0;
+  #longNames = 0;
+
+  override mapKey(): string {
+    const name = super.mapKey();
+    if (name.length >= LONG_NAME_LENGTH && ++this.#longNames > LONG_NAMES_MAX)
+      throw new RangeError(`the request has more than ${LONG_NAMES_MAX} very long names`);
+    return name;
+  }
 
   override tag(): number {
     if (++this.#fields > FIELDS_MAX) throw new RangeError(`the request has more than ${FIELDS_MAX} fields`);

@@ -1,21 +1,21 @@
 /** From the bytes of a request to the value that the database validates. */
 import { isUtf8 } from "node:buffer";
 import { CoveyError, validationError } from "../../core/errors.js";
+import { LONG_NAME_LENGTH, LONG_NAMES_MAX } from "../../proto/services.js";
 
 /** Parsing costs by values, not by bytes, and comes before authorization (W8). Every item has fewer. */
 const VALUES_MAX = 1_000_000;
-const [QUOTE, BACKSLASH, COMMA, BRACE, BRACKET] = Buffer.from('"\\,{[');
+const [QUOTE, BACKSLASH, COMMA, BRACE, BRACKET, COLON] = Buffer.from('"\\,{[:');
 
 /**
  * The request's members. Throws SerializationException unless `body` is the UTF-8 text of one JSON object, and
- * ValidationException if it has too many values.
+ * ValidationException if it has too many values or very long names.
  */
 export function parseInput(body: Buffer): Record<string, unknown> {
   if (body.length === 0) throw unreadable("The request has no body; it must be a JSON object");
   // Decoding would quietly replace what is not UTF-8, and store something else than what was sent.
   if (!isUtf8(body)) throw unreadable("The body is not valid UTF-8");
-  if (body.length > 2 * VALUES_MAX && hasTooManyValues(body))
-    throw validationError(`The request has more than ${VALUES_MAX} values; split it`);
+  if (body.length > 2 * VALUES_MAX) checkCounts(body);
   let input: unknown;
   try {
     input = JSON.parse(body.toString("utf8"));
@@ -29,20 +29,30 @@ export function parseInput(body: Buffer): Record<string, unknown> {
 }
 
 /** A scalar attribute value takes one object and one comma. */
-function hasTooManyValues(json: Buffer): boolean {
+function checkCounts(json: Buffer): void {
   let containers = 0;
   let commas = 0;
+  let longNames = 0;
+  let stringBytes = 0;
   for (let i = 0; i < json.length; i++) {
     const byte = json[i];
     if (byte === QUOTE) {
+      const start = i + 1;
       for (i++; i < json.length && json[i] !== QUOTE; i++) if (json[i] === BACKSLASH) i++;
+      stringBytes = i - start;
+    } else if (byte === COLON) {
+      if (stringBytes >= LONG_NAME_LENGTH && ++longNames > LONG_NAMES_MAX)
+        throw tooMany(LONG_NAMES_MAX, "very long names");
     } else if (byte === COMMA) {
-      if (++commas > VALUES_MAX) return true;
+      if (++commas > VALUES_MAX) throw tooMany(VALUES_MAX, "values");
     } else if (byte === BRACE || byte === BRACKET) {
-      if (++containers > VALUES_MAX) return true;
+      if (++containers > VALUES_MAX) throw tooMany(VALUES_MAX, "values");
     }
   }
-  return false;
+}
+
+function tooMany(max: number, what: string): CoveyError {
+  return validationError(`The request has more than ${max} ${what}; split it`);
 }
 
 function unreadable(message: string, cause?: unknown): CoveyError {

@@ -16916,4 +16916,7 @@ export namespace google {
 }
 
 /** The only kind of reader that decode takes. */
-export class NumberReader extends $protobuf.BufferReader {}
+export class NumberReader extends $protobuf.BufferReader {
+    /** Reads a string that is the key of a map. */
+    mapKey(): string;
+}

@@ -15,6 +15,10 @@ class $Reader extends $protobuf.BufferReader {
         return new $Reader(bytes);
     }
 
+    mapKey() {
+        return this.stringVerify();
+    }
+
     uint64() {
         // Most are below 2^28: four bytes need no 64-bit arithmetic.
         let value = 0, position = this.pos;
@@ -6508,7 +6512,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -6886,7 +6890,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -11211,7 +11215,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -11247,7 +11251,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -11645,7 +11649,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -11681,7 +11685,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -11991,7 +11995,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -12281,7 +12285,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -12317,7 +12321,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -12627,7 +12631,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -12663,7 +12667,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -13046,7 +13050,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -13082,7 +13086,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -13485,7 +13489,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -13521,7 +13525,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -13822,7 +13826,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -13993,7 +13997,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -14122,7 +14126,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -14158,7 +14162,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -14376,7 +14380,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -14877,7 +14881,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -14913,7 +14917,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -15344,7 +15348,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -15941,7 +15945,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -15977,7 +15981,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -16150,7 +16154,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -16186,7 +16190,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -16359,7 +16363,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -16395,7 +16399,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -16584,7 +16588,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -16620,7 +16624,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)
@@ -16759,7 +16763,7 @@ export const covey = $root.covey = (() => {
                                 case 1:
                                     if (wireType !== 2)
                                         break;
-                                    key = reader.stringVerify();
+                                    key = reader.mapKey();
                                     continue;
                                 case 2:
                                     if (wireType !== 2)

@@ -3,6 +3,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { batchGetItem } from "../../../database/operations/items/batch-get-item.js";
 import { batchWriteItem } from "../../../database/operations/items/batch-write-item.js";
 import { renderValue } from "../../../database/validation/render.js";
+import { parseInput } from "../../../node/http/input.js";
 import { databaseService } from "../../../proto/services.js";
 import { Endpoint } from "../http/endpoint.js";
 
@@ -41,4 +42,16 @@ it("shows only the first thousand elements in a validation message, however they
   );
   expect(shown.match(/x/g)).toHaveLength(990);
   expect(shown).toMatch(/x\], \.\.\.\]$/);
+});
+
+const { requestSerialize: encode, requestDeserialize: decode } = databaseService.PutItem;
+type Names = Record<string, string>;
+
+it.each([
+  ["JSON", (names: Names) => parseInput(Buffer.from(JSON.stringify(names)))],
+  ["gRPC", (names: Names) => decode(encode({ expressionAttributeNames: names }))],
+])("refuses %s with over 128 very long names, but not with as many long values", (_format, read) => {
+  const long = Array.from({ length: 129 }, (_, i) => String(i).padEnd(16_384));
+  expect(() => read(Object.fromEntries(long.map((name) => [name, ""])))).toThrow("128 very long names");
+  expect(() => read(Object.fromEntries(long.slice(1).map((name) => [name, name])))).not.toThrow();
 });
