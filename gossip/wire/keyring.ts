@@ -9,10 +9,11 @@
  *
  * A nonce is a random 8-byte prefix drawn once a life and a 4-byte counter; a new prefix is drawn when the counter is used
  * up. Purely random nonces would be safe for only 2^32 packets under one key, two weeks of a large cluster.
- * A recorded packet that is played back is harmless: its claims are no newer than what is known, its answers match
- * no probe in flight.
+ * A process opens each packet once. So a recorded one gets at most one answer from a node that has not seen it, which is
+ * harmless: its claims are no newer than what is known, and the answer matches no probe in flight.
  */
 import { createCipheriv, createDecipheriv, createHash } from "node:crypto";
+import { SeenNonces } from "./seen-nonces.js";
 
 const MAGIC = 0xc6;
 const KEY_BYTES = 32;
@@ -35,7 +36,9 @@ export type SealRefusal =
   /** Sealed with a key that we do not have. */
   | "unknownKey"
   /** Too short, altered, or sealed by someone who knows only the key's id. */
-  | "unauthentic";
+  | "unauthentic"
+  /** Opened before, or much older than others of its sender. */
+  | "replayed";
 
 export type Opened =
   | { readonly kind: "opened"; readonly bytes: Uint8Array }
@@ -53,6 +56,7 @@ interface Key {
 
 export class Keyring {
   #keys: readonly Key[] = [];
+  readonly #seen = new SeenNonces();
   readonly #seals: boolean;
   readonly #acceptPlain: boolean;
   readonly #randomBytes: (length: number) => Uint8Array;
@@ -134,7 +138,9 @@ export class Keyring {
       // The only thing `final` reports is a tag that does not match: a refusal, not an accident.
       return { kind: "refused", reason: "unauthentic" };
     }
-    return { kind: "opened", bytes };
+    const counter = sealed.readUInt32BE(HEADER_BYTES + NONCE_PREFIX_BYTES);
+    const isNew = this.#seen.add(sealed.readBigUInt64BE(HEADER_BYTES), counter);
+    return isNew ? { kind: "opened", bytes } : { kind: "refused", reason: "replayed" };
   }
 
   #writeNonce(target: Buffer, offset: number): void {

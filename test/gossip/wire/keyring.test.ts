@@ -64,3 +64,14 @@ test.each([
 ])("%s is refused when the keyring is made", (_, keys) => {
   expect(() => new Keyring(randomBytes, { keys })).toThrow(RangeError);
 });
+
+test("a packet is opened once, in any order, unless it is very old", () => {
+  const start = () => new Keyring(randomBytes, { keys: [oldKey] });
+  const [sender, receiver] = [start(), start()];
+  const sent = Array.from({ length: 1_100 }, () => sender.seal(packet));
+  // A forgery must not move the window.
+  receiver.open(sent[1_099]!.subarray(0, -1));
+  const arrivals = [2, 0, 2, 0, 3, 0, 1, 1_099, 3, 75, 76, 76];
+  expect(arrivals.filter((i) => receiver.open(sent[i]!).kind === "opened")).toEqual([2, 0, 3, 1, 1_099, 76]);
+  expect(receiver.open(start().seal(packet)).kind).toBe("opened");
+});
