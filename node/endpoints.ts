@@ -165,6 +165,7 @@ export class Endpoints {
 
   async #startHttp(gate: Gate | undefined): Promise<number> {
     const { config, clock, logger, tracer, metrics, memory, status, identities } = this.#options;
+    const agreedMs = (): number | undefined => this.#options.participant()?.replication.agreedMs();
     const server = createDynamoDbServer({
       tls: this.#options.tls,
       database: this.#database,
@@ -177,7 +178,7 @@ export class Endpoints {
       memory,
       authentication: config.auth,
       gate,
-      iam: identities && new IamApi({ identities, clock }),
+      iam: identities && new IamApi({ identities, clock, agreedMs }),
       pageGuard: new PageGuard({ hosts: hostsOf(config), origins: config.allowedOrigins }),
       liveNodes: () => status.liveEndpoints(),
     });

@@ -260,6 +260,11 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     return this.#digests.appliedBy(peer, partition);
   }
 
+  /** The time that a majority of the system group's voters has reached (X16); undefined while their clocks are unknown. */
+  agreedMs(): number | undefined {
+    return this.#context.agreedTime.of(this.configurationOf(this.systemPartition));
+  }
+
   /** By how many milliseconds the clock of each linked peer is ahead of ours, less the time that its last message took. */
   clockOffsets(): Map<NodeId, number> {
     const { transport } = this.#options;

@@ -15,6 +15,8 @@ export interface Call {
   readonly principal: Principal;
   readonly secrets: ClusterSecrets;
   readonly nowMs: number;
+  /** The time that a majority of clocks has reached (X16); undefined while they are unknown. */
+  readonly agreedMs: number | undefined;
   /** Every action must call it. The need's `action` is the request's unless given. Throws CoveyError AccessDeniedException. */
   readonly authorize: (resource: string, need?: Partial<Need>) => void;
 }

@@ -6,7 +6,7 @@ import type { Identities } from "../identities/identities.js";
 import { ADMINISTRATOR } from "../identities/principals.js";
 import type { Authorize } from "../need.js";
 import { ACCOUNT_ID, type Caller } from "../principal.js";
-import type { Outcome } from "./action.js";
+import type { Call, Outcome } from "./action.js";
 import { ACTIONS } from "./actions/index.js";
 import { IamError } from "./iam-error.js";
 import { Parameters } from "./parameters.js";
@@ -40,13 +40,21 @@ export interface IamResponse extends XmlResponse {
   readonly auditParameters: Readonly<Record<string, string>>;
 }
 
+interface IamOptions {
+  readonly identities: Identities;
+  readonly clock: Clock;
+  readonly agreedMs: () => Call["agreedMs"];
+}
+
 export class IamApi {
   readonly #identities: Identities;
   readonly #clock: Clock;
+  readonly #agreedMs: IamOptions["agreedMs"];
 
-  constructor(options: { readonly identities: Identities; readonly clock: Clock }) {
+  constructor(options: IamOptions) {
     this.#identities = options.identities;
     this.#clock = options.clock;
+    this.#agreedMs = options.agreedMs;
   }
 
   /** Errors become responses: it rejects only because of a bug. */
@@ -99,6 +107,7 @@ export class IamApi {
         principal,
         secrets,
         nowMs: this.#clock.wallMs(),
+        agreedMs: this.#agreedMs(),
         authorize: (resource, need) => {
           authorize?.({ action: `${serviceOf(name)}:${name}`, resource, ...need });
           isAuthorized = true;

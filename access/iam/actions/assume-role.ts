@@ -1,4 +1,5 @@
 /** Issues temporary credentials (I4). */
+import { CoveyError } from "../../../core/errors.js";
 import { newCredentials, type Role } from "../../identities/entity.js";
 import { sessionNames } from "../../identities/principals.js";
 import { sealSession, type Session } from "../../identities/session-token.js";
@@ -7,6 +8,8 @@ import { checkDocument } from "../documents.js";
 import { IamError } from "../iam-error.js";
 
 export const SESSION_SECONDS = { min: 900, default: 3_600, chainedMax: 3_600, max: 43_200 };
+/** The agreed time lags by as long as a message takes. */
+const LEAD_MS_MAX = 1_000;
 const MANAGED_POLICIES_MAX = 10;
 /** Stands in for the trust policy of a role that does not exist, so that the refusal does not tell which roles do. */
 const TRUSTS_NOBODY = JSON.stringify({
@@ -18,12 +21,13 @@ export function assumeRole(call: Call): Outcome {
   const name = call.parameters.required("RoleSessionName");
   const role = trustingRole(call, name);
   const { accessKeyId, secretAccessKey } = newCredentials("ASIA");
+  const issuedAtMs = timeOfIssue(call);
   const session: Session = {
     secretAccessKey,
     roleId: role.id,
     name,
-    issuedAtMs: call.nowMs,
-    expiresAtMs: call.nowMs + durationSeconds(call, role) * 1_000,
+    issuedAtMs,
+    expiresAtMs: issuedAtMs + durationSeconds(call, role) * 1_000,
     ...sessionPolicies(call),
   };
   const { arn, id } = sessionNames(role, name);
@@ -37,6 +41,12 @@ export function assumeRole(call: Call): Outcome {
     result: { Credentials, AssumedRoleUser: { Arn: arn, AssumedRoleId: id } },
     issuedKeyId: accessKeyId,
   };
+}
+
+/** By a clock that is ahead, a session would become valid later, and escape the revocations made until then. */
+function timeOfIssue({ nowMs, agreedMs }: Call): number {
+  if (agreedMs !== undefined) return Math.min(nowMs, agreedMs + LEAD_MS_MAX);
+  throw new CoveyError("ServiceUnavailable", "this node has not compared its clock with the others yet");
 }
 
 function trustingRole({ parameters, account, principal, authorize }: Call, sessionName: string): Role {

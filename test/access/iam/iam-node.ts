@@ -48,6 +48,9 @@ export class IamNode {
   readonly group: SystemGroup;
   /** As the administrator. */
   readonly iam = this.iamAs(undefined);
+  /** How far its clock is ahead of the majority's, if it knows. */
+  leadMs: number | undefined = 0;
+  readonly agreedMs = () => (this.leadMs === undefined ? undefined : this.clock.nowMs - this.leadMs);
   readonly #api = new IamApi(this);
 
   constructor(group: SystemGroup = new LocalSystemGroup()) {

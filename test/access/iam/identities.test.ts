@@ -147,6 +147,7 @@ test("a node that is starting asks the client to try again", async () => {
   const api = new IamApi({
     identities: new Identities({ secrets: node.secrets, hasAdministrator: true }),
     clock: node.clock,
+    agreedMs: () => undefined,
   });
   expect(await api.handle({ form: new URLSearchParams("Action=ListUsers"), requestId: "" })).toMatchObject({
     status: 503,

@@ -122,3 +122,15 @@ test("a session ends when the secret that sealed it is dropped", async () => {
   node.secrets.replace([next]);
   expect(node.find(session)).toBeUndefined();
 });
+
+test("a node whose clock is ahead dates a session by the majority's, and needs to know that", async () => {
+  const issuedAtMs = node.clock.nowMs + 1_000;
+  node.leadMs = 72_000_000;
+  node.clock.nowMs += node.leadMs;
+  expect(node.find(await assume())).toMatchObject({
+    principal: { issuedAtMs },
+    expiresAtMs: issuedAtMs + 3_600_000,
+  });
+  node.leadMs = undefined;
+  expect(await node.handle({ Action: "AssumeRole", ...REQUEST }, alice)).toMatchObject({ status: 503 });
+});
