@@ -2,8 +2,8 @@
  * The bounds of everything that passes between peers, and the times that decide whether a peer is there.
  */
 
-/** The only version of the contract so far. Ends with different ones part. */
-export const PROTOCOL_VERSION = 1;
+/** Ends with different versions part. Builds of version 1 may not know encrypted tables, and would write plaintext to them (E6). */
+export const PROTOCOL_VERSION = 2;
 
 /** Bytes of an id, a topic or an operation id (64 characters of at most 4 bytes). */
 export const ID_BYTES_MAX = 256;

@@ -9,7 +9,7 @@ import {
 } from "../../../node/peer/hello.js";
 
 const HELLO: Hello = {
-  protocolVersion: 1,
+  protocolVersion: 2,
   clusterId: "c1",
   nodeId: "a",
   storeId: "store-a",
@@ -36,7 +36,8 @@ describe("a hello", () => {
     ["of the expected peer", {}, undefined],
     ["of a node without a cluster", { clusterId: "" }, undefined],
     ["meant for any store", { targetStoreId: "" }, undefined],
-    ["of another version", { protocolVersion: 2 }, "protocolVersion"],
+    ["of a build from before encrypted tables", { protocolVersion: 1 }, "protocolVersion"],
+    ["of a later version", { protocolVersion: 3 }, "protocolVersion"],
     ["of another cluster", { clusterId: "c2" }, "foreignCluster"],
     ["meant for another node", { targetNodeId: "c" }, "wrongNode"],
     ["meant for another store", { targetStoreId: "other" }, "wrongStore"],

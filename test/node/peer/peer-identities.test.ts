@@ -176,7 +176,7 @@ describe("a stranger", () => {
 
   it("of another protocol version is refused", async () => {
     const b = await peers.node("b");
-    expect(await goodbyeTo(b, [hello(2)])).toMatchObject({ reason: "protocolVersion" });
+    expect(await goodbyeTo(b, [hello(1)])).toMatchObject({ reason: "protocolVersion" });
   });
 
   it("that is a peer of a newer version is heard, and its messages of unknown kinds are counted and reported once", async () => {
@@ -189,7 +189,7 @@ describe("a stranger", () => {
     // A Record whose only field is an empty message of number 77.
     const unknown = Buffer.from([(6 << 3) | 2, 3, 0xea, 0x04, 0]);
     await goodbyeTo(b, [
-      hello(1),
+      hello(2),
       Buffer.concat([unknown, known, unknown]),
       Buffer.concat([unknown, known]),
       frame.take(),
