@@ -135,12 +135,14 @@ export class Endpoints {
         return nodeId !== undefined && status.isMember(nodeId);
       },
     });
+    const versionOf = (partition: number): number | undefined =>
+      this.#options.participant()?.replication.versionOf(partition);
     const server = createGrpcServer({
       host: grpcHost,
       port: grpcPort,
       tls: this.#options.tls,
       services: [
-        createDatabaseService({ runner, pipeline, clock, answers: memory.answers }),
+        createDatabaseService({ runner, pipeline, clock, answers: memory.answers, versionOf }),
         createClusterService(status, topology),
         stores,
       ],

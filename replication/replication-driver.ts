@@ -242,6 +242,13 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     return partition === this.systemPartition ? undefined : this.#replicas.get(partition);
   }
 
+  /** Rises when this node applies a change to the partition or the system group. Undefined if it lacks either. */
+  versionOf(partition: PartitionId): number | undefined {
+    const replica = this.#replicas.get(partition);
+    const system = this.#replicas.get(this.systemPartition);
+    return replica && system && replica.visibleIndex + system.visibleIndex;
+  }
+
   replicas(): IterableIterator<PartitionReplica> {
     return this.#replicas.values();
   }

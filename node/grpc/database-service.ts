@@ -9,7 +9,7 @@ import { allowanceExhausted } from "../security/allowance.js";
 import { passOf } from "../security/grpc-gate.js";
 import { ownerOf } from "../security/pass.js";
 import { conversions } from "./conversions.js";
-import { StreamFollowers } from "./follow-stream.js";
+import { StreamFollowers, type FollowerOptions } from "./follow-stream.js";
 import type { GrpcService } from "./grpc-server.js";
 import type { OperationRunner } from "./operation-runner.js";
 import type { PipelineHandler } from "./pipeline-service.js";
@@ -21,6 +21,7 @@ export interface DatabaseServiceOptions {
   /** What answers are taken from. */
   readonly answers: MemoryShare;
   readonly clock: Clock;
+  readonly versionOf?: FollowerOptions["versionOf"];
 }
 
 export function createDatabaseService(options: DatabaseServiceOptions): GrpcService {

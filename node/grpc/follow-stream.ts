@@ -5,7 +5,7 @@
 import type { ServerWritableStream } from "@grpc/grpc-js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
-import { renewedShardIterator } from "../../database/operations/streams/shard-iterator.js";
+import { partitionOfIterator, renewedShardIterator } from "../../database/operations/streams/shard-iterator.js";
 import type { covey } from "../../proto/generated/covey.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryShare } from "../memory/memory-share.js";
@@ -23,12 +23,16 @@ export interface FollowerOptions {
   readonly clock: Clock;
   /** What pages are taken from until the client has them. */
   readonly answers: MemoryShare;
+  /** Changes with a partition's data, and with tables and policies. Undefined where this node cannot tell: then it polls. */
+  readonly versionOf?: ((partition: number) => number | undefined) | undefined;
 }
 
 const PAGES_AT_ONCE = 4;
 /** How long a shard without new records is left alone: doubled with each empty page. */
 const PAUSE_MS_MIN = 20;
 const PAUSE_MS_MAX = 1_000;
+/** An unchanged shard is still read this often: this node's replica may have fallen behind, and iterators expire. */
+const UNREAD_MS_MAX = 30_000;
 /** Pauses grow in proportion when a principal follows more shards at this node, so that its idle polling has a bound (W8). */
 const PROMPT_SHARDS_MAX = 1_024;
 /** The shard is read again later. */
@@ -46,6 +50,15 @@ interface Shard {
   pauseMs: number;
   /** On the monotonic clock. */
   dueMs: number;
+  /** Set while its last page was empty. */
+  idle?: Idle | undefined;
+}
+
+/** A shard need not be read while its partition has this version. */
+interface Idle {
+  readonly partition: number;
+  readonly version: number;
+  readonly untilMs: number;
 }
 
 interface Description {
@@ -179,6 +192,12 @@ class Follower {
   /** Reads the shards that have waited longest, or waits until one is due. Answers those that have ended. */
   async #readSome(shards: readonly Shard[]): Promise<ReadonlySet<Shard>> {
     const nowMs = this.#options.clock.monotonicMs();
+    for (const shard of shards) {
+      if (shard.dueMs > nowMs || !this.#isUnchanged(shard, nowMs)) continue;
+      // At round times, so that one timer serves all idle shards.
+      const pauseMs = Math.ceil(this.#nextPauseMs(shard));
+      shard.dueMs = (Math.floor(nowMs / pauseMs) + 1) * pauseMs;
+    }
     const next = [...shards].sort((a, b) => a.dueMs - b.dueMs).slice(0, PAGES_AT_ONCE);
     const due = next.filter(({ dueMs }) => dueMs <= nowMs);
     const closed = new Set<Shard>();
@@ -196,9 +215,26 @@ class Follower {
     return closed;
   }
 
+  #isUnchanged({ idle }: Shard, nowMs: number): boolean {
+    if (idle === undefined || nowMs >= idle.untilMs) return false;
+    return this.#options.versionOf?.(idle.partition) === idle.version;
+  }
+
+  /** To be taken before the read, so that no change is missed. */
+  #idleFromNow({ iterator }: Shard): Idle | undefined {
+    const { versionOf, clock } = this.#options;
+    if (versionOf === undefined) return undefined;
+    const partition = partitionOfIterator(iterator);
+    const version = versionOf(partition);
+    const untilMs = clock.monotonicMs() + UNREAD_MS_MAX;
+    return version === undefined ? undefined : { partition, version, untilMs };
+  }
+
   /** `undefined`: there is nothing to tell. */
   async #read(shard: Shard): Promise<Response | undefined> {
     const { clock, answers } = this.#options;
+    const idle = this.#idleFromNow(shard);
+    shard.idle = undefined;
     try {
       const body = await this.#run("GetRecords", { ShardIterator: shard.iterator });
       if (this.#isStopped) return undefined;
@@ -216,14 +252,20 @@ class Follower {
         shard.dueMs = clock.monotonicMs();
         return { shardId, body, position, isClosed };
       }
+      shard.idle = idle;
       if (isBehind) return { shardId, position };
     } catch (error) {
       if (!(error instanceof CoveyError) || !PASSING.has(error.code)) throw error;
     }
-    const slowdown = Math.max(1, (this.#shardCounts.get(this.#owner) ?? 0) / PROMPT_SHARDS_MAX);
-    shard.dueMs = clock.monotonicMs() + slowdown * shard.pauseMs;
-    shard.pauseMs = Math.min(2 * shard.pauseMs, PAUSE_MS_MAX);
+    shard.dueMs = clock.monotonicMs() + this.#nextPauseMs(shard);
     return undefined;
+  }
+
+  #nextPauseMs(shard: Shard): number {
+    const slowdown = Math.max(1, (this.#shardCounts.get(this.#owner) ?? 0) / PROMPT_SHARDS_MAX);
+    const pauseMs = slowdown * shard.pauseMs;
+    shard.pauseMs = Math.min(2 * shard.pauseMs, PAUSE_MS_MAX);
+    return pauseMs;
   }
 
   /** Resolves when the client can take more. */

@@ -33,6 +33,11 @@ export function renewedShardIterator(text: string, nowMs: number): string {
   return encodeShardIterator(decode(text), nowMs);
 }
 
+/** Throws ValidationException. */
+export function partitionOfIterator(text: string): number {
+  return decode(text).partition;
+}
+
 function decode(text: string): ShardIterator & { readonly issuedMs: number } {
   const at = text.lastIndexOf(SEPARATOR);
   const bytes = Buffer.from(text.slice(at + SEPARATOR.length), "base64url");

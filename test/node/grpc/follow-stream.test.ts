@@ -1,7 +1,9 @@
 import { Metadata } from "@grpc/grpc-js";
 import { EventEmitter } from "node:events";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { SystemClock } from "../../../core/system.js";
+import { encodeShardIterator } from "../../../database/operations/streams/shard-iterator.js";
+import { STREAM_START } from "../../../database/records/stream-record.js";
 import { StreamFollowers } from "../../../node/grpc/follow-stream.js";
 import { MemoryShare } from "../../../node/memory/memory-share.js";
 import { FakeDatabase, runnerFor } from "./fake-database.js";
@@ -33,4 +35,38 @@ it("polls idle shards less often while a principal follows very many", async () 
   expect([await follow(), await follow(), await follow()]).toEqual([20, 20, 30]);
   followers.drain();
   expect(await follow()).toBe(20);
+});
+
+it("reads an idle shard only when its partition has changed, or after long", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const clock = new SystemClock();
+  clock.monotonicMs = () => Date.now();
+  const database = new FakeDatabase();
+  const iterator = encodeShardIterator({ arn: "a", partition: 7, from: STREAM_START }, 0);
+  database.answer = () => ({
+    StreamDescription: { Shards: [{ ShardId: "s" }] },
+    ShardIterator: iterator,
+    Records: [],
+    NextShardIterator: iterator,
+  });
+  const versions = new Map([[7, 1]]);
+  const followers = new StreamFollowers({
+    runner: runnerFor(database),
+    clock,
+    answers: new MemoryShare("answers", 1),
+    versionOf: (partition) => versions.get(partition),
+  });
+  const readsIn = async (ms: number): Promise<number> => {
+    await vi.advanceTimersByTimeAsync(ms);
+    return database.executions.splice(0).filter(({ operation }) => operation === "GetRecords").length;
+  };
+  const call = { request: {}, metadata: new Metadata(), write: () => true, cancelled: true };
+  followers.handle(Object.assign(new EventEmitter(), call) as never);
+  expect(await readsIn(10_000)).toBe(1);
+  versions.set(7, 2);
+  expect([await readsIn(1_000), await readsIn(20_000), await readsIn(20_000)]).toEqual([1, 0, 1]);
+  versions.clear();
+  expect(await readsIn(5_000)).toBe(5);
+  followers.drain();
 });
