@@ -5,7 +5,10 @@
 import type { ServerWritableStream } from "@grpc/grpc-js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
-import { partitionOfIterator, renewedShardIterator } from "../../database/operations/streams/shard-iterator.js";
+import {
+  partitionOfIterator,
+  renewedShardIterator,
+} from "../../database/operations/streams/shard-iterator.js";
 import type { covey } from "../../proto/generated/covey.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryShare } from "../memory/memory-share.js";

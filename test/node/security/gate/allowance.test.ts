@@ -1,4 +1,5 @@
 /** The time spent on a principal's refused requests is limited (W9). */
+import { constants } from "node:http2";
 import { gzipSync } from "node:zlib";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Credentials } from "../../../../core/signature.js";
@@ -124,7 +125,7 @@ describe("over gRPC", () => {
     for (let round = 0; round < 16 && !session.closed; round++) {
       const streams = Array.from({ length: 50 }, () => port.open(session, pipelineMethod.path, nobody));
       await statusOf(port.open(session, "/unknown", nobody));
-      for (const stream of streams) stream.destroy();
+      for (const stream of streams) stream.close(constants.NGHTTP2_CANCEL);
     }
     expect(session.closed).toBe(true);
     expect(await call(nobody)).toBe("8");
