@@ -6,7 +6,12 @@ it.each([
   [new Error("IO error"), "elsewhere", [0, 1]],
 ])("a read that throws %s is settled as %s", async (error, kind, calls) => {
   const [onBug, readFailed] = [vi.fn(), vi.fn()];
-  const options = { context: {}, machine: { read: () => Promise.reject(error) }, onBug, readFailed };
+  const options = {
+    context: { store: {} },
+    machine: { read: () => Promise.reject(error) },
+    onBug,
+    readFailed,
+  };
   const state = new AppliedState(options as unknown as AppliedStateOptions);
   expect(await new Promise((settle) => state.answer(new Uint8Array(), settle))).toMatchObject({ kind });
   expect([onBug.mock.calls.length, readFailed.mock.calls.length]).toEqual(calls);
