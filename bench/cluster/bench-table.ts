@@ -4,7 +4,7 @@ import { CoveyClient, CoveyError, type CoveyClientOptions } from "../../client/i
 import { createTableInput, FIRST_REVISION, ITEM_COUNT, itemOf, TABLE } from "../load/items.js";
 
 const BATCH_ITEMS = 25;
-const BATCHES_IN_FLIGHT = 32;
+const BATCHES_IN_FLIGHT = 8;
 const POLL_MS = 50;
 
 /** `addresses` are gRPC endpoints. Resolves when every item is stored. */
