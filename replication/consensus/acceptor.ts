@@ -140,7 +140,8 @@ export class Acceptor {
     if (message.entries.length === 0) return;
     this.#outgoing.sendAfterWrite(from, {
       kind: "accepted",
-      ...headerOf(this.#parts),
+      partition: this.#parts.partition,
+      epoch: this.#parts.configuration.epoch,
       ballot: message.ballot,
       matchIndex: verified,
     });

@@ -102,6 +102,11 @@ export class FollowerProgress {
     this.#probeFrom(this.#matchIndex > 0 ? this.#matchIndex + 1 : this.#nextIndex);
   }
 
+  /** False: `next` would send no entries of a log that ends at `lastIndex`. */
+  needsEntries(lastIndex: LogIndex): boolean {
+    return this.#probing ? !this.#probeSent : this.#nextIndex <= lastIndex;
+  }
+
   /** Whether the follower has not been told of this commit index. A probe will tell it in time. */
   isUntold(commitIndex: LogIndex): boolean {
     return commitIndex > this.#commitSent && !this.#probing;

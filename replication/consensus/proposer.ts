@@ -164,6 +164,13 @@ export class Proposer {
     return false;
   }
 
+  /** False: there is nothing to send, and no read waits. */
+  get hasOutput(): boolean {
+    for (const follower of this.#followers.values())
+      if (follower.needsEntries(this.#log.lastIndex)) return true;
+    return this.#reads.any || this.hasUntoldCommit;
+  }
+
   /** No entries came along to carry the commit index: it is to be sent by itself. */
   tellCommit(): void {
     this.#tellCommit = true;

@@ -339,7 +339,7 @@ export class Replica {
   /** False: `takeOutput` would answer with nothing. */
   get hasOutput(): boolean {
     return (
-      this.isLeading ||
+      this.#proposer?.hasOutput === true ||
       this.isCampaigning ||
       this.#log.isChanged ||
       this.#log.hasCommitted ||

@@ -37,7 +37,7 @@ export class CommitNotices implements Transport {
     if (held !== undefined && held.length > 0) {
       // Entries carry the commit index of their own partition.
       for (const notice of held) if (notice.partition !== accept?.partition) transport.send(to, notice);
-      held.length = 0;
+      this.#held.set(to, []);
     }
     transport.send(to, message);
   }

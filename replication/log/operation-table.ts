@@ -109,7 +109,9 @@ export class OperationTable {
     // The proposer knows it since it evaluated it.
     if (index <= this.#newest) return;
     const operation = operationOf(bytes);
-    if (operation !== undefined) this.add({ ...operation, index });
+    if (operation === undefined) return;
+    const { operationId, commandHash, result } = operation;
+    this.add({ operationId, index, commandHash, result });
   }
 
   /** Uncommitted entries were cut off the log, from `index` on. */

@@ -271,6 +271,8 @@ export class PartitionReplica {
         break;
       default:
         this.consensus.receive(from, message, now);
+        // The reply of the slower follower changes nothing, and is not worth a turn.
+        if (message.kind === "accepted" && !this.consensus.hasOutput) return;
     }
     this.#context.wake(this);
   }

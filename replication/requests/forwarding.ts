@@ -210,10 +210,12 @@ export function replyOf(
   attempt: AttemptResult,
   proposer: NodeId = "",
 ): ForwardReply {
+  if (attempt.kind === "done") {
+    const { result, index = 0 } = attempt;
+    return { kind: "forwardReply", requestId, partition, proposer, index, result };
+  }
   const reply = { kind: "forwardReply", requestId, partition, proposer, index: 0 } as const;
   switch (attempt.kind) {
-    case "done":
-      return { ...reply, result: attempt.result, index: attempt.index ?? 0 };
     case "refused": {
       const { code, message, outcome } = attempt.error;
       return { ...reply, error: { code, message, outcome, retryable: false } };
