@@ -1,5 +1,6 @@
 /** Every mutant. */
 import { ATTACHMENT_MUTANTS } from "./attachment-mutants.js";
+import { CACHE_MUTANTS } from "./cache-mutants.js";
 import { LOG_MUTANTS } from "./log-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { REQUEST_MUTANTS } from "./request-mutants.js";
@@ -11,6 +12,7 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...LOG_MUTANTS,
   ...REQUEST_MUTANTS,
   ...STORE_MUTANTS,
+  ...CACHE_MUTANTS,
   ...TOPOLOGY_MUTANTS,
   ...ATTACHMENT_MUTANTS,
   ...TRANSACTION_MUTANTS,
