@@ -1,5 +1,5 @@
 /**
- * The JSON of rows that this node has sealed or opened, so that it need not decrypt them again (C6). It is kept under the
+ * The JSON of rows that this node has sealed or opened, so that it need not decrypt them again (M6). It is kept under the
  * row's key together with both ends of the sealed row, and is returned only for a row that has the same.
  *
  *     note   the row's size, key id and nonce · its authentication tag · JSON

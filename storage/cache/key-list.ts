@@ -1,5 +1,5 @@
 /**
- * Which keys of one collection exist, as far as that is known (C4). The rows themselves are cached one by one.
+ * Which keys of one collection exist, as far as that is known (M4). The rows themselves are cached one by one.
  *
  * A list is a sorted sequence of marks. Each says what lies between its key, included, and the next mark or the end of the
  * collection. Nothing is known before the first. Keys are given without the prefix that the collection's keys share.

@@ -1,5 +1,5 @@
 /**
- * Rows of a store in memory. A hit is exactly what the store would return at that moment (C1 to C5 in docs/protocol.md).
+ * Rows of a store in memory. A hit is exactly what the store would return at that moment (M1 to M5 in docs/protocol.md).
  *
  * Mutations are numbered in the order in which they are given to the store, and every entry is stamped with the number as
  * of which it is true. An entry counts only if the store is known to show that mutation, and no range deletion came later.
@@ -71,7 +71,7 @@ export class RowCache {
     return { hits: this.#hits, misses: this.#misses, evictions, bytes: usedBytes };
   }
 
-  /** The store has failed or is closed: everything misses from now on (C5). */
+  /** The store has failed or is closed: everything misses from now on (M5). */
   stop(): void {
     this.#isOn = false;
   }
@@ -159,7 +159,7 @@ export class RowCache {
     return this.#visible;
   }
 
-  /** The store is given these mutations now (C1). Returns the number for `written`. */
+  /** The store is given these mutations now (M1). Returns the number for `written`. */
   writing(mutations: readonly Mutation[]): number {
     for (const { family, key, value, end } of mutations) {
       if (value === undefined && end !== undefined) this.#clear(family, key, end);
@@ -216,7 +216,7 @@ export class RowCache {
     else arena.set(collection, list, number);
   }
 
-  /** Voids all of the family's entries of the kinds that the range touches, without visiting them (C3). */
+  /** Voids all of the family's entries of the kinds that the range touches, without visiting them (M3). */
   #clear(family: Family, gte: Uint8Array, lt: Uint8Array): void {
     if (family >= this.#partitionCount) return;
     for (const kind of this.#layout.kinds) {
@@ -233,7 +233,7 @@ export class RowCache {
     return this.#isFollowed(family, key) && this.admits(key);
   }
 
-  /** Whether a read that began at `asOf` may have missed a mutation (C2). */
+  /** Whether a read that began at `asOf` may have missed a mutation (M2). */
   #isOvertaken(family: Family, name: Name, asOf: number): boolean {
     return this.#writtenAt[name.hash % WRITTEN_SLOTS]! > asOf || this.#isClearedAfter(family, name, asOf);
   }
@@ -249,7 +249,7 @@ export class RowCache {
     return this.#isClearedAfter(family, name, this.#arena.stampOf(entry)) ? NO_ENTRY : entry;
   }
 
-  /** The entry for a read. While its write is under way, only the store knows whether it shows it (C1). */
+  /** The entry for a read. While its write is under way, only the store knows whether it shows it (M1). */
   #current(family: Family, name: Name): Entry {
     const entry = this.#latest(family, name);
     if (entry === NO_ENTRY) return NO_ENTRY;

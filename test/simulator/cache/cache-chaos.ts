@@ -1,7 +1,7 @@
 /**
  * One cached store on a simulated disk, whose writes become visible late and whose reads are answered late. Clients read
  * and write a few collections at the same time. Whatever memory would answer is compared with what the disk holds at that
- * very moment (C1 to C5).
+ * very moment (M1 to M5).
  */
 import { prefixEnd } from "../../../core/bytes.js";
 import type { KeyLayout } from "../../../core/items/key-layout.js";
@@ -109,7 +109,7 @@ class CacheChaos {
     const [cached, stored] = [textOf(rows), textOf(this.#disk.rowsNow(family, range))];
     if (cached === stored) return;
     const where = `${hex(range.gte)} to ${hex(range.lt)}`;
-    throw new InvariantViolation("C1", `from ${where}, memory has [${cached}] and the store [${stored}]`);
+    throw new InvariantViolation("M1", `from ${where}, memory has [${cached}] and the store [${stored}]`);
   }
 
   async #breakDisk(): Promise<void> {
@@ -120,7 +120,7 @@ class CacheChaos {
       if (!(error instanceof StorageError)) throw error;
     });
     if (this.#store.cache.get(0, key) !== MISS)
-      throw new InvariantViolation("C5", "memory answers for a failed store");
+      throw new InvariantViolation("M5", "memory answers for a failed store");
   }
 
   #mutation(): Mutation {
