@@ -16,7 +16,7 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
 export function prefixEnd(prefix: Uint8Array): Uint8Array | undefined {
   for (let i = prefix.length - 1; i >= 0; i--) {
     if (prefix[i] !== 0xff) {
-      const end = Uint8Array.from(prefix.subarray(0, i + 1));
+      const end = new Uint8Array(prefix.subarray(0, i + 1));
       end[i]!++;
       return end;
     }
