@@ -61,6 +61,8 @@ interface Step {
   readonly sends: readonly number[];
 }
 
+type Delivery = readonly [action: string, step: Step];
+
 interface Trace {
   readonly action: string;
   readonly before: Trace | undefined;
@@ -92,6 +94,8 @@ export function explore(
   const states = new Numbering<BootstrapState>();
   const flights = new Numbering<Flight>();
   const steps = new Map<string, Step>();
+  /** By the number of the message, then by that of its receiver's state. */
+  const deliveries: Map<number, Delivery[]>[] = [];
   const blank = states.of(normal(fresh(BOOTSTRAP_RECORD_NONE)));
   const views = identities.map((_, node) => viewsOf(world, node));
 
@@ -143,18 +147,31 @@ export function explore(
       if (snapshot.faults < faultsMax) yield* faultsOf(snapshot, node, state);
     }
     for (const flight of snapshot.sent) {
-      const { from, to, message } = flights.values[flight]!;
+      const { to } = flights.values[flight]!;
       const number = snapshot.nodes[to]!;
       if (number === ABSENT) continue;
-      // Only a prepare is judged by who can be reached.
-      for (const [i, view] of (message.kind === "prepare" ? views[to]! : [[]]).entries()) {
-        const act = (core: Bootstrap): BootstrapEffect[] =>
-          core.receive(identities[from]!.nodeId, message, 0);
-        const step = stepOf(to, number, `${flight} ${i}`, act, { view, message });
-        const action = `${identities[to]!.nodeId} gets ${message.kind} ${message.ballot.round} of ${identities[from]!.nodeId}`;
+      for (const [action, step] of deliveriesOf(flight, number)) {
+        // Most messages have been delivered before and change nothing.
+        if (step.state === number && step.sends.every((sent) => snapshot.sent.includes(sent))) continue;
         yield [action, moved(snapshot, to, step)];
       }
     }
+  }
+
+  function deliveriesOf(flight: number, number: number): Delivery[] {
+    const byState = (deliveries[flight] ??= new Map());
+    const known = byState.get(number);
+    if (known !== undefined) return known;
+    const { from, to, message } = flights.values[flight]!;
+    // Only a prepare is judged by who can be reached.
+    const found = (message.kind === "prepare" ? views[to]! : [[]]).map((view, i): Delivery => {
+      const act = (core: Bootstrap): BootstrapEffect[] => core.receive(identities[from]!.nodeId, message, 0);
+      const step = stepOf(to, number, `${flight} ${i}`, act, { view, message });
+      const action = `${identities[to]!.nodeId} gets ${message.kind} ${message.ballot.round} of ${identities[from]!.nodeId}`;
+      return [action, step];
+    });
+    byState.set(number, found);
+    return found;
   }
 
   function* attemptsOf(
