@@ -189,12 +189,11 @@ describe("an operator", () => {
     });
     expect(refusal).toContain("cannot reach");
     const { epoch } = await view(0);
-    const rebalance = await refusalOf(admin(0), "/topology/commit", { change: "rebalance", basedOn: epoch });
+    const [rebalance, end] = await Promise.all([
+      refusalOf(admin(0), "/topology/commit", { change: "rebalance", basedOn: epoch }),
+      attempt(nodes().http[0]!, "PutItem", { TableName: TABLE, Item: { id: { S: "refused" } } }),
+    ]);
     expect(rebalance).toMatch(/^50[03] /);
-    const end = await attempt(nodes().http[0]!, "PutItem", {
-      TableName: TABLE,
-      Item: { id: { S: "refused" } },
-    });
     expect(end.kind).not.toBe("ok");
     console.log(`${refusal}\n${rebalance}\n${JSON.stringify(end)}`);
     await Promise.all([nodes().restart(2), nodes().restart(3)]);

@@ -39,7 +39,7 @@ describe("three nodes, of which two are gone for good", () => {
     await Promise.all([nodes().kill(1), nodes().kill(2)]);
 
     const client = sdkClient(nodes().http[0]!);
-    await untilRefused(client);
+    await untilRefused(nodes().http[0]!);
     const lost = ["node-2", "node-3"];
     const plan = await untilPlanned(admin!, lost);
     expect(plan.lost.map(({ name }) => name)).toEqual(lost);
@@ -155,7 +155,8 @@ async function areEqual(nodes: LocalNodes): Promise<boolean> {
 }
 
 /** Nothing can be written; as soon as the nodes are missed the answer says why, by its code and in words. */
-async function untilRefused(client: ReturnType<typeof sdkClient>): Promise<void> {
+async function untilRefused(endpoint: string): Promise<void> {
+  const client = sdkClient(endpoint, { maxAttempts: 1 });
   const item = { id: { S: "refused" } };
   await until("the answer says what is missing", async () => {
     const answer = await client.send(new PutItemCommand({ TableName: TABLE, Item: item })).then(
@@ -169,6 +170,7 @@ async function untilRefused(client: ReturnType<typeof sdkClient>): Promise<void>
       /has lost its majority: it needs 2 replicas and can reach 1/.test(answer.message)
     );
   });
+  client.destroy();
 }
 
 /** Gossip takes a while to be sure that they are dead. */
