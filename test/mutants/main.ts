@@ -39,7 +39,9 @@ const CONTROL_SEEDS = 30;
 let survivors = 0;
 
 async function judge(mutant: Mutant): Promise<void> {
+  const startedMs = performance.now();
   const outcome = await workshop.firstFailure(await workshop.make(mutant), range, mutant.foundBy);
+  const seconds = ((performance.now() - startedMs) / 1_000).toFixed();
   const label = `${mutant.rule.padEnd(9)} ${mutant.name}`;
   if (outcome?.failure === undefined) {
     survivors++;
@@ -49,26 +51,34 @@ async function judge(mutant: Mutant): Promise<void> {
   const { seed, failure } = outcome;
   const [first = ""] = failure.message.split("\n");
   console.log(
-    `seed ${String(seed).padStart(3)} (${seed - range.from + 1} seeds): ${label} | ${failure.invariant}: ${first.slice(0, 140)}`,
+    `seed ${String(seed).padStart(3)} (${seed - range.from + 1} seeds, ${seconds} s): ${label} | ${failure.invariant}: ${first.slice(0, 140)}`,
   );
 }
 
+async function control(simulation: Mutant["foundBy"]): Promise<void> {
+  const outcome = await workshop.firstFailure(
+    workshop.original,
+    { ...range, seeds: CONTROL_SEEDS },
+    simulation,
+  );
+  if (outcome?.failure !== undefined)
+    throw new Error(
+      `the product itself fails at seed ${outcome.seed} (${simulation}): ${outcome.failure.message}`,
+    );
+  console.log(`the product itself passes ${CONTROL_SEEDS} seeds (${simulation})`);
+}
+
+const simulations = new Set(mutants.map(({ foundBy = "log" }) => foundBy));
+const tasks = [
+  ...[...simulations].map((simulation) => () => control(simulation)),
+  ...mutants.map((mutant) => () => judge(mutant)),
+];
+
 async function work(): Promise<void> {
-  for (let mutant = mutants.shift(); mutant !== undefined; mutant = mutants.shift()) await judge(mutant);
+  for (let task = tasks.shift(); task !== undefined; task = tasks.shift()) await task();
 }
 
 try {
-  for (const simulation of new Set(mutants.map(({ foundBy = "log" }) => foundBy))) {
-    const control = await workshop.firstFailure(
-      workshop.original,
-      { ...range, seeds: CONTROL_SEEDS },
-      simulation,
-    );
-    if (control?.failure !== undefined)
-      throw new Error(
-        `the product itself fails at seed ${control.seed} (${simulation}): ${control.failure.message}`,
-      );
-  }
   await Promise.all(Array.from({ length: jobs }, work));
 } finally {
   await workshop.close();

@@ -7,6 +7,7 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "n
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import ts from "typescript";
+import { HEAP_FLAGS } from "../simulator/seeds/heap-flags.js";
 import type { SeedOutcome } from "../simulator/seeds/seed-run.js";
 import { patched, type Mutant } from "./mutant.js";
 
@@ -27,30 +28,25 @@ const FOLDERS = [
 /** A mutant that goes round in circles is ended after so long; the rare ones need minutes on a busy machine. */
 const RUN_MS_MAX = 900_000;
 
+/** Texts by their path in the repository. */
+type Sources = ReadonlyMap<string, string>;
+
 export class Workshop {
   readonly #directory: string;
   /** By path: every mutant is made of what there was when the workshop was opened. */
-  readonly #sources = new Map<string, string>();
+  readonly #sources: Sources;
 
-  private constructor(directory: string) {
+  private constructor(directory: string, sources: Sources) {
+    this.#sources = sources;
     this.#directory = directory;
   }
 
   /** Compiles the product once. `root` is the repository. */
   static async open(root: string): Promise<Workshop> {
-    const workshop = new Workshop(await mkdtemp(join(tmpdir(), "covey-mutants-")));
+    const workshop = new Workshop(await mkdtemp(join(tmpdir(), "covey-mutants-")), await readSources(root));
     await writeFile(join(workshop.#directory, "package.json"), '{"type":"module"}');
     await symlink(join(root, "node_modules"), join(workshop.#directory, "node_modules"));
-    for (const folder of FOLDERS) {
-      for (const name of await readdir(join(root, folder), { recursive: true })) {
-        const isSource = name.endsWith(".ts") && !name.endsWith(".d.ts") && !name.endsWith(".test.ts");
-        if (!isSource) continue;
-        const path = join(folder, name);
-        const source = await readFile(join(root, path), "utf8");
-        workshop.#sources.set(path, source);
-        await compile(workshop.original, path, source);
-      }
-    }
+    for (const [path, source] of workshop.#sources) await compile(workshop.original, path, source);
     return workshop;
   }
 
@@ -65,23 +61,11 @@ export class Workshop {
 
   /** Makes the mutant; throws when a patch does not fit. Returns its directory. */
   async make(mutant: Mutant): Promise<string> {
-    const sources = this.patchedSources(mutant);
+    const sources = patchedSources(this.#sources, mutant);
     const directory = await mkdtemp(join(this.#directory, `${mutant.name.replace(/\W+/g, "-")}-`));
     await cp(this.original, directory, { recursive: true });
     for (const [file, source] of sources) await compile(directory, file, source);
     return directory;
-  }
-
-  /** By path: what the mutant changes. Throws when a patch does not fit. */
-  patchedSources({ patches }: Mutant): Map<string, string> {
-    const sources = new Map<string, string>();
-    for (const patch of patches) {
-      const { file } = patch;
-      const source = sources.get(file) ?? this.#sources.get(file);
-      if (source === undefined) throw new Error(`there is no ${file}`);
-      sources.set(file, patched(source, patch));
-    }
-    return sources;
   }
 
   /** The first seed that fails in a process of its own; undefined when none of them does. */
@@ -96,6 +80,33 @@ export class Workshop {
     const output = await run(main, explores ? args : [...args, "--simulation", foundBy]);
     return (JSON.parse(output) as SeedOutcome | null) ?? undefined;
   }
+}
+
+/** All that a mutant may change. `root` is the repository. */
+export async function readSources(root: string): Promise<Sources> {
+  const sources = new Map<string, string>();
+  for (const folder of FOLDERS) {
+    for (const name of await readdir(join(root, folder), { recursive: true })) {
+      const isSource = name.endsWith(".ts") && !name.endsWith(".d.ts") && !name.endsWith(".test.ts");
+      if (!isSource) continue;
+      const path = join(folder, name);
+      const source = await readFile(join(root, path), "utf8");
+      sources.set(path, source);
+    }
+  }
+  return sources;
+}
+
+/** By path: what the mutant changes. Throws when a patch does not fit. */
+export function patchedSources(original: Sources, { patches }: Mutant): Map<string, string> {
+  const sources = new Map<string, string>();
+  for (const patch of patches) {
+    const { file } = patch;
+    const source = sources.get(file) ?? original.get(file);
+    if (source === undefined) throw new Error(`there is no ${file}`);
+    sources.set(file, patched(source, patch));
+  }
+  return sources;
 }
 
 /** Into `directory`, under the same path as in the repository. */
@@ -115,7 +126,7 @@ export async function compile(directory: string, path: string, source: string): 
 /** What a script prints. Rejects when it fails or takes too long. */
 function run(script: string, args: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [script, ...args], {
+    const child = spawn(process.execPath, [...HEAP_FLAGS, script, ...args], {
       stdio: ["ignore", "pipe", "pipe"],
       timeout: RUN_MS_MAX,
     });
