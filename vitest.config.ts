@@ -1,4 +1,13 @@
 import { defineConfig } from "vitest/config";
+import { HEAP_FLAGS } from "./test/simulator/seeds/heap-flags.js";
+
+/** Long computations with no real timers or sockets: it does not matter to them how slowly they run (test/run.ts). */
+const SIMULATIONS = [
+  "test/{simulator,explorer}/**/*.test.ts",
+  "test/cluster/founding/bootstrap.test.ts",
+  "test/mutants/workshop.test.ts",
+  "test/ring/placement.test.ts",
+];
 
 export default defineConfig({
   test: {
@@ -14,9 +23,19 @@ export default defineConfig({
         test: {
           name: "parts",
           include: ["test/**/*.test.ts"],
-          exclude: ["test/end-to-end/**", "test/clients/**"],
+          exclude: ["test/end-to-end/**", "test/clients/**", ...SIMULATIONS],
           // Two cores are the smallest machine that the suite must pass on.
           maxWorkers: 2,
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: "simulations",
+          execArgv: HEAP_FLAGS,
+          include: SIMULATIONS,
+          maxWorkers: 2,
+          testTimeout: 1_800_000,
         },
       },
       {

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { REPOSITORY } from "../support/local-nodes.js";
+import { bundle } from "./bundle.js";
 
 const SOURCES =
   "core proto gossip ring storage replication cluster access database node client sinks cli test/support".split(
@@ -11,7 +12,12 @@ const SOURCES =
 /** Written last by every build. */
 const BUILT = join(REPOSITORY, "dist", "proto", "generated", "covey.js");
 
-export default function build(): void {
+export default async function setup(): Promise<void> {
+  build();
+  process.env["BUNDLED_MAIN"] = await bundle();
+}
+
+function build(): void {
   if (modifiedMs(BUILT) >= Math.max(...SOURCES.map(newestMs))) return;
   execFileSync("npm", ["run", "--silent", "build"], { cwd: REPOSITORY, stdio: "inherit" });
 }

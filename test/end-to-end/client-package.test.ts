@@ -13,7 +13,7 @@ const MODULES = join(REPOSITORY, "node_modules");
 const COMPILER = [
   join(MODULES, "typescript", "bin", "tsc"),
   ...["--strict", "--skipLibCheck", "false", "--target", "es2023", "--module", "nodenext"],
-  ...["--types", "node", "--typeRoots", join(MODULES, "@types")],
+  ...["--lib", "es2023", "--types", "node", "--typeRoots", join(MODULES, "@types")],
 ];
 
 describe("the package covey-client, installed in an empty folder", () => {
@@ -25,7 +25,16 @@ describe("the package covey-client, installed in an empty folder", () => {
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "covey-client-"));
-    const tarball = await run("npm", "run", "--silent", "--prefix", REPOSITORY, "client:pack");
+    // Skips only the script before it, the build, which other tests are running from.
+    const tarball = await run(
+      "npm",
+      "run",
+      "--silent",
+      "--ignore-scripts",
+      "--prefix",
+      REPOSITORY,
+      "client:pack",
+    );
     await writeFile(join(folder, "package.json"), '{ "type": "module" }');
     const options = ["--prefer-offline", "--no-audit", "--no-fund"];
     await run("npm", "install", ...options, join(REPOSITORY, "dist", tarball.trim()));
@@ -44,12 +53,15 @@ describe("the package covey-client, installed in an empty folder", () => {
 
   it("runs the examples of its README, one after the other", async () => {
     const examples = (await readFile(README, "utf8")).matchAll(/```ts\n(.*?)```/gs);
-    const printed: string[] = [];
+    const names: string[] = [];
     for (const [, example] of examples) {
-      await writeFile(join(folder, "example.ts"), example!.replace("127.0.0.1:7000", nodes().grpc[0]!));
-      await run(process.execPath, ...COMPILER, "example.ts");
-      printed.push(await run(process.execPath, "example.js"));
+      const name = `example-${names.length}`;
+      await writeFile(join(folder, `${name}.ts`), example!.replace("127.0.0.1:7000", nodes().grpc[0]!));
+      names.push(name);
     }
+    await run(process.execPath, ...COMPILER, ...names.map((name) => `${name}.ts`));
+    const printed: string[] = [];
+    for (const name of names) printed.push(await run(process.execPath, `${name}.js`));
     expect(printed).toEqual([
       "The beans are up\n1\nthis message exists\n",
       "INSERT The beans are up\n",

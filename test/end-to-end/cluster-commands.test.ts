@@ -4,6 +4,7 @@
  */
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { adminPage } from "../support/admin-page.js";
+import { MAIN } from "../support/local-nodes.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "./message-table.js";
 import { metricOf } from "./metrics.js";
 import { until } from "./patience.js";
@@ -33,11 +34,7 @@ async function covey(
   i: number,
   ...args: string[]
 ): Promise<{ exitCode: number | null; output: string; errors: string }> {
-  const program = new Program("node/main.js", [
-    ...args,
-    "--admin",
-    nodes().admin[i]!.slice("http://".length),
-  ]);
+  const program = new Program(MAIN, [...args, "--admin", nodes().admin[i]!.slice("http://".length)]);
   const exitCode = await program.ended;
   return { exitCode, output: program.output, errors: program.errors };
 }
@@ -101,7 +98,7 @@ it("shows the members, and decommissions one, also when that one is asked", asyn
 });
 
 it("says in one line that a node does not respond", async () => {
-  const program = new Program("node/main.js", ["drain", "--admin", "127.0.0.1:1"]);
+  const program = new Program(MAIN, ["drain", "--admin", "127.0.0.1:1"]);
   expect(await program.ended).toBe(1);
   expect(program.errors).toMatch(/^covey: no reply from the admin port 127\.0\.0\.1:1: [^\n]+\n$/);
 });

@@ -1,6 +1,6 @@
 /** A program of the build as a process whose words and end are remembered: the launcher behind `npm start`, or one node. */
 import { spawn, type ChildProcess } from "node:child_process";
-import { join } from "node:path";
+import { resolve as resolvePath } from "node:path";
 import { REPOSITORY } from "../support/local-nodes.js";
 
 export class Program {
@@ -11,9 +11,9 @@ export class Program {
   readonly ended: Promise<number | null>;
   readonly #killAtExit = (): void => void this.#process.kill("SIGKILL");
 
-  /** `file` is a path in the build, such as "node/main.js". */
+  /** `file` is a path in the build, such as "node/main.js", or an absolute one. */
   constructor(file: string, args: readonly string[]) {
-    this.#process = spawn(process.execPath, [join(REPOSITORY, "dist", file), ...args], {
+    this.#process = spawn(process.execPath, [resolvePath(REPOSITORY, "dist", file), ...args], {
       stdio: ["ignore", "pipe", "pipe"],
     });
     this.#process.stdout!.on("data", (text: Buffer) => (this.#output += text.toString()));

@@ -6,23 +6,17 @@ import { RegisterMachine } from "./world/register-machine.js";
 import { runFreshSeeds } from "./seeds/fresh-seeds.js";
 
 const FRESH_SEEDS = 120;
-/** Ten times what they take on an idle machine. */
-const FRESH_MS_MAX = 900_000;
 
 describe("the simulator", () => {
-  test(
-    `finds no violation in ${FRESH_SEEDS} fresh seeds`,
-    async () => {
-      const tally = await runFreshSeeds("log", FRESH_SEEDS, "npm run sim --");
-      // A run in which nothing happened would have shown nothing.
-      expect(tally.sum("operations")).toBeGreaterThan(100 * FRESH_SEEDS);
-      const others = ["scrubs", "rows healed", "quarantines", "quorum reads", "stand-ins asked"];
-      const happened = ["transfers", "catch-ups", "logs fetched", "hand-overs", "repeated", "unknown"];
-      for (const name of [...happened, ...others]) expect(tally.sum(name), name).toBeGreaterThan(0);
-      expect(tally.sum("histories undecided")).toBeLessThan(FRESH_SEEDS / 20);
-    },
-    FRESH_MS_MAX,
-  );
+  test(`finds no violation in ${FRESH_SEEDS} fresh seeds`, async () => {
+    const tally = await runFreshSeeds("log", FRESH_SEEDS, "npm run sim --");
+    // A run in which nothing happened would have shown nothing.
+    expect(tally.sum("operations")).toBeGreaterThan(100 * FRESH_SEEDS);
+    const others = ["scrubs", "rows healed", "quarantines", "quorum reads", "stand-ins asked"];
+    const happened = ["transfers", "catch-ups", "logs fetched", "hand-overs", "repeated", "unknown"];
+    for (const name of [...happened, ...others]) expect(tally.sum(name), name).toBeGreaterThan(0);
+    expect(tally.sum("histories undecided")).toBeLessThan(FRESH_SEEDS / 20);
+  });
 
   test("gives the same run for the same seed, and another one for another seed", async () => {
     const [once, again, other] = [await hashOf(7), await hashOf(7), await hashOf(8)];

@@ -36,7 +36,8 @@ const LOG_TAIL_LINES = 20;
 
 /** Also when this runs from the build. */
 export const REPOSITORY = fileURLToPath(new URL("../../", import.meta.url)).replace(/\/dist\/$/, "/");
-const MAIN = join(REPOSITORY, "dist", "node", "main.js");
+/** The `covey` program: in end-to-end tests its bundle, which starts faster (test/end-to-end/bundle.ts). */
+export const MAIN = process.env["BUNDLED_MAIN"] ?? join(REPOSITORY, "dist", "node", "main.js");
 
 export interface LocalNodesOptions {
   /** Default 3. */
@@ -300,7 +301,16 @@ export class LocalNodes {
   #command(i: number): NodeCommand {
     const { environment = {}, wrapper } = this.#options;
     const settings = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
-    return ["env", ...settings, ...(wrapper?.(i, this.directory) ?? []), process.execPath, MAIN];
+    // Node.js would parse this machine's extra authorities at every start.
+    return [
+      "env",
+      "-u",
+      "NODE_EXTRA_CA_CERTS",
+      ...settings,
+      ...(wrapper?.(i, this.directory) ?? []),
+      process.execPath,
+      MAIN,
+    ];
   }
 
   #removeNow(): void {

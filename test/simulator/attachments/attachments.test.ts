@@ -3,16 +3,10 @@ import { expect, test } from "vitest";
 import { runFreshSeeds } from "../seeds/fresh-seeds.js";
 
 const SEEDS = 16;
-/** Ten times what they take on an idle machine. */
-const RUN_MS_MAX = 300_000;
 
-test(
-  `${SEEDS} fresh seeds leave no index wrong and no stream broken`,
-  async () => {
-    const tally = await runFreshSeeds("attachments", SEEDS, "npm run sim:attachments --");
-    // A run in which nothing happened would have shown nothing.
-    expect(tally.sum("operations")).toBeGreaterThan(50 * SEEDS);
-    for (const name of ["index changes", "expired items"]) expect(tally.sum(name), name).toBeGreaterThan(0);
-  },
-  RUN_MS_MAX,
-);
+test(`${SEEDS} fresh seeds leave no index wrong and no stream broken`, async () => {
+  const tally = await runFreshSeeds("attachments", SEEDS, "npm run sim:attachments --");
+  // A run in which nothing happened would have shown nothing.
+  expect(tally.sum("operations")).toBeGreaterThan(50 * SEEDS);
+  for (const name of ["index changes", "expired items"]) expect(tally.sum(name), name).toBeGreaterThan(0);
+});

@@ -3,16 +3,10 @@ import { expect, test } from "vitest";
 import { runFreshSeeds } from "../seeds/fresh-seeds.js";
 
 const SEEDS = 10;
-/** Ten times what they take on an idle machine. */
-const RUN_MS_MAX = 300_000;
 
-test(
-  `${SEEDS} fresh seeds leave no transaction half done`,
-  async () => {
-    const tally = await runFreshSeeds("transactions", SEEDS, "npm run sim:transactions --");
-    // A run in which nothing happened would have shown nothing.
-    expect(tally.sum("operations")).toBeGreaterThan(20 * SEEDS);
-    expect(tally.sum("reads")).toBeGreaterThan(20 * SEEDS);
-  },
-  RUN_MS_MAX,
-);
+test(`${SEEDS} fresh seeds leave no transaction half done`, async () => {
+  const tally = await runFreshSeeds("transactions", SEEDS, "npm run sim:transactions --");
+  // A run in which nothing happened would have shown nothing.
+  expect(tally.sum("operations")).toBeGreaterThan(20 * SEEDS);
+  expect(tally.sum("reads")).toBeGreaterThan(20 * SEEDS);
+});

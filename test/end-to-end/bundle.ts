@@ -1,0 +1,29 @@
+/**
+ * Joins the built program into a few files. The tests start hundreds of nodes, and most of what a start costs is finding and
+ * reading modules. `start.test.ts` and the Kubernetes tests run the build as it is shipped.
+ */
+import { dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { build } from "rolldown";
+import { REPOSITORY } from "../support/local-nodes.js";
+
+/** Returns the path of the file that stands for `dist/node/main.js`. */
+export async function bundle(): Promise<string> {
+  const directory = join(REPOSITORY, "dist", "bundle");
+  await build({
+    input: join(REPOSITORY, "dist", "node", "main.js"),
+    platform: "node",
+    // An addon, and what a preloaded tracing SDK shares with the node.
+    external: ["rocksdb-native", "@opentelemetry/api"],
+    plugins: [{ name: "keep-locations", transform: { filter: { code: "import.meta." }, handler: located } }],
+    output: { dir: directory, comments: false },
+  });
+  return join(directory, "main.js");
+}
+
+/** Modules go on finding files relative to where they were built. */
+function located(code: string, path: string): string {
+  return code
+    .replaceAll("import.meta.url", JSON.stringify(pathToFileURL(path).href))
+    .replaceAll("import.meta.dirname", JSON.stringify(dirname(path)));
+}

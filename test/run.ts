@@ -1,0 +1,37 @@
+/**
+ * `npm test`, after the build. Tests in real time wait much, and suffer when they must share the cores. So everything that
+ * only computes runs beside them at a low priority, in the time that they leave. Its output is printed after theirs.
+ */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { text } from "node:stream/consumers";
+import { Guard } from "./support/guard.js";
+
+/** A tenth of an ordinary share. With much less, vitest could time out while it starts its workers. */
+const NICENESS = 10;
+
+/** Linux may share the cores between sessions first, and every node is one: so this is a session with its own niceness. */
+const BACKGROUND = `
+exec 2>&1
+if [ -w /proc/self/autogroup ]; then echo ${NICENESS} > /proc/self/autogroup; fi
+npm run --silent check
+checked=$?
+vitest run --project simulations && exit $checked`;
+
+const background = spawn("nice", ["-n", `${NICENESS}`, "sh", "-c", BACKGROUND], {
+  detached: true,
+  stdio: ["ignore", "pipe", "inherit"],
+});
+// Ctrl-C does not reach another session.
+const guard = new Guard('kill -TERM "-$1" 2> /dev/null', `${background.pid}`);
+const foreground = spawn("vitest", ["run", "--project", "!simulations"], { stdio: "inherit" });
+
+const [[foregroundCode], [backgroundCode], output] = await Promise.all([
+  once(foreground, "exit"),
+  once(background, "exit").finally(() => guard.run()),
+  text(background.stdout),
+]);
+console.log(output);
+console.log(`parts and end-to-end: ${foregroundCode === 0 ? "passed" : "FAILED"}`);
+console.log(`types, lint and simulations: ${backgroundCode === 0 ? "passed" : "FAILED"}`);
+if (foregroundCode !== 0 || backgroundCode !== 0) process.exitCode = 1;
