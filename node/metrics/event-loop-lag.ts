@@ -1,13 +1,15 @@
 /**
  * How late the event loop is, under the names that prom-client gives these figures. Its own measurement wakes the process a
- * hundred times a second, which is most of what an idle node costs. This one looks four times a second, when intervals of
- * the node are over anyway (core/intervals.ts): a figure tells how long something that happens at any moment has to wait.
+ * hundred times a second, which is most of what an idle node costs. This one looks just often enough that every pause above
+ * 100 ms delays a look, and more often under load. A pause shows as shorter than it was by up to the time between two looks.
  */
-import { createHistogram } from "node:perf_hooks";
+import { createHistogram, performance } from "node:perf_hooks";
 import type { Registry } from "prom-client";
 import { figuresOf } from "./figures.js";
 
-const LOOK_MS = 250;
+const LOOK_MS = { quiet: 100, busy: 20 };
+/** The event loop is busy when it has waited for less than this part of the time since the last look. */
+const BUSY_BELOW_IDLE = 0.7;
 const PREFIX = "nodejs_eventloop_lag";
 const NS_PER_MS = 1e6;
 const NS_PER_SECOND = 1e9;
@@ -43,16 +45,18 @@ export function registerEventLoopLag(registry: Registry): void {
 }
 
 /** Calls `seen` again and again with the milliseconds by which it is late. */
-function look(seen: (lagMs: number) => void): void {
-  const dueMs = (Math.floor(performance.now() / LOOK_MS) + 1) * LOOK_MS;
-  const timer = setTimeout(
-    () => {
-      seen(performance.now() - dueMs);
-      look(seen);
-    },
-    Math.ceil(dueMs - performance.now()),
-  );
-  timer.unref();
+function look(seen: (lagMs: number) => void, intervalMs = LOOK_MS.quiet): void {
+  const startMs = performance.now();
+  const idleMs = performance.nodeTiming.idleTime;
+  // At a multiple, when intervals of the node are over too (core/intervals.ts). Timers fire up to a millisecond early.
+  const dueMs = (Math.floor((startMs + 1) / intervalMs) + 1) * intervalMs;
+  const looked = (): void => {
+    const nowMs = performance.now();
+    seen(nowMs - dueMs);
+    const isBusy = performance.nodeTiming.idleTime - idleMs < BUSY_BELOW_IDLE * (nowMs - startMs);
+    look(seen, isBusy ? LOOK_MS.busy : LOOK_MS.quiet);
+  };
+  setTimeout(looked, Math.ceil(dueMs - startMs)).unref();
 }
 
 function presentLagSeconds(): Promise<number> {

@@ -11,10 +11,12 @@ it("tells how long the event loop was blocked, once", async () => {
   const looks = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 300));
   await looks();
   await maxSeconds();
+  // From just after a look, which hides most of a pause.
+  await new Promise((resolve) => setTimeout(resolve, 505 - (performance.now() % 500)));
   const endMs = performance.now() + 800;
   while (performance.now() < endMs);
   await looks();
   const blocked = await maxSeconds();
-  // It looks every 250 ms, so it was due within the first of them.
-  expect(blocked).toBeGreaterThanOrEqual(0.55);
+  // It looks every 100 ms, so it was due within the first of them.
+  expect(blocked).toBeGreaterThanOrEqual(0.69);
 });
