@@ -2,10 +2,11 @@
  * What a cluster costs that nobody uses: the CPU time and the memory of each node while it has nothing to do.
  *
  *     node dist/bench/idle.js [--seconds 60] [--nodes 3] [--tables 0] [--load 0] [--settle 20]
- *                             [--with OTHER/dist] [--json FILE]
+ *                             [--secure] [--with OTHER/dist] [--json FILE]
  *
  * `--load` writes items for so many seconds first; `--settle` is the pause before the measurement. With `--with` a cluster
- * of another build is measured at the same time. Linux only.
+ * of another build is measured at the same time. `--secure` adds a cluster secret, TLS, signatures and encryption at
+ * rest. Linux only.
  */
 import { writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
@@ -20,6 +21,7 @@ import { describeMachine } from "./machine.js";
 import { memoryOf, threadUse, type MemoryUse, type ThreadUse } from "./profile/process-use.js";
 
 const WORKERS = 64;
+const SECURITY = { tls: true, auth: "verify", encryptAtRest: true } as const;
 
 const { values } = parseArgs({
   options: {
@@ -28,6 +30,7 @@ const { values } = parseArgs({
     tables: { type: "string", default: "0" },
     load: { type: "string", default: "0" },
     settle: { type: "string", default: "20" },
+    secure: { type: "boolean", default: false },
     with: { type: "string" },
     json: { type: "string" },
   },
@@ -49,7 +52,12 @@ if (values.with !== undefined) builds.set(values.with, pathToFileURL(`${resolve(
 const clusters = new Map<string, BenchCluster>();
 try {
   for (const [name, build] of builds) {
-    const cluster = await BenchCluster.start({ nodes: Number(values.nodes), nodeFlags: [], build });
+    const cluster = await BenchCluster.start({
+      nodes: Number(values.nodes),
+      nodeFlags: [],
+      build,
+      ...(values.secure && { security: SECURITY }),
+    });
     clusters.set(name, cluster);
     await prepare(cluster);
   }
@@ -57,8 +65,8 @@ try {
   const figures = await measure(Number(values.seconds) * 1_000);
   console.log(table(figures));
   if (values.json !== undefined) {
-    const { tables, load, seconds } = values;
-    const results = { machine: describeMachine(), tables, load, seconds, figures };
+    const { tables, load, seconds, secure } = values;
+    const results = { machine: describeMachine(), tables, load, seconds, secure, figures };
     await writeFile(values.json, `${JSON.stringify(results, undefined, 2)}\n`);
   }
 } finally {
@@ -66,7 +74,9 @@ try {
 }
 
 async function prepare(cluster: BenchCluster): Promise<void> {
-  const client = new CoveyClient({ endpoints: cluster.grpcAddresses });
+  const { ca, credentials } = await cluster.connection.settings();
+  const access = { tls: values.secure && { ca: ca! }, credentials };
+  const client = new CoveyClient({ endpoints: cluster.grpcAddresses, ...access });
   try {
     for (let number = 0; number < Number(values.tables); number++)
       await createTable(client, `idle-${number}`);
@@ -74,9 +84,15 @@ async function prepare(cluster: BenchCluster): Promise<void> {
     client.close();
   }
   if (Number(values.load) === 0) return;
-  await fillTable(cluster.grpcAddresses);
+  await fillTable(cluster.grpcAddresses, access);
   const addresses = cluster.httpAddresses;
-  const load = await LoadProcess.start("http", { operation: "PutItem", addresses, workers: WORKERS });
+  const load = await LoadProcess.start("http", {
+    operation: "PutItem",
+    addresses,
+    workers: WORKERS,
+    ca,
+    credentials,
+  });
   try {
     await load.run(Number(values.load) * 1_000);
   } finally {

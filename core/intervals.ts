@@ -45,10 +45,17 @@ export class Intervals {
   #run(): void {
     this.#timer = undefined;
     const nowMs = this.#clock.monotonicMs() + EARLY_MS;
-    const due = [...this.#intervals].filter(({ dueMs }) => dueMs <= nowMs);
-    for (const interval of due) interval.dueMs = dueAfter(nowMs, interval.lengthMs);
+    const due: Interval[] = [];
+    let nextMs = Infinity;
+    for (const interval of this.#intervals) {
+      if (interval.dueMs <= nowMs) {
+        interval.dueMs = dueAfter(nowMs, interval.lengthMs);
+        due.push(interval);
+      }
+      nextMs = Math.min(nextMs, interval.dueMs);
+    }
     // Before the callbacks: one that throws must not end the others' intervals.
-    this.#arm(Math.min(...Array.from(this.#intervals, ({ dueMs }) => dueMs)));
+    this.#arm(nextMs);
     // An earlier one may have ended a later one's.
     for (const interval of due) if (this.#intervals.has(interval)) interval.callback();
   }

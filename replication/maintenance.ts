@@ -36,8 +36,9 @@ export class Maintenance {
   #maintain(replica: PartitionReplica, nowMs: number): void {
     const { self, appliedBy, isLeaving } = this.#options;
     const { configuration } = replica.consensus;
-    const others = replicasOf(configuration).filter((id) => id !== self);
-    const appliedEverywhere = Math.min(...others.map((id) => appliedBy(id, replica.partition)), Infinity);
+    let appliedEverywhere = Infinity;
+    for (const id of replicasOf(configuration))
+      if (id !== self) appliedEverywhere = Math.min(appliedEverywhere, appliedBy(id, replica.partition));
     replica.tick(nowMs);
     const first = configuration.voters[0]?.[0];
     const preferred = first !== undefined && isLeaving(first) ? undefined : first;

@@ -122,6 +122,8 @@ export class Founding {
         case "form":
           if (!this.#announced) this.#options.onFormed(effect.cluster);
           this.#announced = true;
+          // From now on this node only answers.
+          this.#stopTimer?.();
       }
     }
   }

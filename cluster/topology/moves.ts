@@ -61,6 +61,8 @@ export class Moves {
   #stopTimer: (() => void) | undefined;
   #scheduled = false;
   #running = false;
+  /** The last look found nothing to wait for. Reports, which are repeated, and new topologies bring the next one. */
+  #isAtRest = false;
   #stopped = false;
 
   constructor(options: MoveDriverOptions) {
@@ -68,7 +70,9 @@ export class Moves {
   }
 
   start(): void {
-    this.#stopTimer = this.#options.clock.every(LOOK_MS, () => this.#look());
+    this.#stopTimer = this.#options.clock.every(LOOK_MS, () => {
+      if (!this.#isAtRest) this.#look();
+    });
   }
 
   stop(): void {
@@ -100,6 +104,7 @@ export class Moves {
     this.#scheduled = true;
     this.#options.clock.after(SETTLE_MS, () => {
       this.#scheduled = false;
+      this.#isAtRest = false;
       this.#look();
     });
   }
@@ -130,8 +135,17 @@ export class Moves {
     const outcome = await writer.change((newest) => (taken = this.#steps(newest)));
     if (outcome.kind === "refused")
       throw new Error(`topology step refused: ${outcome.code}: ${outcome.reason}`);
-    if (taken.length === 0) return;
-    log({ epoch: outcome.topology.epoch, steps: countsOf(taken) }, "topology steps taken");
+    if (taken.length === 0) this.#isAtRest = this.#isSettled(outcome.topology);
+    else log({ epoch: outcome.topology.epoch, steps: countsOf(taken) }, "topology steps taken");
+  }
+
+  #isSettled(topology: Topology): boolean {
+    return (
+      this.#waiting.length === 0 &&
+      topology.partitions.every(({ phase }) => phase === "stable") &&
+      [...this.#reports.values()].every(({ leftovers }) => leftovers.length === 0) &&
+      this.#voterChange(topology, true) === undefined
+    );
   }
 
   /** The steps that may be taken now: a voter alone, or any number of others. */

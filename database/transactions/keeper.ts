@@ -34,10 +34,7 @@ export class TransactionKeeper {
   }
 
   start(): void {
-    this.#cancelTimer = this.#options.clock.after(LOOK_MS, () => {
-      this.#look();
-      this.start();
-    });
+    this.#cancelTimer = this.#options.clock.every(LOOK_MS, () => this.#look());
   }
 
   stop(): void {

@@ -72,8 +72,13 @@ export class ManualClock implements Clock {
     };
   }
 
-  every(): () => void {
-    throw new Error("nothing here needs it");
+  every(intervalMs: number, callback: () => void): () => void {
+    const again = (): void => {
+      cancel = this.after(intervalMs, again);
+      callback();
+    };
+    let cancel = this.after(intervalMs, again);
+    return () => cancel();
   }
 
   atTurnEnd(callback: () => void): void {

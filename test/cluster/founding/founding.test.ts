@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { newId, SystemClock } from "../../../core/system.js";
 import { Founding } from "../../../cluster/founding/founding.js";
 import type { Transport } from "../../../replication/transport.js";
@@ -16,12 +16,12 @@ beforeEach(async () => {
 });
 afterEach(() => rm(directory, { recursive: true }));
 
-function open(inCluster = false): Promise<Founding> {
+function open(inCluster = false, clock = new SystemClock()): Promise<Founding> {
   return Founding.open({
     self: { nodeId: "a", storeId: "s", name: "node-1", zone: "", weight: 1 },
     settings: { clusterName: "covey", expect: 1, partitionCount: 8, replicationFactor: 3 },
     newId,
-    clock: new SystemClock(),
+    clock,
     transport: { send: () => undefined } as unknown as Transport,
     directory,
     inCluster,
@@ -52,4 +52,19 @@ it.each(["", "null", "{", "[]", "{}", '{"promised":{"round":1}}', '{"version":2}
 it("reads records that were written without a version", async () => {
   await writeFile(file, JSON.stringify(BOOTSTRAP_RECORD_NONE));
   expect((await open()).status.kind).not.toBe("formed");
+});
+
+it("stops its timer once the cluster is formed", async () => {
+  const clock = new SystemClock();
+  const cancel = vi.fn();
+  const every = vi.spyOn(clock, "every").mockReturnValue(cancel);
+  const founding = await open(false, clock);
+  founding.start();
+  const [, tick] = every.mock.calls[0]!;
+  await vi.waitUntil(() => {
+    tick();
+    return founding.status.kind === "formed";
+  }, 30_000);
+  expect(cancel).toHaveBeenCalled();
+  await founding.stop();
 });
