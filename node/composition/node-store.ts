@@ -90,7 +90,8 @@ export class NodeStore {
   async open(partitionCount: number): Promise<CachedStore> {
     const { directory, config, logger } = this.#options;
     let store = await this.#openReadable(partitionCount);
-    if (store.recoveredBelowSync) await directory.distrust("the store lacks writes that were synced");
+    if (store.recoveredBelowSync && !directory.isLossAccepted)
+      await directory.distrust("the store lacks writes that were synced");
     if ((await admitStore(store, directory)) === "foreign") {
       await store.close();
       const { storePath, bootCount } = directory;

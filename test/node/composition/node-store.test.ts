@@ -1,9 +1,10 @@
-/** What a node does with a store that is not its own: another node's, in the place where its own should be. */
-import { rename } from "node:fs/promises";
+/** What a node does with a store that is another node's, or has lost its journal. */
+import { cp, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import pino from "pino";
 import { newId, systemRandom } from "../../../core/system.js";
+import { acceptLoss } from "../../../node/cli/accept-loss.js";
 import { NodeStore } from "../../../node/composition/node-store.js";
 import { resolveConfig } from "../../../node/config/resolve.js";
 import { DataDirectory } from "../../../storage/directory/data-directory.js";
@@ -44,6 +45,22 @@ it("a store with more partitions than the cluster is refused, and is left as it 
   await rename(join(parent, "mine", "store"), join(parent, "theirs", "store"));
   await (await start("theirs", 8)).stop();
 });
+
+it.each([false, true])(
+  "a lost journal costs the vote unless the loss is accepted (%s)",
+  async (isAccepted) => {
+    const running = await start("running", 4);
+    await cp(join(parent, "running"), join(parent, "crashed"), { recursive: true });
+    await running.stop();
+    await rm(join(parent, "crashed", "store", "journal"));
+    if (isAccepted) await acceptLoss(join(parent, "crashed"));
+    for (let i = 0; i < 2; i++) {
+      const { nodeStore, stop } = await start("crashed", 4);
+      await stop();
+      expect(nodeStore.distrusted).toBe(!isAccepted);
+    }
+  },
+);
 
 async function start(name: string, partitionCount: number) {
   const directory = await DataDirectory.open({ path: join(parent, name), durability: "fsync", newId });
