@@ -3,7 +3,8 @@
  * journal does that. When the journal cannot take them, a checkpoint does: it applies all writes to the database and
  * syncs that. A write waits for at most the rest of one sync and one of its own, however many others there are.
  *
- * Invariant (J1): every write before `#unsynced` is durable, or in the one group that is being synced.
+ * Invariant (J1): every write before `#unsynced` is durable, in the one group that is being synced, or left to a
+ * checkpoint. No record is written before that checkpoint has ended.
  *
  * Source: DeWitt et al., "Implementation Techniques for Main Memory Database Systems", SIGMOD 1984, section 5.2.
  */
@@ -41,6 +42,8 @@ export class GroupCommit {
   #bytesSinceCheckpoint = 0;
   /** The newest writes, in order. */
   #unsynced: (readonly Mutation[])[] = [];
+  /** The newest write that was left to a checkpoint. */
+  #leftToCheckpoint = 0;
   readonly #syncs = new Rounds(() => this.#sync(), this.fail.bind(this));
   readonly #checkpoints = new Rounds(() => this.#checkpoint(), this.fail.bind(this));
   /** Later writes wait for it too, so that they resolve in order. */
@@ -77,7 +80,7 @@ export class GroupCommit {
     this.behind.add(mutations, ++this.#sequence, bytes);
     this.#unsynced.push(mutations);
     this.#bytesSinceCheckpoint += bytes;
-    if (this.#bytesSinceCheckpoint > CHECKPOINT_BYTES) this.checkpointSoon();
+    if (this.#bytesSinceCheckpoint > CHECKPOINT_BYTES) this.#leaveToCheckpoint();
     if (until === "durable") return this.#syncs.next();
     if (until === "applied") return this.behind.flush();
     if (this.behind.isBacklogged) this.#backPressure = this.behind.flush();
@@ -104,7 +107,15 @@ export class GroupCommit {
     for (const part of [this.#syncs, this.#checkpoints, this.behind]) await part.idle();
   }
 
+  /** Keeping the writes for the journal would take memory without bound while a sync stalls. */
+  #leaveToCheckpoint(): void {
+    this.#unsynced = [];
+    this.#leftToCheckpoint = this.#sequence;
+    this.checkpointSoon();
+  }
+
   #sync(): Promise<void> {
+    if (this.#leftToCheckpoint > this.#checkpointed) return this.#checkpoints.next();
     const { journal } = this.#options;
     const writes = this.#unsynced;
     if (writes.length === 0) return DONE;

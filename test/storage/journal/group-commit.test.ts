@@ -1,6 +1,8 @@
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { beforeEach, describe, expect, it } from "vitest";
 import { bytes, put } from "../store-contract.js";
-import { ModelDisk } from "./model-disk.js";
+import { ModelDisk, recovered } from "./model-disk.js";
 
 let disk: ModelDisk;
 /** Keys whose writes have settled. */
@@ -71,6 +73,29 @@ describe("group commit", () => {
     expect(log.length).toBeLessThan(keys.length);
     await disk.endAll();
     expect(log).toEqual([...keys, "last"]);
+  });
+
+  it("lets go of applied writes while a sync stalls, and journals nothing that follows them", async () => {
+    const value = Buffer.alloc(1024 * 1024);
+    const held: WeakRef<object>[] = [];
+    for (let i = 0; i < 40; i++) {
+      const mutations = [{ family: 0, key: bytes("large"), value }];
+      held.push(new WeakRef(mutations));
+      void disk.commit.write(mutations, "applied");
+      await disk.end("apply");
+    }
+    setFlagsFromString("--expose-gc");
+    runInNewContext("gc()");
+    expect(held.filter((each) => each.deref() !== undefined).length).toBeLessThan(20);
+
+    // The next checkpoint begins, and a small write would fit a record.
+    await disk.end("sync");
+    write("a", "durable");
+    await disk.end("journal");
+    expect(log).toEqual([]);
+    await disk.endAll();
+    expect(log).toEqual(["a"]);
+    expect(recovered(disk.afterPowerCut()).database.rows.has("a")).toBe(true);
   });
 
   it.each(["journal", "apply", "sync"] as const)(
