@@ -29,7 +29,10 @@ export const systemFileSync: FileSync = {
     new Promise((resolve, reject) => {
       fs.write(descriptor, bytes, 0, bytes.length, position, (error, written) => {
         if (error !== null) reject(error);
-        else if (written < bytes.length) reject(new Error(`wrote only ${written} of ${bytes.length} bytes`));
+        else if (written === 0) reject(new Error(`wrote none of ${bytes.length} bytes`));
+        // A short write names no reason. Writing the rest does, as when a copy-on-write file system is full.
+        else if (written < bytes.length)
+          resolve(systemFileSync.writeDurably(descriptor, bytes.subarray(written), position + written));
         else resolve(DURABLE_WRITES === 0 ? systemFileSync.fdatasync(descriptor) : undefined);
       });
     }),
