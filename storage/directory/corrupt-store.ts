@@ -13,6 +13,7 @@ import { unlessMissing } from "./missing-file.js";
 
 const MARK_NAME = "corrupt";
 const DATABASE_NAME = "rocksdb";
+export const JOURNAL_NAME = "journal";
 const ASIDE_NAME = "rocksdb.corrupt";
 const FOREIGN_NAME = "foreign";
 
@@ -31,6 +32,8 @@ export async function setAside(directory: string, sync: FileSync): Promise<void>
   const aside = join(directory, ASIDE_NAME);
   await rm(aside, { recursive: true, force: true });
   await rename(join(directory, DATABASE_NAME), aside);
+  // It has the newest writes, and the new store would overwrite them.
+  await unlessMissing(rename(join(directory, JOURNAL_NAME), join(aside, JOURNAL_NAME)));
   await syncDirectory(directory, sync);
   rmSync(join(directory, MARK_NAME), { force: true });
 }

@@ -5,11 +5,11 @@
 import { constants } from "node:fs";
 import { open, readFile, stat, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
+import { JOURNAL_NAME } from "../directory/corrupt-store.js";
 import { DURABLE_WRITES, replaceFile, type FileSync } from "../directory/file-sync.js";
 import { unlessMissing } from "../directory/missing-file.js";
 import type { JournalMedium } from "./journal.js";
 
-const FILE_NAME = "journal";
 /** At full load, half of it lasts for a quarter of a second: time enough for a checkpoint. */
 const FILE_BYTES = 8 * 1024 * 1024;
 /** For larger groups, writing their bytes twice costs more than a checkpoint. */
@@ -23,7 +23,7 @@ export class JournalFile implements JournalMedium {
   #handle: FileHandle | undefined;
 
   constructor(directory: string, sync: FileSync) {
-    this.#path = join(directory, FILE_NAME);
+    this.#path = join(directory, JOURNAL_NAME);
     this.#sync = sync;
   }
 

@@ -15,6 +15,7 @@ import {
   DirectoryInUseError,
   DirectoryNotWritableError,
   isCorruption,
+  isDiskFailure,
   messageOf,
   StoreCorruptError,
   StoreFailedError,
@@ -135,7 +136,7 @@ export async function openRocksStore(options: RocksStoreOptions): Promise<RocksS
   } catch (error) {
     await wal.close();
     await db.close();
-    throw error;
+    throw isDiskFailure(error) ? openError(directory, error) : error;
   }
 }
 

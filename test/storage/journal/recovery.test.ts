@@ -2,6 +2,8 @@
 import { cp, readFile, rm, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { setAside } from "../../../storage/directory/corrupt-store.js";
+import { systemFileSync } from "../../../storage/directory/file-sync.js";
 import { BLOCK_BYTES } from "../../../storage/journal/journal-record.js";
 import { makeDirectory, openStore, removeDirectory, stillClock } from "../rocks-directory.js";
 import { bytes, put } from "../store-contract.js";
@@ -44,6 +46,26 @@ describe("a store after a crash", () => {
     expect(await found("third")).toEqual({ keys: "abcdexy", isLossy: false });
   });
 
+  it("names a disk that fails during the replay, and loses nothing by it", async () => {
+    let syncs = 0;
+    // The first sync comes before the replay.
+    const fdatasync = async (): Promise<void> => {
+      if (++syncs > 1) throw new Error("ENOSPC: no space left on device");
+    };
+    const opened = openStore(pathOf("crashed"), { fileSync: { ...systemFileSync, fdatasync } });
+    await expect(opened).rejects.toMatchObject({ code: "DirectoryNotWritable" });
+    expect(await found("crashed")).toEqual({ keys: "abcde", isLossy: false });
+  });
+
+  it("is set aside with its journal, which alone has the newest writes", async () => {
+    await setAside(pathOf("crashed"), systemFileSync);
+    await crashAfter("xyz", "crashed", "second");
+    const aside = pathOf("crashed", "rocksdb.corrupt");
+    await cp(aside, pathOf("salvaged", "rocksdb"), { recursive: true });
+    await cp(join(aside, "journal"), pathOf("salvaged", "journal"));
+    expect(await found("salvaged")).toEqual({ keys: "abcde", isLossy: false });
+  });
+
   it("drops a torn last record", async () => {
     await damageRecord(3);
     expect(await found("crashed")).toEqual({ keys: "abcd", isLossy: false });
@@ -56,10 +78,13 @@ describe("a store after a crash", () => {
     expect(await found("second")).toEqual({ keys: "abx", isLossy: false });
   });
 
-  it.each(Object.entries({ removed: rm, truncated: truncate }))("reports a journal that was %s", async (_, lose) => {
-    await lose(pathOf("crashed", "journal"));
-    for (let i = 0; i < 2; i++) expect(await found("crashed")).toEqual({ keys: "a", isLossy: true });
-  });
+  it.each(Object.entries({ removed: rm, truncated: truncate }))(
+    "reports a journal that was %s",
+    async (_, lose) => {
+      await lose(pathOf("crashed", "journal"));
+      for (let i = 0; i < 2; i++) expect(await found("crashed")).toEqual({ keys: "a", isLossy: true });
+    },
+  );
 });
 
 it("a store that was closed needs no journal", async () => {
