@@ -65,6 +65,16 @@ describe("group commit", () => {
     expect(await behind.scan(0, { gte: bytes("b"), lt: bytes("c"), limit: 1 })).toEqual([]);
   });
 
+  it("keeps apart keys that have the same hash", async () => {
+    const keys = ["key41419", "key137002"];
+    for (const key of keys) write(key, "visible", key);
+    const reads = Promise.all(keys.map((key) => disk.commit.behind.get(0, bytes(key))));
+    await disk.endAll();
+    expect(await reads).toEqual(keys.map((key) => bytes(key)));
+    // Only a collision makes these reads wait for the database.
+    expect(disk.begun.apply).toBe(1);
+  });
+
   it("lets writers wait, in order, while the database does not keep up", async () => {
     const keys = Array.from({ length: 10_000 }, (_, i) => `${i}`);
     for (const key of keys) write(key, "visible");
