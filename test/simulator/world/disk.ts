@@ -91,7 +91,10 @@ export class SimulatedDisk {
     });
   }
 
-  /** The process that had it open is gone; with `powerCut`, so is what was not synced, often but for a first part of it. */
+  /**
+   * The process that had it open is gone; with `powerCut`, so is what was not synced, often but for a first part of it. A real
+   * `kill -9` can have either outcome: the store holds unsynced writes in memory for up to a second.
+   */
   crash({ powerCut }: { readonly powerCut: boolean }): void {
     const unsynced = this.#memory.unsyncedWrites;
     const some = this.#random.next() < 0.5 ? nextInteger(this.#random, unsynced + 1) : 0;
@@ -139,9 +142,11 @@ export class SimulatedDisk {
     const fails = durable && this.syncFails;
     if (fails) this.syncFails = false;
     const [low, high] = this.#options.syncMs;
-    await this.#sleep(
-      durable ? nextBetween(this.#random, low, high) * this.slowness : nextBetween(this.#random, 0.01, 0.2),
-    );
+    const delayMs = durable
+      ? nextBetween(this.#random, low, high) * this.slowness
+      : nextBetween(this.#random, 0.01, 0.2);
+    // The real store resolves other writes in a microtask, unless RocksDB is behind (ADR 0011).
+    if (durable || this.#options.lateness) await this.#sleep(delayMs);
     if (full) throw new Error("no space left on device");
     if (fails) throw new Error("fdatasync: input/output error");
   }
