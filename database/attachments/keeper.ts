@@ -9,7 +9,6 @@
  *        when all of them have arrived (X9, X10).
  */
 import type { Clock } from "../../core/clock.js";
-import { forEachBounded } from "../../core/for-each-bounded.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { Random } from "../../core/random.js";
 import type { Partitions } from "../../replication/partitions.js";
@@ -18,7 +17,7 @@ import { attachmentsOf, type Attachments, type Expiry, type GlobalIndex } from "
 import type { TableCatalog } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { Backfill } from "./backfill.js";
-import { adoptEverywhere, sweepAttachments, untilArrived } from "./partition-steps.js";
+import { adoptEverywhere, forEachPartition, sweepAttachments, untilArrived } from "./partition-steps.js";
 import { TableChores } from "./table-chores.js";
 
 const PARTITIONS_AT_ONCE = 8;
@@ -124,8 +123,7 @@ export class AttachmentKeeper {
   }
 
   async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<R[]> {
-    const all = Array.from({ length: this.#options.partitions.partitionCount }, (_, partition) => partition);
-    return await forEachBounded(all, PARTITIONS_AT_ONCE, work);
+    return await forEachPartition(this.#options.partitions, PARTITIONS_AT_ONCE, work);
   }
 
   /** Tables that are as far as at the last look: nobody is at them, or what they wait for takes long. */

@@ -12,7 +12,6 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import { forEachBounded } from "../../core/for-each-bounded.js";
 import type { Epoch, PartitionId } from "../../core/ids.js";
 import type { Position } from "../../core/position.js";
 import type { Random } from "../../core/random.js";
@@ -34,7 +33,13 @@ import type { TableCatalog } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { FillPace } from "./fill-pace.js";
 import { IndexCheck, isUnchanged, type Difference } from "./index-check.js";
-import { adoptEverywhere, readKeys, sweepAttachments, untilArrived } from "./partition-steps.js";
+import {
+  adoptEverywhere,
+  forEachPartition,
+  readKeys,
+  sweepAttachments,
+  untilArrived,
+} from "./partition-steps.js";
 import { RepairProgress } from "./repair-progress.js";
 import { TableChores } from "./table-chores.js";
 
@@ -335,8 +340,7 @@ export class IndexMender {
   }
 
   async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<R[]> {
-    const all = Array.from({ length: this.#options.partitions.partitionCount }, (_, partition) => partition);
-    return await forEachBounded(all, PARTITIONS_AT_ONCE, work);
+    return await forEachPartition(this.#options.partitions, PARTITIONS_AT_ONCE, work);
   }
 }
 
