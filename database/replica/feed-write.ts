@@ -16,26 +16,45 @@ import {
   isClosedTable,
   readAttachmentList,
   withAttachmentList,
-  type FigureChange,
 } from "../records/table-statistics-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
+
+/** The changes that a run has for one index, oldest first. */
+interface IndexChanges {
+  readonly tableId: number;
+  readonly indexId: number;
+  readonly changes: FedChange[];
+}
 
 export function feedWrite(command: FeedCommand, tables: TableLookup): WriteCommand {
   const keys = new Map<string, Uint8Array>();
   const need = (key: Uint8Array): void => void keys.set(bytesToMapKey(key), key);
   need(fedKey(command.source));
-  for (const { key } of command.changes) {
-    const tableId = tableIdOfItemKey(key);
-    need(key);
+  const indexes = byIndex(command.changes);
+  for (const { tableId, indexId, changes } of indexes) {
     need(statisticsKey(tableId));
-    need(indexStatisticsKey(tableId, indexOfGlobalIndexKey(key)));
+    need(indexStatisticsKey(tableId, indexId));
+    for (const { key } of changes) need(key);
   }
   const names = [...keys.keys()];
   return {
     keys: [...keys.values()],
     evaluate: ({ values }) =>
-      new FeedWrite(command, tables, new Map(names.map((name, i) => [name, values[i]]))).evaluate(),
+      new FeedWrite(command, tables, new Map(names.map((name, i) => [name, values[i]]))).evaluate(indexes),
   };
+}
+
+/** So that the records of a table and an index are read and written once for a run, not once for each row. */
+function byIndex(changes: readonly FedChange[]): readonly IndexChanges[] {
+  const indexes: IndexChanges[] = [];
+  for (const change of changes) {
+    const tableId = tableIdOfItemKey(change.key);
+    const indexId = indexOfGlobalIndexKey(change.key);
+    const index = indexes.find((one) => one.tableId === tableId && one.indexId === indexId);
+    if (index === undefined) indexes.push({ tableId, indexId, changes: [change] });
+    else index.changes.push(change);
+  }
+  return indexes;
 }
 
 /** Raises the positions up to which sources have been applied. */
@@ -67,16 +86,17 @@ class FeedWrite {
     this.#rows = rows;
   }
 
-  evaluate(): Evaluation {
-    const { source, upTo, changes } = this.#command;
+  evaluate(indexes: readonly IndexChanges[]): Evaluation {
+    const { source, upTo } = this.#command;
     const record = this.#get(fedKey(source));
     const fed = record === undefined ? POSITION_NONE : decodePosition(record);
     if (comparePositions(upTo, fed) <= 0) return { kind: "answer", result: encodePosition(fed) };
-    for (const change of changes) {
-      if (comparePositions(change.position, fed) <= 0) continue;
-      const isAdopted = this.#isAdopted(change);
+    for (const index of indexes) {
+      const changes = index.changes.filter(({ position }) => comparePositions(position, fed) > 0);
+      if (changes.length === 0) continue;
+      const isAdopted = this.#isAdopted(index);
       if (isAdopted === "tooEarly") return { kind: "tooEarly" };
-      if (isAdopted) this.#apply(change);
+      if (isAdopted) this.#apply({ ...index, changes });
     }
     const result = encodePosition(upTo);
     this.#put(fedKey(source), result);
@@ -84,8 +104,7 @@ class FeedWrite {
   }
 
   /** Rows of a deleted table, and of an index that this partition has not adopted or has dropped, are ignored (X2). */
-  #isAdopted({ key }: FedChange): boolean | "tooEarly" {
-    const tableId = tableIdOfItemKey(key);
+  #isAdopted({ tableId, indexId }: IndexChanges): boolean | "tooEarly" {
     const record = this.#get(statisticsKey(tableId));
     if (isClosedTable(record)) return false;
     let list = readAttachmentList(record);
@@ -95,20 +114,22 @@ class FeedWrite {
       list = attachmentListOf(table);
       this.#put(statisticsKey(tableId), withAttachmentList(undefined, list));
     }
-    return list?.numbers.includes(indexOfGlobalIndexKey(key)) === true;
+    return list?.numbers.includes(indexId) === true;
   }
 
-  #apply({ key, value }: FedChange): void {
-    const old = this.#get(key);
-    if (value === undefined ? old === undefined : old !== undefined && compareBytes(old, value) === 0) return;
-    this.#put(key, value);
-    const change: FigureChange = {
-      indexId: 0,
-      count: (value ? 1 : 0) - (old ? 1 : 0),
-      bytes: (value ? sizeOfStored(value) : 0) - (old ? sizeOfStored(old) : 0),
-    };
-    const statistics = indexStatisticsKey(tableIdOfItemKey(key), indexOfGlobalIndexKey(key));
-    const record = changedTableRecord(this.#get(statistics), 0, [change]);
+  #apply({ tableId, indexId, changes }: IndexChanges): void {
+    let count = 0;
+    let bytes = 0;
+    for (const { key, value } of changes) {
+      const old = this.#get(key);
+      if (value === undefined ? old === undefined : old !== undefined && compareBytes(old, value) === 0)
+        continue;
+      this.#put(key, value);
+      count += (value ? 1 : 0) - (old ? 1 : 0);
+      bytes += (value ? sizeOfStored(value) : 0) - (old ? sizeOfStored(old) : 0);
+    }
+    const statistics = indexStatisticsKey(tableId, indexId);
+    const record = changedTableRecord(this.#get(statistics), 0, [{ indexId: 0, count, bytes }]);
     if (record !== undefined) this.#put(statistics, record);
   }
 

@@ -130,7 +130,7 @@ export const ATTACHMENT_MUTANTS: readonly Mutant[] = [
         from: "if (comparePositions(upTo, fed) <= 0) return",
         to: "if (comparePositions(upTo, POSITION_NONE) <= 0) return",
       },
-      { file: FEED_WRITE, from: "if (comparePositions(change.position, fed) <= 0) continue;", to: "" },
+      { file: FEED_WRITE, from: "comparePositions(position, fed) > 0", to: "true" },
     ],
   },
   {
