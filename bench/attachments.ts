@@ -1,17 +1,18 @@
 /**
  * What global indexes, streams and expiry cost, and how fast they are, on a cluster of three nodes:
  *
- *     node dist/bench/attachments.js [--only costs,lag,fill,stream] [--items 1000000] [--rounds 20]
+ *     node dist/bench/attachments.js [--only costs,lag,fill,stream] [--items 1000000] [--writes 500] [--rounds 20]
  *
  * `costs` compares the CPU per PutItem of a table with one attachment with that of a table without any, in turns. `lag` is the
  * time from a write's acknowledgement until a query of the index shows it, at half of peak load. `fill` builds an index over
- * `--items` small items while writers run. `stream` reads a stream of 100,000 records with one consumer.
+ * `--items` small items beside `--writes` PutItem/s. `stream` reads 100,000 records with one consumer.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { CoveyClient, CoveyError, StreamConsumer } from "../client/index.js";
+import { tokenOf } from "../core/token.js";
 import { BenchCluster } from "./cluster/bench-cluster.js";
-import { median } from "./load/quantile.js";
+import { median, quantile } from "./load/quantile.js";
 
 const WORKERS = 64;
 const SLICE_MS = 1_000;
@@ -19,6 +20,10 @@ const WARM_UP_MS = 6_000;
 const LAG_MS = 10_000;
 const LAG_PROBES = 400;
 const BATCH_ITEMS = 25;
+const LOADERS = 16;
+const PROGRESS_MS = 10_000;
+/** Seldom, because DescribeTable may read the statistics of every partition. */
+const DESCRIBE_MS = 2_000;
 const STREAM_RECORDS = 100_000;
 const TEXT = "x".repeat(300);
 /** In each item, so that every write changes something: a stream has no record of one that does not. */
@@ -28,6 +33,7 @@ const { values } = parseArgs({
   options: {
     only: { type: "string", default: "costs,lag,fill,stream" },
     items: { type: "string", default: "1000000" },
+    writes: { type: "string", default: "500" },
     rounds: { type: "string", default: "20" },
   },
 });
@@ -47,6 +53,10 @@ try {
     if (measure === undefined) throw new Error(`--only knows ${Object.keys(PARTS).join(", ")}`);
     await measure(client, cluster);
   }
+} catch (error) {
+  // Before the client is closed, which fails every request that is under way.
+  console.error(error);
+  process.exitCode = 1;
 } finally {
   client.close();
   await cluster.stop();
@@ -102,22 +112,26 @@ async function write(
   client: CoveyClient,
   tableName: string,
   isOver: () => boolean,
-  options: { readonly perSecond?: number } = {},
+  options: { readonly perSecond?: number; readonly latenciesMs?: number[] } = {},
 ): Promise<number> {
   const began = performance.now();
+  let scheduled = 0;
   let count = 0;
   const worker = async (number: number): Promise<void> => {
     for (let turn = 0; !isOver(); turn++) {
-      const dueMs = options.perSecond === undefined ? 0 : began + (1_000 * count) / options.perSecond;
+      const dueMs = options.perSecond === undefined ? 0 : began + (1_000 * scheduled++) / options.perSecond;
       const waitMs = dueMs - performance.now();
       if (waitMs > 0) await sleep(waitMs);
+      if (isOver()) return;
       count++;
+      const sentMs = performance.now();
       const id = `item-${(number * 7_919 + turn * WORKERS) % 10_000}`;
       const untilSecond = 4_000_000_000 + turn;
       await client.putItem({
         tableName,
         item: { id, owner: `owner-${(number + turn) % 1_000}`, n: ++writes, until: untilSecond, text: TEXT },
       });
+      options.latenciesMs?.push(performance.now() - sentMs);
     }
   };
   await Promise.all(Array.from({ length: WORKERS }, (_, number) => worker(number)));
@@ -167,7 +181,20 @@ async function measureLag(client: CoveyClient): Promise<void> {
   const began = performance.now();
   const peak = (1_000 * (await write(client, "lag", afterMs(5_000)))) / (performance.now() - began);
   const isOver = afterMs(LAG_MS);
-  const load = write(client, "lag", isOver, { perSecond: peak / 2 });
+  const [lags] = await Promise.all([
+    probeLag(client, isOver),
+    write(client, "lag", isOver, { perSecond: peak / 2 }),
+  ]);
+  lags.sort((a, b) => a - b);
+  const at = (share: number): string => lags[Math.floor(share * (lags.length - 1))]!.toFixed(1);
+  console.log(
+    `index lag at ${(peak / 2).toFixed(0)} PutItem/s, half of peak: p50 ${at(0.5)} ms, p99 ${at(0.99)} ms ` +
+      `(${lags.length} probes, one query included)`,
+  );
+}
+
+/** Resolves to the milliseconds that each of some writes took to show in the index. */
+async function probeLag(client: CoveyClient, isOver: () => boolean): Promise<number[]> {
   const lags: number[] = [];
   for (let probe = 0; probe < LAG_PROBES && !isOver(); probe++) {
     const owner = `probe-${probe}`;
@@ -187,52 +214,95 @@ async function measureLag(client: CoveyClient): Promise<void> {
     lags.push(performance.now() - acknowledgedMs);
     await sleep(10);
   }
-  await load;
-  lags.sort((a, b) => a - b);
-  const at = (share: number): string => lags[Math.floor(share * (lags.length - 1))]!.toFixed(1);
-  console.log(
-    `index lag at ${(peak / 2).toFixed(0)} PutItem/s, half of peak: p50 ${at(0.5)} ms, p99 ${at(0.99)} ms ` +
-      `(${lags.length} probes, one query included)`,
-  );
+  return lags;
 }
 
-async function measureFill(client: CoveyClient): Promise<void> {
-  const items = Number(values.items);
-  await createTable(client, "fill");
-  let next = 0;
-  const worker = async (): Promise<void> => {
-    while (next < items) {
-      const first = next;
-      next += BATCH_ITEMS;
-      let requests = Array.from({ length: Math.min(BATCH_ITEMS, items - first) }, (_, i) => ({
-        putRequest: { item: { id: `small-${first + i}`, owner: `owner-${(first + i) % 1_000}` } },
+/** Loads in the order of tokens, so that the writes of a batch share a partition and its messages. */
+async function loadSmallItems(client: CoveyClient, items: number): Promise<void> {
+  const began = performance.now();
+  const tokens = Uint32Array.from({ length: items }, (_, i) => tokenOf(Buffer.from(`small-${i}`)));
+  const order = tokens.map((_, i) => i).sort((a, b) => tokens[a]! - tokens[b]!);
+  const share = Math.ceil(items / LOADERS);
+  let loaded = 0;
+  const load = async (numbers: Uint32Array): Promise<void> => {
+    for (let first = 0; first < numbers.length; first += BATCH_ITEMS) {
+      const batch = numbers.subarray(first, first + BATCH_ITEMS);
+      let requests = Array.from(batch, (i) => ({
+        putRequest: { item: { id: `small-${i}`, owner: `owner-${i % 1_000}` } },
       })) as Parameters<CoveyClient["batchWriteItem"]>[0]["requestItems"][string];
       while (requests.length > 0) {
         const answer = await client.batchWriteItem({ requestItems: { fill: requests } });
         requests = answer.unprocessedItems["fill"] ?? [];
       }
+      loaded += batch.length;
     }
   };
-  await Promise.all(Array.from({ length: 16 }, worker));
+  const progress = setInterval(
+    () => console.log(`  ${secondsSince(began).toFixed(0)} s: ${loaded} items loaded`),
+    PROGRESS_MS,
+  );
+  try {
+    await Promise.all(
+      Array.from({ length: LOADERS }, (_, i) => load(order.subarray(i * share, (i + 1) * share))),
+    );
+  } finally {
+    clearInterval(progress);
+  }
+  console.log(`${items} small items loaded in ${secondsSince(began).toFixed(0)} s`);
+}
+
+function secondsSince(beganMs: number): number {
+  return (performance.now() - beganMs) / 1_000;
+}
+
+/** Resolves to a function that says how much the cluster has fed to indexes since. */
+async function watchFeed(cluster: BenchCluster): Promise<() => Promise<string>> {
+  const read = () =>
+    Promise.all([cluster.total("covey_outbox_rows_fed_total"), cluster.total("covey_outbox_runs_total")]);
+  const [rowsBefore, runsBefore] = await read();
+  return async () => {
+    const [rows, runs] = await read();
+    return `${rows - rowsBefore} rows fed in ${runs - runsBefore} runs`;
+  };
+}
+
+async function measureFill(client: CoveyClient, cluster: BenchCluster): Promise<void> {
+  const items = Number(values.items);
+  await createTable(client, "fill");
+  await loadSmallItems(client, items);
+  const fed = await watchFeed(cluster);
+  const cpuBefore = await cluster.cpuMicroseconds();
+  const began = performance.now();
   await client.raw("UpdateTable", {
     TableName: "fill",
     AttributeDefinitions: ["id", "owner"].map((AttributeName) => ({ AttributeName, AttributeType: "S" })),
     GlobalSecondaryIndexUpdates: [{ Create: ownerIndex() }],
   });
-  const began = performance.now();
-  let isFilled = false;
-  const writers = write(client, "fill", () => isFilled, { perSecond: 500 });
-  await until(async () => {
-    await sleep(200);
+  let isProgressDue = afterMs(PROGRESS_MS);
+  const isActive = async (): Promise<boolean> => {
+    if (isProgressDue()) {
+      isProgressDue = afterMs(PROGRESS_MS);
+      console.log(`  ${secondsSince(began).toFixed(0)} s: ${await fed()}`);
+    }
     const indexes = (await describe(client, "fill"))?.["GlobalSecondaryIndexes"];
     return (indexes as { IndexStatus: string }[] | undefined)?.[0]?.IndexStatus === "ACTIVE";
-  });
-  isFilled = true;
-  const seconds = (performance.now() - began) / 1_000;
-  const written = await writers;
+  };
+  let isOver = false;
+  const latenciesMs: number[] = [];
+  const [seconds, written] = await Promise.all([
+    until(isActive, DESCRIBE_MS)
+      .then(() => secondsSince(began))
+      .finally(() => (isOver = true)),
+    write(client, "fill", () => isOver, { perSecond: Number(values.writes), latenciesMs }),
+  ]);
+  const cpu = (await cluster.cpuMicroseconds()) - cpuBefore;
+  const at = (share: number): string => quantile(latenciesMs, share).toFixed(1);
   console.log(
-    `index over ${items} small items built in ${seconds.toFixed(0)} s, ${(items / seconds).toFixed(0)} items/s, ` +
-      `beside ${(written / seconds).toFixed(0)} PutItem/s`,
+    `index over ${items} small items built in ${seconds.toFixed(0)} s, ${(items / seconds).toFixed(0)} items/s`,
+  );
+  console.log(`  ${(cpu / items).toFixed(0)} µs of CPU per item, ${await fed()} (both include the writers)`);
+  console.log(
+    `  beside ${(written / seconds).toFixed(0)} PutItem/s: p50 ${at(0.5)} ms, p99 ${at(0.99)} ms from sending`,
   );
 }
 

@@ -95,6 +95,17 @@ export class BenchCluster {
     );
   }
 
+  /** The sum over all nodes of a metric without labels. Rejects when a node does not answer or does not report it. */
+  async total(metric: string): Promise<number> {
+    let sum = 0;
+    for (const page of await this.metrics()) {
+      const found = new RegExp(`^${metric} (\\S+)$`, "m").exec(page);
+      if (found === null) throw new Error(`a node does not report ${metric}`);
+      sum += Number(found[1]);
+    }
+    return sum;
+  }
+
   /** Starts node `i` again, which was killed. Resolves when every node is ready; rejects when one is not in time. */
   async restart(i: number): Promise<void> {
     const killed = this.#children[i]!;
