@@ -12,6 +12,7 @@ import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import { encodeCommand } from "../commands/write-command.js";
 import { OUTBOX_RANGE } from "../records/attachment-key.js";
 import type { OutboxPressure } from "../replica/outbox-bound.js";
+import type { TableLookup } from "../tables/table-catalog.js";
 import { SourceFeed, type FeedCounters } from "./source-feed.js";
 
 /** Longer than rows stay in an outbox that is fed, which is a second: the first row changes between two checks. */
@@ -23,6 +24,7 @@ const OUTBOX_BYTES_MAX = 64 * 1024 * 1024;
 export interface FeedDriverOptions {
   readonly partitions: Partitions;
   readonly local: LocalPartitions;
+  readonly tables: Pick<TableLookup, "byId">;
   readonly clock: Clock;
 }
 

@@ -4,6 +4,10 @@
  * The outbox is read from its beginning on, once. What is read waits here by target until the target has applied it. A
  * target that takes long must not fill the memory: rows for it are then passed over, and read again when it has
  * taken those before. Other targets go on meanwhile.
+ *
+ * Each run costs its target a log entry, and a page of a backfill has about one row for each target. So targets whose rows
+ * can all wait take turns: one has a run in flight while rows gather for the others. This needs no timer, and runs are as
+ * long on a slow cluster as on a fast one. A row that cannot wait leaves at once, with those before it.
  */
 import type { PartitionId } from "../../core/ids.js";
 import { comparePositions, POSITION_NONE, type Position } from "../../core/position.js";
@@ -17,11 +21,15 @@ const RUN_BYTES_MAX = 256 * 1024;
 const LOADED_BYTES_MAX = 1024 * 1024;
 /** What each target has room for, whatever others use. One that fails has no more, or a few would slow down all others. */
 const TARGET_BYTES_MIN = 16 * 1024;
+/** Of all targets that wait for their turn. Low enough that gathering does not cause rows to be read twice. */
+const GATHERED_BYTES_MAX = LOADED_BYTES_MAX / 2;
 
 export interface OutboxRow extends FedChange {
   readonly target: PartitionId;
   /** Of key and value. */
   readonly bytes: number;
+  /** Nobody can read its index yet. */
+  readonly canWait: boolean;
 }
 
 /** All rows of the entries after `after`, up to and including `upTo`. */
@@ -48,6 +56,8 @@ class Lane {
   loadedTo: Position | undefined;
   /** What the target is known to have applied. */
   acknowledged: Position = POSITION_NONE;
+  /** Of the last row loaded that cannot wait. */
+  urgentTo: Position = POSITION_NONE;
   /** In the whole outbox. */
   waitingBytes = 0;
   /** Since when something waits and the target has taken nothing. */
@@ -56,13 +66,21 @@ class Lane {
   constructor(target: PartitionId) {
     this.target = target;
   }
+
+  /** Whether it waits for its turn. A full queue gains nothing by that, and a target that fails would hold up the others. */
+  get isGathering(): boolean {
+    const isUrgent = comparePositions(this.urgentTo, this.acknowledged) > 0;
+    return !isUrgent && !this.hasFailed && this.loadedTo === undefined;
+  }
 }
 
 export class Feeder {
   readonly #source: PartitionId;
   readonly #lanes = new Map<PartitionId, Lane>();
-  /** With something to send and nothing in flight. */
+  /** With something to send and nothing in flight; the one that has waited longest is first. */
   readonly #ready = new Set<Lane>();
+  /** The gathering lane whose run the others wait for. */
+  #turn: Lane | undefined;
   /** Everything up to here has been read once. */
   #readTo: Position = POSITION_NONE;
   #hasNews = true;
@@ -136,8 +154,18 @@ export class Feeder {
 
   /** What is to be sent now. Each run is answered by `acknowledged` or `failed`. */
   takeRuns(): readonly { readonly target: PartitionId; readonly run: FeedCommand }[] {
-    const runs = Array.from(this.#ready, (lane) => ({ target: lane.target, run: this.#takeRun(lane) }));
-    this.#ready.clear();
+    let gatheredBytes = 0;
+    for (const lane of this.#ready) if (lane.isGathering) gatheredBytes += lane.queuedBytes;
+    const runs = [];
+    for (const lane of this.#ready) {
+      if (lane.isGathering) {
+        if (this.#turn !== undefined && gatheredBytes <= GATHERED_BYTES_MAX) continue;
+        this.#turn ??= lane;
+        gatheredBytes -= lane.queuedBytes;
+      }
+      this.#ready.delete(lane);
+      runs.push({ target: lane.target, run: this.#takeRun(lane) });
+    }
     return runs;
   }
 
@@ -187,6 +215,7 @@ export class Feeder {
   /** One run at a time: whatever has come meanwhile goes with the next. */
   #ended(lane: Lane): void {
     lane.isInFlight = false;
+    if (this.#turn === lane) this.#turn = undefined;
     if (lane.queue.length > 0) this.#ready.add(lane);
   }
 
@@ -211,6 +240,7 @@ export class Feeder {
 
   #load(lane: Lane, row: OutboxRow): void {
     lane.queue.push(row);
+    if (!row.canWait) lane.urgentTo = row.position;
     lane.queuedBytes += row.bytes;
     this.#loadedBytes += row.bytes;
     if (!lane.isInFlight) this.#ready.add(lane);

@@ -12,11 +12,15 @@ import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import type { FeedCommand } from "../commands/feed-command.js";
 import { encodeCommand } from "../commands/write-command.js";
 import {
+  indexOfGlobalIndexKey,
   outboxPrefix,
   positionBytesOfOutboxKey,
   rowKeyOfOutboxKey,
   tokenOfGlobalIndexKey,
 } from "../records/attachment-key.js";
+import { tableIdOfItemKey } from "../records/record-key.js";
+import { attachmentsOf } from "../tables/attachments.js";
+import type { TableLookup } from "../tables/table-catalog.js";
 import { Feeder, type OutboxPage, type OutboxRow } from "./feeder.js";
 
 /** Between a run that failed and the next to the same target. */
@@ -37,6 +41,7 @@ export interface FeedCounters {
 export interface SourceFeedOptions {
   readonly replica: LocalPartition;
   readonly partitions: Partitions;
+  readonly tables: Pick<TableLookup, "byId">;
   readonly clock: Clock;
   readonly counters: FeedCounters;
 }
@@ -101,14 +106,14 @@ export class SourceFeed {
   }
 
   async #readPage(after: Position): Promise<OutboxPage> {
-    const { replica, partitions, clock } = this.#options;
+    const { replica, clock } = this.#options;
     // Everything up to here can be read; what comes later may be there in part.
     const { position } = replica;
     const gte = outboxPrefix(next(after)).key();
     const lt = outboxPrefix(next(position)).key();
     for (let limit = this.#pageRows; ; limit *= 2) {
       const stored = await replica.view.scan({ gte, lt, limit });
-      const rows = stored.map(({ key, value }) => outboxRow(key, value, partitions.partitionCount));
+      const rows = stored.map(({ key, value }) => outboxRow(key, value, this.#options));
       const nowMs = clock.monotonicMs();
       if (rows.length < limit) {
         const upTo = comparePositions(position, after) > 0 ? position : after;
@@ -179,15 +184,24 @@ export class SourceFeed {
   }
 }
 
-function outboxRow(key: Uint8Array, value: Uint8Array, partitionCount: number): OutboxRow {
+function outboxRow(key: Uint8Array, value: Uint8Array, { partitions, tables }: SourceFeedOptions): OutboxRow {
   const rowKey = rowKeyOfOutboxKey(key);
   return {
-    target: partitionOfToken(tokenOfGlobalIndexKey(rowKey), partitionCount),
+    target: partitionOfToken(tokenOfGlobalIndexKey(rowKey), partitions.partitionCount),
     position: decodePosition(positionBytesOfOutboxKey(key)),
     key: rowKey,
     value: value.length === 0 ? undefined : value,
     bytes: key.length + value.length,
+    canWait: isOfFillingIndex(rowKey, tables),
   };
+}
+
+/** The catalog may be behind: that changes when a row is sent, never whether or in which order. */
+function isOfFillingIndex(rowKey: Uint8Array, tables: Pick<TableLookup, "byId">): boolean {
+  const table = tables.byId(tableIdOfItemKey(rowKey));
+  if (table === undefined) return false;
+  const indexId = indexOfGlobalIndexKey(rowKey);
+  return attachmentsOf(table).globalIndexes.some(({ id, state }) => id === indexId && state === "filling");
 }
 
 /** So many rows like these make a page. */

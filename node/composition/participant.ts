@@ -91,7 +91,12 @@ export class Participant {
     this.#startedMs = options.clock.monotonicMs();
     this.replication = this.#createReplication();
     const { replication } = this;
-    this.feed = new FeedDriver({ partitions: replication, local: replication, clock: options.clock });
+    this.feed = new FeedDriver({
+      partitions: replication,
+      local: replication,
+      tables: { byId: (id) => this.#tables?.byId(id) },
+      clock: options.clock,
+    });
     this.#systemGroup = new SystemGroupFollower({
       replication: this.replication,
       clock: options.clock,

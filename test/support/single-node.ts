@@ -384,7 +384,7 @@ export class SingleNode {
     });
     const partitions = new LocalPartitions(store, machine, this.clock);
     this.partitions = partitions;
-    this.feeding = new FeedDriver({ partitions, local: partitions, clock: this.clock });
+    this.feeding = new FeedDriver({ partitions, local: partitions, tables: this.tables, clock: this.clock });
     partitions.onOutbox = (partition) => this.feeding.notice(partition);
     this.database = createDatabase({
       partitions: this.partitions,

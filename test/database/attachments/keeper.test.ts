@@ -6,7 +6,9 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { quorumUnavailable } from "../../../core/errors.js";
 import { RecordKind } from "../../../core/record-kind.js";
 import { SeededRandom } from "../../../core/random.js";
+import { partitionOfToken, tokenOf } from "../../../core/token.js";
 import { AttachmentKeeper } from "../../../database/attachments/keeper.js";
+import { decodeCommand } from "../../../database/commands/write-command.js";
 import { jsonOfRow } from "../../../database/sealing/sealed-item.js";
 import { attachmentsOf, withAttachments } from "../../../database/tables/attachments.js";
 import { SingleNode } from "../../support/single-node.js";
@@ -73,6 +75,54 @@ describe("the keeper of attachments", () => {
     await expect.poll(indexState).toBe("active");
     await expect.poll(() => rowsOf(RecordKind.outbox)).toEqual([]);
     expect(await shown(RecordKind.globalIndex)).toEqual(await shown(RecordKind.item));
+  });
+
+  it("spends few log entries on the rows of a fill, and holds back none once the index is active", async () => {
+    const ids = Array.from({ length: 12_000 }, (_, id) => id).filter(
+      (id) => partitionOfToken(tokenOf(Buffer.from(`id${id}`)), PARTITIONS) === 0,
+    );
+    for (const id of ids) await put(id, `color${id}`);
+    await createIndex();
+    await expect.poll(indexState).toBe("active");
+    const { rows, runs } = node.feeding.counters;
+    expect(rows).toBe(ids.length);
+    // A page of 100 items has 12 rows for each target.
+    expect(rows / runs).toBeGreaterThan(25);
+
+    const targets = new Set<number>();
+    const write = node.partitions.write.bind(node.partitions);
+    node.partitions.write = (partition, bytes, options) => {
+      if (decodeCommand(bytes).kind !== "feed") return write(partition, bytes, options);
+      targets.add(partition);
+      return new Promise(() => undefined);
+    };
+    for (const id of ids.slice(0, 50)) await put(id, `other${id}`);
+    await expect.poll(() => targets.size).toBe(PARTITIONS);
+  });
+
+  it("does not fill a partition twice at once when it tries again after a failure", async () => {
+    let slowFills = 0;
+    let isTroubled = true;
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    const write = node.partitions.write.bind(node.partitions);
+    node.partitions.write = async (partition, bytes, options) => {
+      if (isTroubled && decodeCommand(bytes).kind === "fill") {
+        if (partition === 3)
+          throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+        if (partition === 0) slowFills++;
+        await released;
+      }
+      return await write(partition, bytes, options);
+    };
+    await createIndex();
+    await expect.poll(() => slowFills).toBeGreaterThan(0);
+    const { nowMs } = node.clock;
+    await expect.poll(() => node.clock.nowMs).toBeGreaterThan(nowMs + 5_000);
+    isTroubled = false;
+    release();
+    await expect.poll(indexState).toBe("active");
+    expect(slowFills).toBe(1);
   });
 
   it("leaves out items that cannot be in the index", async () => {

@@ -14,9 +14,9 @@ class Source {
   readCount = 0;
   #position = POSITION_NONE;
 
-  change(position: Position, target: number, bytes = 100): void {
+  change(position: Position, target: number, bytes = 100, canWait = false): void {
     const key = Uint8Array.of(target, position.index % 256, this.rows.length % 256);
-    this.rows.push({ position, target, key, value: undefined, bytes });
+    this.rows.push({ position, target, key, value: undefined, bytes, canWait });
     this.#position = position;
     this.feeder.notice();
   }
@@ -180,6 +180,47 @@ describe("a feeder", () => {
     expect([...taken.values()]).toEqual(away.map(() => 30));
   });
 
+  describe("with rows that can wait", () => {
+    const targets = () => [...source.runs().keys()];
+
+    beforeEach(() => {
+      for (const target of [3, 4, 5]) source.change(at(1), target, 100, true);
+      expect(targets()).toEqual([3]);
+    });
+
+    it("gives the next turn to the target that has waited longest", () => {
+      for (const target of [3, 4, 5]) source.change(at(2), target, 100, true);
+      expect(targets()).toEqual([]);
+      source.feeder.acknowledged(3, at(1), 0);
+      expect(indexesOf(source.runs().get(4))).toEqual([1, 2]);
+    });
+
+    it("sends a row that cannot wait at once, behind those before it", () => {
+      source.change(at(2), 5);
+      expect(indexesOf(source.runs().get(5))).toEqual([1, 2]);
+      source.feeder.acknowledged(5, at(2), 0);
+      source.change(at(3), 5, 100, true);
+      expect(targets()).toEqual([]);
+    });
+
+    it("does not wait again for a target that has failed", () => {
+      source.feeder.failed(3);
+      expect(targets()).toEqual([4, 3]);
+      source.feeder.acknowledged(4, at(1), 0);
+      expect(targets()).toEqual([5]);
+    });
+
+    it("gathers no more than 512 KiB", () => {
+      for (const target of [4, 5, 6]) source.change(at(2), target, 200_000, true);
+      expect(targets()).toEqual([4]);
+    });
+
+    it("does not keep a full run waiting", () => {
+      for (const index of [2, 3]) source.change(at(index), 5, 300_000, true);
+      expect(targets()).toEqual([5]);
+    });
+  });
+
   it("sends everything in order, whatever pages it reads and whoever fails", () => {
     let seed = 1;
     const next = (bound: number): number => {
@@ -198,7 +239,7 @@ describe("a feeder", () => {
           index++;
           for (let count = next(4); count > 0; count--) {
             const target = next(5);
-            source.change(at(index), target, 1 + next(90_000));
+            source.change(at(index), target, 1 + next(90_000), next(4) < round % 5);
             expected.set(target, (expected.get(target) ?? 0) + 1);
           }
         }

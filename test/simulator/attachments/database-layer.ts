@@ -115,7 +115,7 @@ export class DatabaseLayer implements NodeLayer {
       );
     const disturbed = this.#options.disturb?.(replication, clock) ?? replication;
     const partitions = new LateCopies({ partitions: disturbed, clock, random, onFeed, fail });
-    const feed = new FeedDriver({ partitions, local: replication, clock });
+    const feed = new FeedDriver({ partitions, local: replication, tables, clock });
     const database = createDatabase({
       partitions,
       local: replication,
