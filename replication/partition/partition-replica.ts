@@ -313,7 +313,7 @@ export class PartitionReplica {
     this.#pipeline.expire(nowMs);
     this.#reads.expire(nowMs);
     if (this.isWaitingForBallot) this.#seekBallot(nowMs);
-    this.#context.wake(this);
+    this.#wakeUnlessIdle();
   }
 
   /** Looked at about once a second: catching up, trimming, finishing what a crash left, handing over. */
@@ -334,7 +334,11 @@ export class PartitionReplica {
     }
     this.#leadership.restore(peers.preferred, nowMs);
     this.log.trim(this, peers.appliedEverywhere);
-    this.#context.wake(this);
+    this.#wakeUnlessIdle();
+  }
+
+  #wakeUnlessIdle(): void {
+    if (this.busy || this.consensus.hasOutput) this.#context.wake(this);
   }
 
   /** Hands the ballot over, if it is held, to a voter that has everything; nothing happens when it has not. */
