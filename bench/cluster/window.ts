@@ -5,7 +5,10 @@ import type { LoadProcess } from "../load/load-process.js";
 import type { LoadResult } from "../load/load.js";
 import { busyMicroseconds, stolenMicroseconds } from "../machine.js";
 
-/** Longer than a node defers any work for a write. */
+/**
+ * Covers the work that a node defers for a write, except its last batch for RocksDB (at most about 1,000 mutations). That
+ * may be applied up to a second after the window, and is then not counted.
+ */
 const SETTLE_MS_MIN = 150;
 const SETTLE_MS_MAX = 2_000;
 const SETTLE_STEP_MS = 50;
