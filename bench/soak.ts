@@ -118,7 +118,7 @@ longest garbage collection: ${gcMs.toFixed()} ms`);
     console.log(`FAILED: ${failures.join("; ")}`);
     process.exitCode = 1;
   } else if (signal.aborted) {
-    console.log("interrupted; every limit held until then");
+    console.log("interrupted; no limit had been exceeded");
     process.exitCode = EXIT_INTERRUPTED;
   } else console.log("passed");
 }

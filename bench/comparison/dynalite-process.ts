@@ -7,7 +7,7 @@ import type { Contender } from "./contest.js";
 export async function startDynalite(): Promise<Contender & { stop(): Promise<void> }> {
   const child = fork(fileURLToPath(new URL("dynalite-server.js", import.meta.url)));
   const ended = new AbortController();
-  child.once("exit", (code, signal) => ended.abort(new Error(`dynalite ended with ${signal ?? code}`)));
+  child.once("exit", (code, signal) => ended.abort(new Error(`dynalite exited with ${signal ?? code}`)));
   const answer = async () => (await once(child, "message", { signal: ended.signal }))[0] as number;
   return {
     httpAddresses: [`127.0.0.1:${await answer()}`],

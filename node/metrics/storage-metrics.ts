@@ -29,7 +29,7 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
   const { dataDirectory, store, silentMs } = parts;
   const gauge = figuresOf(registry, "gauge");
   const isSilent = (): boolean => silentMs() > SILENT_MS;
-  figuresOf(registry, "histogram")(SYNC, "Time that syncs of the write-ahead log took.", () =>
+  figuresOf(registry, "histogram")(SYNC, "Duration of journal writes and RocksDB log syncs.", () =>
     store.syncs.samples(SYNC, {}),
   );
   gauge(
@@ -65,7 +65,7 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
     "Entries removed from the row cache to make room.",
     ofCache("evictions"),
   );
-  gauge("covey_cache_bytes", "Memory that the entries of the row cache take.", ofCache("bytes"));
+  gauge("covey_cache_bytes", "Memory used by entries in the row cache.", ofCache("bytes"));
 
   // A scrape asks for all figures at once: they share one reading.
   let reading: Promise<StoreFigures | undefined> | undefined;
