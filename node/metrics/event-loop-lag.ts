@@ -1,15 +1,15 @@
 /**
  * How late the event loop is, under the names that prom-client gives these figures. Its own measurement wakes the process a
- * hundred times a second, which is most of what an idle node costs. This one looks just often enough that every pause above
- * 100 ms delays a look, and more often under load. A pause shows as shorter than it was by up to the time between two looks.
+ * hundred times a second, which is most of what an idle node costs. This one looks the more often, the busier the
+ * process is. A pause shows as shorter than it was by up to the time between two looks.
  */
 import { createHistogram, performance } from "node:perf_hooks";
 import type { Registry } from "prom-client";
 import { figuresOf } from "./figures.js";
 
-const LOOK_MS = { quiet: 100, busy: 20 };
-/** The event loop is busy when it has waited for less than this part of the time since the last look. */
-const BUSY_BELOW_IDLE = 0.7;
+const LOOK_MS = { idle: 250, working: 100, busy: 20 };
+/** The part of the time since the last look in which the event loop has not waited. */
+const UTILIZATION_MIN = { working: 0.03, busy: 0.3 };
 const PREFIX = "nodejs_eventloop_lag";
 const NS_PER_MS = 1e6;
 const NS_PER_SECOND = 1e9;
@@ -45,7 +45,7 @@ export function registerEventLoopLag(registry: Registry): void {
 }
 
 /** Calls `seen` again and again with the milliseconds by which it is late. */
-function look(seen: (lagMs: number) => void, intervalMs = LOOK_MS.quiet): void {
+function look(seen: (lagMs: number) => void, intervalMs = LOOK_MS.idle): void {
   const startMs = performance.now();
   const idleMs = performance.nodeTiming.idleTime;
   // At a multiple, when intervals of the node are over too (core/intervals.ts). Timers fire up to a millisecond early.
@@ -53,8 +53,9 @@ function look(seen: (lagMs: number) => void, intervalMs = LOOK_MS.quiet): void {
   const looked = (): void => {
     const nowMs = performance.now();
     seen(nowMs - dueMs);
-    const isBusy = performance.nodeTiming.idleTime - idleMs < BUSY_BELOW_IDLE * (nowMs - startMs);
-    look(seen, isBusy ? LOOK_MS.busy : LOOK_MS.quiet);
+    const utilization = 1 - (performance.nodeTiming.idleTime - idleMs) / (nowMs - startMs);
+    if (utilization > UTILIZATION_MIN.busy) look(seen, LOOK_MS.busy);
+    else look(seen, utilization > UTILIZATION_MIN.working ? LOOK_MS.working : LOOK_MS.idle);
   };
   setTimeout(looked, Math.ceil(dueMs - startMs)).unref();
 }

@@ -17,6 +17,6 @@ it("tells how long the event loop was blocked, once", async () => {
   while (performance.now() < endMs);
   await looks();
   const blocked = await maxSeconds();
-  // It looks every 100 ms, so it was due within the first of them.
-  expect(blocked).toBeGreaterThanOrEqual(0.69);
+  // It looks at least every 250 ms, so it was due within the first of them.
+  expect(blocked).toBeGreaterThanOrEqual(0.54);
 });
