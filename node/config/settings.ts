@@ -101,7 +101,7 @@ export const settings = z.strictObject({
     range: [1, 7],
     summary: "Number of replicas of each partition in a new cluster",
     defaultText: "3, or `expect` if that is lower",
-    cost: "3 replicas survive the loss of one node, 5 the loss of two. Each replica costs disk space and about 40 µs of CPU per write.",
+    cost: "3 replicas survive the loss of one node, 5 the loss of two. Each replica costs disk space, and CPU for every write.",
   }),
   joinPolicy: choice(["automatic", "manual"], "automatic", {
     summary: "Whether a node that joins receives its share of the partitions at once",
