@@ -22,27 +22,14 @@ import type { TableDefinition } from "../tables/table-definition.js";
 /** Rows stay in an outbox for a second after they have arrived. */
 const ARRIVAL_POLL_MS = 250;
 
-/**
- * Does `work` for every partition, `atOnce` at a time; the results are by partition. After a failure it begins no more, and
- * rejects once the rest has ended: otherwise each retry would add its load to what is left of the attempts before.
- */
+/** `forEachBounded` over all partitions; the results are by partition. */
 export async function forEachPartition<R>(
   { partitionCount }: Partitions,
   atOnce: number,
   work: (partition: PartitionId) => Promise<R>,
 ): Promise<R[]> {
   const all = Array.from({ length: partitionCount }, (_, partition) => partition);
-  const results: R[] = [];
-  const errors: unknown[] = [];
-  await forEachBounded(all, atOnce, async (partition) => {
-    try {
-      if (errors.length === 0) results[partition] = await work(partition);
-    } catch (error) {
-      errors.push(error);
-    }
-  });
-  if (errors.length > 0) throw errors[0];
-  return results;
+  return await forEachBounded(all, atOnce, work);
 }
 
 /** Resolves when every partition feeds the attachments that the table has now, or has later. */
