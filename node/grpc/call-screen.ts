@@ -76,7 +76,8 @@ function isAffordable(stream: ServerHttp2Stream): boolean {
   return true;
 }
 
-function refuse(stream: ServerHttp2Stream, code: status, message: string): void {
+/** Ends a call with headers alone, which flow control cannot hold back. */
+export function refuse(stream: ServerHttp2Stream, code: status, message: string): void {
   if (stream.closed || stream.destroyed) return;
   const headers = { "grpc-status": code, "grpc-message": message, "grpc-accept-encoding": "identity" };
   stream.respond({ "content-type": "application/grpc+proto", ...headers }, { endStream: true });

@@ -5,6 +5,7 @@
  * Nothing here waits for anybody: a message is encoded into its peer's next frame, or dropped and counted when there is
  * no link or its queue is full. Replication repeats what matters.
  */
+import { status } from "@grpc/grpc-js";
 import type { ServerHttp2Stream } from "node:http2";
 import type { Logger } from "pino";
 import type { NodeCertificates } from "../../access/tls/node-certificates.js";
@@ -15,6 +16,7 @@ import type { Random } from "../../core/random.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import type { Transport, TransportListener } from "../../replication/transport.js";
 import type { StoreStart } from "../../storage/directory/store-edition.js";
+import { refuse } from "../grpc/call-screen.js";
 import { remoteOf } from "../grpc/grpc-intake.js";
 import type { BareMethods } from "../grpc/grpc-server.js";
 import { MemoryShare } from "../memory/memory-share.js";
@@ -198,6 +200,10 @@ export class PeerTransport implements Transport {
 
   /** A stream that somebody opened: its first frame must say who. */
   #meet(kind: StreamKind, http2Stream: ServerHttp2Stream): void {
+    const call = new AcceptedCall(http2Stream, this.#context.clock);
+    // No goodbye: by not taking it, a stranger could keep the call open and send into the clients' memory.
+    if (this.#context.certificates !== undefined && call.getAuthContext() === null)
+      return refuse(http2Stream, status.UNAUTHENTICATED, "the caller has no certificate of this cluster");
     const door: StreamOwner = {
       onHello: (stream, hello) => this.#admit(kind, stream, hello),
       onMessage: () => undefined,
@@ -208,7 +214,6 @@ export class PeerTransport implements Transport {
         this.#reportRefusal(kind, stream.peer?.nodeId, goodbye, by);
       },
     };
-    const call = new AcceptedCall(http2Stream, this.#context.clock);
     const stream = new PeerStream(call, this.#context.streamLimits[kind], door, this.#context);
     this.#track(stream);
     const remote = remoteOf(http2Stream.session);

@@ -68,7 +68,9 @@ export abstract class FrameCall {
   /** As grpc-js tells it: only a certificate that the handshake has verified. */
   getAuthContext(): { readonly sslPeerCertificate: PeerCertificate } | null {
     const socket = this.#stream.session?.socket as TLSSocket | undefined;
-    return socket?.authorized === true ? { sslPeerCertificate: socket.getPeerCertificate() } : null;
+    const certificate = socket?.authorized === true ? socket.getPeerCertificate() : undefined;
+    // Node.js calls a resumed TLS 1.3 session authorized even if it never had a certificate.
+    return certificate?.raw === undefined ? null : { sslPeerCertificate: certificate };
   }
 
   /** Lets the peer send far ahead, once it is known who that is. */

@@ -135,11 +135,7 @@ it("answers no method of any .proto file without credentials", async () => {
     onTestFinished(() => client.close());
     const call = client.makeBidiStreamRequest(path, same, same);
     // The refusal must not wait for a message.
-    if (path.includes(".Peer/")) call.end(Buffer.alloc(0));
-    // Peer streams give their reason in a message.
-    if (path.includes(".Peer/"))
-      expect(String(await call.toArray())).toMatch(/^.{0,8}the peer has no certificate of this cluster$/s);
-    else await expect(once(call, "data"), path).rejects.toMatchObject({ code: status.UNAUTHENTICATED });
+    await expect(once(call, "data"), path).rejects.toMatchObject({ code: status.UNAUTHENTICATED });
   }
 });
 

@@ -1,6 +1,7 @@
 /** Mutual TLS between nodes, over real connections (C2, C5). */
-import { Client } from "@grpc/grpc-js";
+import { Client, status } from "@grpc/grpc-js";
 import { once } from "node:events";
+import { connect } from "node:http2";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
@@ -8,9 +9,7 @@ import type { NodeCertificates } from "../../../access/tls/node-certificates.js"
 import { channelCredentialsOf } from "../../../client/tls.js";
 import { SystemClock } from "../../../core/system.js";
 import { createGrpcServer } from "../../../node/grpc/grpc-server.js";
-import { readFrame } from "../../../node/peer/frame-reader.js";
-import { PEER_SERVICE } from "../peer/grpc-peer-service.js";
-import { RememberedStrings } from "../../../node/peer/remembered-strings.js";
+import { PEER_PATHS } from "../../../node/peer/peer-service.js";
 import { createStoresService, StoreQuestions } from "../../../node/peer/store-questions.js";
 import { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
 import { PeerIdentity } from "../../../node/tls/peer-tls.js";
@@ -136,21 +135,19 @@ it("links nodes that show clients an RSA certificate of the operator", async () 
   await beat(a, b);
 });
 
-it.each(["exchange", "bulk"] as const)(
-  "closes the %s stream of a client before it says anything",
-  async (kind) => {
-    const { b } = await pair();
-    const { path, requestSerialize, responseDeserialize } = PEER_SERVICE[kind];
-    const call = anonymousClient(b.address).makeBidiStreamRequest(
-      path,
-      requestSerialize,
-      responseDeserialize,
-    );
-    const [frame] = await once(call, "data");
-    call.on("error", () => undefined).end();
-    expect(readFrame(frame, new RememberedStrings())).toMatchObject({ goodbye: { reason: "certificate" } });
-  },
-);
+it.each(Object.values(PEER_PATHS))("closes a client's call of %s, even if it takes no data", async (path) => {
+  const { b } = await pair();
+  const session = connect(`https://${b.address}`, {
+    rejectUnauthorized: false,
+    settings: { initialWindowSize: 0 },
+  });
+  onTestFinished(() => session.destroy());
+  const call = session.request({ ":method": "POST", ":path": path, "content-type": "application/grpc" });
+  const [headers] = await once(call.resume(), "response");
+  expect(headers["grpc-status"]).toBe(String(status.UNAUTHENTICATED));
+  await until(() => call.closed);
+  expect(b.logged).toEqual([]);
+});
 
 describe("questions about stores", () => {
   const own = { storeId: "store-of-b", edition: 1, bootCount: 1, startId: "s", startEdition: 1 };
