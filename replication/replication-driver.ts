@@ -242,11 +242,15 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     return partition === this.systemPartition ? undefined : this.#replicas.get(partition);
   }
 
-  /** Rises when this node applies a change to the partition or the system group. Undefined if it lacks either. */
+  /**
+   * Rises when this node applies a change to the partition or the system group. Undefined if it lacks either, or would not
+   * answer an eventual read of the partition at once.
+   */
   versionOf(partition: PartitionId): number | undefined {
     const replica = this.#replicas.get(partition);
     const system = this.#replicas.get(this.systemPartition);
-    return replica && system && replica.visibleIndex + system.visibleIndex;
+    if (system === undefined || replica?.cachedView(0) === undefined) return undefined;
+    return replica.visibleIndex + system.visibleIndex;
   }
 
   replicas(): IterableIterator<PartitionReplica> {

@@ -46,6 +46,13 @@ test("a replica that has lost its vote does not answer from memory (M7)", async 
   expect(cachedX(follower)).toBeUndefined();
 });
 
+test("a replica that has lost its vote has no version, so that followers of streams poll", async () => {
+  const { driver } = (await threeNodes()).follower;
+  expect(driver.versionOf(0)).toBeGreaterThan(0);
+  driver.replicaOf(0)!.quarantine(new Error("block checksum mismatch"));
+  expect(driver.versionOf(0)).toBeUndefined();
+});
+
 test("a scrub repairs a row on disk that is still intact in memory (M8)", async () => {
   const { world, follower } = await threeNodes();
   const items = { gte: Uint8Array.of(1), lt: Uint8Array.of(2), limit: 1 };
