@@ -59,7 +59,7 @@ function unaryHandler(
         operation,
         pass,
         input: () => {
-          if (pass?.allowance?.isExhausted === true) throw allowanceExhausted();
+          if (pass?.allowance?.admitJudging() === false) throw allowanceExhausted();
           return request.toJson(call.request);
         },
         output: (body) => {

@@ -119,7 +119,7 @@ class PipelineStream {
     }
     const allowance = this.#pass?.allowance;
     for (const call of calls) {
-      if (allowance?.isExhausted === true) return this.#abort(allowanceExhausted("unknown"));
+      if (allowance?.admitJudging() === false) return this.#abort(allowanceExhausted("unknown"));
       allowance?.start();
       this.#onCall(call);
       allowance?.stop();

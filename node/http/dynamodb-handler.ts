@@ -204,7 +204,7 @@ export class DynamoDbHandler {
       strangers.trust(post.connection, owner);
       const allowance = exchange.pass?.allowance;
       if (headers.contentEncoding !== undefined) {
-        if (allowance?.isExhausted === true) throw allowanceExhausted();
+        if (allowance?.admitDecoding() === false) throw allowanceExhausted();
         const plain = await decodeBody(body, headers.contentEncoding, requestBytesMax, {
           memory: memory.unpacked.of(owner),
           allowance,
@@ -212,7 +212,7 @@ export class DynamoDbHandler {
         if (plain !== body) bytesUnpacked = plain.length;
         body = plain;
       }
-      if (allowance?.isExhausted === true) throw allowanceExhausted();
+      if (allowance?.admitJudging() === false) throw allowanceExhausted();
       allowance?.start();
       const answering = this.#answer(exchange, target, body);
       allowance?.stop();

@@ -1,7 +1,10 @@
 /**
- * The time that a node spends on one user or role before any policy has allowed the work (W9): opening calls, unpacking,
+ * The time that a node spends on one principal before any policy has allowed the work (W9): opening calls, unpacking,
  * parsing and validating. An allowed request clears the account, so an application with rights is never held back, and its
  * requests pay with one look at the clock.
+ *
+ * A session has a burst of its own, and beyond that draws on the allowance of its role. So a revoked session cannot lock
+ * the others out, and many of them get no larger part of the time than one.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, type Outcome } from "../../core/errors.js";
@@ -18,28 +21,49 @@ const PAUSE_MS = 50;
 export class Allowance {
   readonly #clock: Clock;
   readonly #onExhausted: () => void;
+  readonly #ofRole: Allowance | undefined;
   #spentMs = 0;
   /** When `#spentMs` was last brought up to date. */
   #updatedMs = 0;
   #startedMs = 0;
   #isTiming = false;
   #excusesPause = true;
+  #hasDecoded = false;
   #timesAllowed = 0;
 
-  constructor(clock: Clock, onExhausted: () => void) {
+  constructor(clock: Clock, onExhausted: () => void, ofRole?: Allowance) {
     this.#clock = clock;
     this.#onExhausted = onExhausted;
+    this.#ofRole = ofRole;
   }
 
   /** While true, the principal's requests are to be refused unread, with `allowanceExhausted`. */
   get isExhausted(): boolean {
     if (this.#spentMs <= BURST_MS) return false;
+    if (this.#ofRole !== undefined) return this.#ofRole.isExhausted;
     this.#refill();
     return this.#spentMs > BURST_MS;
   }
 
   get timesAllowed(): number {
     return this.#timesAllowed;
+  }
+
+  /** To be asked before a request is unpacked or decoded. */
+  admitDecoding(): boolean {
+    if (this.isExhausted) return false;
+    this.#hasDecoded = true;
+    return true;
+  }
+
+  /**
+   * To be asked before a request is parsed and judged. One is always admitted after decoding: a request whose decoding
+   * takes the whole burst would otherwise be refused at every attempt.
+   */
+  admitJudging(): boolean {
+    const isAdmitted = this.#hasDecoded || !this.isExhausted;
+    this.#hasDecoded = false;
+    return isAdmitted;
   }
 
   /** Charges the time until `stop`, unless a request is allowed meanwhile. Nothing may be awaited between the two. */
@@ -56,6 +80,11 @@ export class Allowance {
   charge(ms: number): void {
     if (ms >= PAUSE_MS && this.#excusesPause) {
       this.#excusesPause = false;
+      return;
+    }
+    if (this.#ofRole !== undefined) {
+      this.#spentMs += ms;
+      if (this.#spentMs > BURST_MS) this.#ofRole.charge(ms);
       return;
     }
     this.#refill();

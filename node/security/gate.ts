@@ -5,7 +5,7 @@
 import type { AuditEvent, AuditLog } from "../../access/audit-log.js";
 import type { Need } from "../../access/need.js";
 import { refusalOf } from "../../access/policies/authorizer.js";
-import type { AccessKey, AccessKeys, Caller, Principal } from "../../access/principal.js";
+import type { AccessKey, AccessKeys, Caller } from "../../access/principal.js";
 import { scopeOf } from "../../access/signatures/client-scope.js";
 import { FailureCounts } from "../../access/signatures/failure-counts.js";
 import { identitiesUnavailable, SharedRefresh } from "../../access/signatures/shared-refresh.js";
@@ -64,7 +64,7 @@ export class Gate {
   readonly #authenticated = new WeakSet<Connection>();
   readonly #flooding = new WeakSet<Connection>();
   readonly #warned = new Set<string>();
-  /** By user or role, oldest first. */
+  /** By user, role or a session's access key id, oldest first. */
   readonly #allowances = new Map<string, Allowance>();
   readonly #isEnforcing: boolean;
 
@@ -152,7 +152,7 @@ export class Gate {
       isSecureTransport: request.connection.encrypted === true,
     };
     let wasAllowed = false;
-    const allowance = this.#allowanceOf(principal);
+    const allowance = this.#allowanceOf(caller);
     return {
       caller,
       allowance,
@@ -175,14 +175,18 @@ export class Gate {
     };
   }
 
-  #allowanceOf(principal: Principal): Allowance | undefined {
+  #allowanceOf({ principal, accessKeyId }: Caller): Allowance | undefined {
     if (!this.#isEnforcing || principal.kind === "administrator") return undefined;
-    const owner = userOrRoleOf(principal);
+    const allowance = this.#allowanceFor(userOrRoleOf(principal));
+    return principal.kind === "session" ? this.#allowanceFor(accessKeyId, allowance) : allowance;
+  }
+
+  #allowanceFor(owner: string, ofRole?: Allowance): Allowance {
     let allowance = this.#allowances.get(owner);
     if (allowance === undefined) {
       if (this.#allowances.size >= ALLOWANCES_MAX)
         this.#allowances.delete(this.#allowances.keys().next().value!);
-      allowance = new Allowance(this.#options.clock, () => this.#exhausted(owner));
+      allowance = new Allowance(this.#options.clock, () => this.#exhausted(owner), ofRole);
       this.#allowances.set(owner, allowance);
     }
     return allowance;

@@ -199,7 +199,7 @@ class GatedCall {
     const { handler } = call;
     let refusal: CoveyError | undefined;
     const deserialize = (bytes: Buffer): unknown => {
-      if (refusal === undefined && allowance.isExhausted) {
+      if (refusal === undefined && !allowance.admitDecoding()) {
         // Earlier calls of a pipeline lose their replies.
         refusal = allowanceExhausted(this.#name === "Pipeline" ? "unknown" : "none");
         this.#refuse(refusal, metadata);

@@ -27,6 +27,12 @@ function answer({ context, input }: { context: RequestContext; input: unknown })
   return {};
 }
 
+function roleSession(name: string, action: string): Credentials {
+  const { principal } = world.known.get(world.user(name, action).accessKeyId)!;
+  const roleArn = "arn:aws:iam::000000000000:role/app";
+  return world.user(name, action, { principal: { ...principal, kind: "session", roleArn } });
+}
+
 describe("over HTTP", () => {
   let client: RawClient;
   beforeEach(async () => {
@@ -68,6 +74,20 @@ describe("over HTTP", () => {
     }
   });
 
+  it("throttles a role's sessions without rights together, and spares its others", async () => {
+    const revoked = getItem(world, roleSession("revoked", "s3:*"));
+    expect(await send(revoked, 12)).toBe("ThrottlingException");
+    expect(await send(getItem(world, roleSession("honest", "*")))).toBe("served");
+    expect(await send(revoked)).toBe("ThrottlingException");
+    expect(await send(getItem(world, roleSession("other", "s3:*")), 7)).toBe("ThrottlingException");
+  });
+
+  it("serves an allowed request whose unpacking has used up the allowance", async () => {
+    await send(getItem(world, nobody), 5);
+    const body = gzipSync('{"action":"s3:Get"}'.padEnd(15e6));
+    expect(await send(getItem(world, nobody, body, { "content-encoding": "gzip" }))).toBe("served");
+  });
+
   it("counts unpacking", async () => {
     const request = getItem(world, nobody, gzipSync(Buffer.alloc(15e6, 0xff)), {
       "content-encoding": "gzip",
@@ -101,6 +121,22 @@ describe("over gRPC", () => {
     for (let i = 0; i < 6; i++) await call(nobody);
     expect(await statusOf(early.end(framed()))).toBe("8");
     expect(decode).toHaveBeenCalledTimes(6);
+  });
+
+  it.each([
+    ["GetItemRequest", path],
+    ["PipelineRequest", pipelineMethod.path],
+  ] as const)("serves an allowed %s whose decoding has used up the allowance", async (type, method) => {
+    // One long refusal is excused.
+    costMs = 300;
+    expect(await call(nobody)).toBe("7");
+    const somebody = world.user("nobody", "*");
+    const decode = vi.spyOn(covey.v1[type], "decode").mockImplementation(() => {
+      world.clock.nowMs += costMs;
+      return { calls: [{ id: 1, operation: "GetItem", body: Buffer.from("{}") }] } as never;
+    });
+    onTestFinished(() => decode.mockRestore());
+    expect(await statusOf(port.open(port.connect(), method, somebody).end(framed()))).toBe("0");
   });
 
   it("ends a pipeline in the middle of a frame, with an unknown outcome", async () => {
