@@ -5,7 +5,7 @@
  * Every node asks the other members which edition their store has, and what they remember of its own: within about a second
  * of being told that a store has a new edition, and all of them every ten seconds, as what is told may be lost.
  * Both are believed only as answers to a question that this node sent to a member's known address: a claim that anybody could
- * send would let outsiders cost a node its vote. What a node learns it keeps in its store, without a sync of its own.
+ * send would let outsiders cost a node its vote. What a node learns it keeps in its store, where it survives a kill.
  *
  * A store's edition grows once a second while the store is written (store-edition.ts). It is on stable storage, and so is
  * everything before it, when others hear of it: a store that has less than they remember has lost something.
@@ -239,7 +239,7 @@ export class StoreMemory {
   async #write(mutations: readonly Mutation[]): Promise<void> {
     if (mutations.length === 0) return;
     this.#ownWrites++;
-    await this.#options.store.write(mutations, { sync: "none" });
+    await this.#options.store.write(mutations, { sync: "group" });
   }
 }
 
