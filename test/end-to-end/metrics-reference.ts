@@ -14,7 +14,7 @@ const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Replicas, hints and transfers", /^covey_(partitions|hints|stand_in|catch_up|transfer)/],
   ["Scrub", /^covey_scrub/],
   ["Members and topology", /^covey_(gossip|peers|topology)/],
-  ["Disk and store", /^covey_(disk|store)/],
+  ["Disk and store", /^covey_(cache|disk|store)/],
   ["Process", /^(process|nodejs)_/],
 ];
 

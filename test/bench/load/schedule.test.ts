@@ -15,7 +15,8 @@ async function run(pace: { workers: number; rate?: number }, answerMs: number, s
     return new Promise<void>((resolve) => setTimeout(resolve, answerMs));
   };
   const result = runLoad({ perform }, pace, 10, signal);
-  await vi.runAllTimersAsync();
+  // Not until no timer is left: other files of this worker leave some that repeat for ever.
+  await vi.advanceTimersByTimeAsync(100);
   return { sentMs, workers, ...(await result) };
 }
 

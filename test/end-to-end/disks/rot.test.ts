@@ -43,6 +43,9 @@ describe("a flipped bit", () => {
     await nodes().kill(victim);
     const wal = newest(victim, ".log");
     flip(wal, Math.floor(contentBytes(wal) / 3));
+    // The journal would still have these few writes, and repair the damage.
+    const journal = join(nodes().dataDirectory(victim), "store", "journal");
+    writeFileSync(journal, readFileSync(journal).fill(0));
     const before = nodes().log(victim).length;
     await nodes().restart(victim);
     const said = nodes().log(victim).slice(before);
