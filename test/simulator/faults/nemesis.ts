@@ -28,6 +28,7 @@ export class Nemesis {
   readonly #log: (line: string) => void;
   /** How often a fault of each kind really happened. */
   readonly bitten: Partial<Record<FaultKind | "stoppedItself", number>> = {};
+  readonly #cancelRestarts: (() => void)[] = [];
   #over = false;
 
   /** `corruptible` numbers the nodes on whose disks bits flip. */
@@ -69,6 +70,8 @@ export class Nemesis {
   /** Ends every fault; nodes that are down are started. */
   heal(): void {
     this.#over = true;
+    // They would bring back a node that a later check has killed.
+    for (const cancel of this.#cancelRestarts) cancel();
     this.#cluster.network.healAll();
     for (const node of this.#cluster.nodes) {
       node.disk.slowness = 1;
@@ -186,9 +189,10 @@ export class Nemesis {
   }
 
   #restart(node: SimulatedNode, afterMs: number): void {
-    this.#world.after(afterMs, () => {
+    const cancel = this.#world.after(afterMs, () => {
       if (!node.isUp) this.#start(node);
     });
+    this.#cancelRestarts.push(cancel);
   }
 
   #start(node: SimulatedNode): void {
