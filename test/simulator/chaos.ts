@@ -42,9 +42,15 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
   log(JSON.stringify(shape));
 
   const agreement = new LogAgreement();
-  const onStopped: Watch["stopped"] = (node) => nemesis.nodeStopped(node);
   const corruptible = shape.corruptible.map((number) => `n${number + 1}`);
-  const watch = new Watch({ world, agreement, partitionCount, onStopped, corruptible });
+  const watch = new Watch({
+    world,
+    agreement,
+    partitionCount,
+    onStopped: (node) => nemesis.nodeStopped(node),
+    onTransferBegun: (node) => nemesis.transferBegun(node),
+    corruptible,
+  });
   const machine = options.machine === undefined ? {} : { machine: options.machine };
   const cluster = new SimulatedCluster(world, { ...shape, ...machine, observer: watch });
   const history = new History();

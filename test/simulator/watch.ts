@@ -4,7 +4,7 @@ import { checkReplicaStates } from "../checkers/replica-states.js";
 import { InvariantViolation } from "../checkers/violation.js";
 import type { NodeId } from "../../core/ids.js";
 import type { Corruption } from "../../replication/context/integrity.js";
-import { hintOf, HINTS_START } from "../../replication/log/records.js";
+import { hintOf, HINTS_START, INSTALLING_KEY } from "../../replication/log/records.js";
 import type { Mutation } from "../../storage/store.js";
 import { AppliedWatch } from "./applied-watch.js";
 import type { ClusterObserver } from "./cluster.js";
@@ -13,11 +13,14 @@ import type { SimulatedNode } from "./node.js";
 import { replay, stateWrittenOn } from "./replayed-state.js";
 import type { World } from "./world/world.js";
 
+const UNFINISHED_TRANSFER = { gte: INSTALLING_KEY, lt: Uint8Array.of(...INSTALLING_KEY, 0), limit: 1 };
+
 export class Watch implements ClusterObserver {
   readonly #world: World;
   readonly #agreement: LogAgreement;
   readonly #partitionCount: number;
   readonly #onStopped: (node: SimulatedNode) => void;
+  readonly #onTransferBegun: ((node: SimulatedNode) => void) | undefined;
   readonly #corruptible: ReadonlySet<NodeId>;
   readonly #applied: AppliedWatch<SimulatedNode>;
   /** Transfers that were completed. */
@@ -28,6 +31,7 @@ export class Watch implements ClusterObserver {
     readonly agreement: LogAgreement;
     readonly partitionCount: number;
     readonly onStopped: (node: SimulatedNode) => void;
+    readonly onTransferBegun?: (node: SimulatedNode) => void;
     /** The nodes on whose disks bits may flip. */
     readonly corruptible: readonly NodeId[];
   }) {
@@ -35,6 +39,7 @@ export class Watch implements ClusterObserver {
     this.#agreement = options.agreement;
     this.#partitionCount = options.partitionCount;
     this.#onStopped = options.onStopped;
+    this.#onTransferBegun = options.onTransferBegun;
     this.#corruptible = new Set(options.corruptible);
     this.#applied = new AppliedWatch({
       agreement: options.agreement,
@@ -58,6 +63,12 @@ export class Watch implements ClusterObserver {
         if (!consensus.canVote || partition >= this.#partitionCount) continue;
         const log = this.#agreement.entries(partition).slice(0, appliedIndex);
         const { nodeId } = node;
+        // A replica that a transfer has only emptied would pass the check below.
+        if (node.disk.rowsWritten(partition, UNFINISHED_TRANSFER).length > 0)
+          throw new InvariantViolation(
+            "R16",
+            `${nodeId} votes in partition ${partition} after half a transfer`,
+          );
         checkReplicaStates(partition, replay(log), [{ nodeId, state: stateWrittenOn(node.disk, partition) }]);
       }
     });
@@ -66,6 +77,7 @@ export class Watch implements ClusterObserver {
   written(node: SimulatedNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
     this.#guard(() => this.#applied.written(node, disk, mutations));
     for (const { family, key, value } of mutations) {
+      if (key === INSTALLING_KEY && value !== undefined) this.#onTransferBegun?.(node);
       // The family of the node itself comes after those of the partitions.
       if (family !== this.#partitionCount || value === undefined || key[0] !== HINTS_START[0]) continue;
       const { partition, index } = hintOf(key);

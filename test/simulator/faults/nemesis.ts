@@ -17,6 +17,11 @@ const RESTART_MS = [50, 1_000] as const;
 const DAY_MS = 86_400_000;
 const PAUSES_MS = { pause: [50, 1_550], longPause: [2_000, 8_000], freeze: [10_500, 16_000] } as const;
 
+/** The share of transfers whose receiver crashes, how soon, and for how long. */
+const TRANSFER_CRASH = { share: 0.5, afterMs: [0, 10], awayMs: [5, 150] } as const;
+
+type Harm = FaultKind | "stoppedItself" | "crashInTransfer";
+
 export class Nemesis {
   readonly #world: World;
   readonly #cluster: SimulatedCluster;
@@ -27,7 +32,7 @@ export class Nemesis {
   readonly #lostStores: LostStores;
   readonly #log: (line: string) => void;
   /** How often a fault of each kind really happened. */
-  readonly bitten: Partial<Record<FaultKind | "stoppedItself", number>> = {};
+  readonly bitten: Partial<Record<Harm, number>> = {};
   readonly #cancelRestarts: (() => void)[] = [];
   #over = false;
 
@@ -67,6 +72,19 @@ export class Nemesis {
     this.#restart(node, nextBetween(this.#random, ...RESTART_MS));
   }
 
+  /** A node has begun to install a transfer. That takes milliseconds, so faults at random times rarely hit it. */
+  transferBegun(node: SimulatedNode): void {
+    const random = this.#random;
+    const { share, afterMs, awayMs } = TRANSFER_CRASH;
+    if (random.next() >= share) return;
+    this.#world.after(nextBetween(random, ...afterMs), () => {
+      if (this.#over) return;
+      this.#count("crashInTransfer");
+      this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${node.nodeId} crashes in a transfer`);
+      this.#crash(node, random.next() < 0.5, nextBetween(random, ...awayMs));
+    });
+  }
+
   /** Ends every fault; nodes that are down are started. */
   heal(): void {
     this.#over = true;
@@ -81,7 +99,7 @@ export class Nemesis {
     }
   }
 
-  #count(kind: FaultKind | "stoppedItself"): void {
+  #count(kind: Harm): void {
     this.bitten[kind] = (this.bitten[kind] ?? 0) + 1;
   }
 
