@@ -15,16 +15,19 @@ const EARLY_MS = 1;
 
 export class Intervals {
   readonly #clock: Pick<Clock, "monotonicMs" | "after">;
+  readonly #phaseMs: number;
   readonly #intervals = new Set<Interval>();
   #timer: { readonly dueMs: number; readonly cancel: () => void } | undefined;
 
-  constructor(clock: Pick<Clock, "monotonicMs" | "after">) {
+  /** `phaseMs` shifts all multiples by so much, so that processes that start together do not wake together. */
+  constructor(clock: Pick<Clock, "monotonicMs" | "after">, phaseMs = 0) {
     this.#clock = clock;
+    this.#phaseMs = phaseMs;
   }
 
   /** The first time comes after half an interval at the earliest, and after one and a half at the latest. */
   add(lengthMs: number, callback: () => void): () => void {
-    const interval = { lengthMs, callback, dueMs: dueAfter(this.#clock.monotonicMs(), lengthMs) };
+    const interval = { lengthMs, callback, dueMs: this.#dueAfter(this.#clock.monotonicMs(), lengthMs) };
     this.#intervals.add(interval);
     this.#arm(interval.dueMs);
     return () => {
@@ -49,7 +52,7 @@ export class Intervals {
     let nextMs = Infinity;
     for (const interval of this.#intervals) {
       if (interval.dueMs <= nowMs) {
-        interval.dueMs = dueAfter(nowMs, interval.lengthMs);
+        interval.dueMs = this.#dueAfter(nowMs, interval.lengthMs);
         due.push(interval);
       }
       nextMs = Math.min(nextMs, interval.dueMs);
@@ -59,9 +62,9 @@ export class Intervals {
     // An earlier one may have ended a later one's.
     for (const interval of due) if (this.#intervals.has(interval)) interval.callback();
   }
-}
 
-/** The next multiple, or the one after it when that is too close: a process that was frozen is late once, not twice. */
-function dueAfter(nowMs: number, lengthMs: number): number {
-  return (Math.floor(nowMs / lengthMs + 0.5) + 1) * lengthMs;
+  /** The next multiple, or the one after it when that is too close: a process that was frozen is late once, not twice. */
+  #dueAfter(nowMs: number, lengthMs: number): number {
+    return (Math.floor((nowMs - this.#phaseMs) / lengthMs + 0.5) + 1) * lengthMs + this.#phaseMs;
+  }
 }

@@ -2,13 +2,19 @@
  * The machine's own clock and randomness: the one place where they enter. Only the composition root (`node`), the
  * client and tests use this file.
  */
-import { randomBytes } from "node:crypto";
+import { randomBytes, randomInt } from "node:crypto";
 import type { Clock } from "./clock.js";
 import { Intervals } from "./intervals.js";
 import { SeededRandom, type Random } from "./random.js";
 
+/**
+ * Shifts all intervals of this process. A majority hides the periodic work of one replica, but not that of all of them at
+ * the same moment.
+ */
+export const PHASE_MS = randomInt(60_000);
+
 export class SystemClock implements Clock {
-  readonly #intervals = new Intervals(this);
+  readonly #intervals = new Intervals(this, PHASE_MS);
 
   wallMs(): number {
     return Date.now();

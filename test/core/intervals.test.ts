@@ -4,18 +4,21 @@ import { SimulatedClock, Skew } from "../simulator/world/clock.js";
 import { World } from "../simulator/world/world.js";
 
 /** Notes when the process is woken, and for whom. */
-function noted() {
+function noted(phaseMs = 0) {
   const world = new World(1);
   const clock = new SimulatedClock(world, new Skew(world, { wallOffsetMs: 0, rate: 1 }));
   const wakes: number[] = [];
-  const intervals = new Intervals({
-    monotonicMs: () => clock.monotonicMs(),
-    after: (delayMs, callback) =>
-      clock.after(delayMs, () => {
-        wakes.push(world.nowMs);
-        callback();
-      }),
-  });
+  const intervals = new Intervals(
+    {
+      monotonicMs: () => clock.monotonicMs(),
+      after: (delayMs, callback) =>
+        clock.after(delayMs, () => {
+          wakes.push(world.nowMs);
+          callback();
+        }),
+    },
+    phaseMs,
+  );
   return { world, clock, intervals, wakes };
 }
 
@@ -31,6 +34,14 @@ describe("intervals", () => {
     expect(calls.filter((call) => call.startsWith("short"))).toEqual(short);
     expect(calls.filter((call) => call.startsWith("long"))).toEqual(["long 400", "long 600"]);
     expect(wakes).toEqual([100, 200, 300, 400, 500, 600]);
+  });
+
+  it("are shifted together by the phase", async () => {
+    const { world, intervals, wakes } = noted(1_030);
+    intervals.add(100, () => undefined);
+    intervals.add(200, () => undefined);
+    await world.run(450);
+    expect(wakes).toEqual([130, 230, 330, 430]);
   });
 
   it("are over once after the process was frozen", async () => {
