@@ -6,14 +6,16 @@
  * so that others still count on it (gray failure). Watching the store's own writes instead would say nothing about a
  * node that nobody writes to. Source: Huang et al., "Gray Failure: The Achilles' Heel of Cloud-Scale Systems", HotOS 2017.
  */
+import { constants } from "node:fs";
 import { open, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
 import type { Clock } from "../../core/clock.js";
 import { isDiskFull } from "./ballast.js";
 import { DirectoryNotWritableError } from "../errors.js";
-import { systemFileSync, type FileSync } from "./file-sync.js";
+import { DURABLE_WRITES, systemFileSync, type FileSync } from "./file-sync.js";
 
 const FILE_NAME = "heartbeat";
+const FLAGS = constants.O_WRONLY | constants.O_CREAT | DURABLE_WRITES;
 const INTERVAL_MS = 1_000;
 const BEAT = Buffer.from("covey\n");
 
@@ -23,12 +25,12 @@ export interface DiskHeartbeatOptions {
   readonly clock: Clock;
   /** Called once, when the disk answers with a failure: it is not to be trusted any more (R15). */
   readonly onFailure: (cause: unknown) => void;
-  readonly fileSync?: Pick<FileSync, "fdatasync">;
+  readonly fileSync?: Pick<FileSync, "writeDurably">;
 }
 
 export class DiskHeartbeat {
   readonly #options: DiskHeartbeatOptions;
-  readonly #sync: Pick<FileSync, "fdatasync">;
+  readonly #sync: Pick<FileSync, "writeDurably">;
   readonly #file: FileHandle;
   #cancel: () => void;
   /** Since when the disk owes an answer; undefined when it owes none. */
@@ -45,7 +47,7 @@ export class DiskHeartbeat {
   /** Throws `DirectoryNotWritableError`. */
   static async start(options: DiskHeartbeatOptions): Promise<DiskHeartbeat> {
     try {
-      return new DiskHeartbeat(options, await open(join(options.directory, FILE_NAME), "w", 0o600));
+      return new DiskHeartbeat(options, await open(join(options.directory, FILE_NAME), FLAGS, 0o600));
     } catch (cause) {
       throw new DirectoryNotWritableError(options.directory, cause);
     }
@@ -66,7 +68,8 @@ export class DiskHeartbeat {
   #ask(): void {
     if (this.#askedMs !== undefined) return;
     this.#askedMs = this.#options.clock.monotonicMs();
-    this.#beat = this.#write()
+    this.#beat = this.#sync
+      .writeDurably(this.#file.fd, BEAT, 0)
       .finally(() => (this.#askedMs = undefined))
       .catch((cause: unknown) => {
         // That is an answer too: the file system may need room even to write the same bytes again.
@@ -74,10 +77,5 @@ export class DiskHeartbeat {
         this.#cancel();
         this.#options.onFailure(cause);
       });
-  }
-
-  async #write(): Promise<void> {
-    await this.#file.write(BEAT, 0, BEAT.length, 0);
-    await this.#sync.fdatasync(this.#file.fd);
   }
 }

@@ -5,7 +5,7 @@ import type { FileSync } from "../../../storage/directory/file-sync.js";
 import { makeDirectory, removeDirectory } from "../rocks-directory.js";
 
 /** Time and the disk are moved by hand. */
-class Bench implements Pick<FileSync, "fdatasync"> {
+class Bench implements Pick<FileSync, "writeDurably"> {
   nowMs = 0;
   readonly failures: unknown[] = [];
   readonly #waiting: { resolve: () => void; reject: (error: Error) => void }[] = [];
@@ -23,13 +23,9 @@ class Bench implements Pick<FileSync, "fdatasync"> {
     atTurnEnd: (callback) => void setImmediate(callback),
   };
 
-  fdatasync(): Promise<void> {
+  writeDurably(): Promise<void> {
     this.#asked();
     return new Promise((resolve, reject) => this.#waiting.push({ resolve, reject }));
-  }
-
-  fsync(): Promise<void> {
-    throw new Error("not used here");
   }
 
   /** Has the disk asked, and resolves when it was. */
