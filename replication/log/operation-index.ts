@@ -15,6 +15,8 @@ const SLOTS_MIN = 16;
 const SLOTS_MAX = 8_192;
 /** Above it a bucket is laid out anew: longer probe sequences cost more than memory. */
 const FILL_MAX = 0.75;
+/** A bucket shrinks when that makes it so many times smaller. */
+const SHRINK = 4;
 /** The directory has at most 2^12 places; ids that collide on purpose make one bucket grow beyond `SLOTS_MAX` instead. */
 const DEPTH_MAX = 12;
 
@@ -55,6 +57,8 @@ class Bucket {
   readonly indexes: Float64Array;
   /** Slots that are not free. */
   used = 0;
+  /** Up to this floor, too much of it is remembered for it to shrink. */
+  neededTo: LogIndex = -1;
 
   constructor(depth: number, slots: number) {
     this.depth = depth;
@@ -129,6 +133,7 @@ export class OperationIndex {
   removeFrom(index: LogIndex): void {
     for (const bucket of new Set(this.#directory)) {
       const { indexes } = bucket;
+      bucket.neededTo = -1;
       for (let slot = 0; slot < indexes.length; slot++) if (indexes[slot]! >= index) indexes[slot] = REMOVED;
     }
   }
@@ -145,9 +150,13 @@ export class OperationIndex {
     for (let i = 0; i < count; i++) {
       this.#tidied = (this.#tidied + 1) % this.#directory.length;
       const bucket = this.#directory[this.#tidied]!;
-      const slots = slotsFor(bucket.countAbove(this.#floor));
-      if (4 * slots <= bucket.indexes.length)
-        this.#replace(bucket, [this.#copy(bucket, bucket.depth, slots)]);
+      if (this.#floor <= bucket.neededTo) continue;
+      const remembered = bucket.countAbove(this.#floor);
+      const slots = slotsFor(remembered);
+      const { length } = bucket.indexes;
+      if (SHRINK * slots <= length) this.#replace(bucket, [this.#copy(bucket, bucket.depth, slots)]);
+      // Each step of the floor forgets one entry at most.
+      else bucket.neededTo = this.#floor + Math.max(0, remembered - length / SHRINK / 2);
     }
   }
 

@@ -137,9 +137,8 @@ export class OperationTable {
     const { windowMs } = this.#bounds;
     if (this.#newest > (this.#received.at(-1)?.index ?? this.#floor))
       this.#received.push({ atMs: nowMs, index: this.#newest });
-    const kept = this.#received.findIndex(({ atMs }) => atMs > nowMs - windowMs);
-    const expired = this.#received.splice(0, kept === -1 ? this.#received.length : kept).at(-1);
-    if (expired !== undefined) {
+    while (this.#received.length > 0 && this.#received[0]!.atMs <= nowMs - windowMs) {
+      const expired = this.#received.shift()!;
       this.#expiredTo = Math.max(this.#expiredTo, expired.index);
       this.#forget(expired.index, expired.atMs);
     }
