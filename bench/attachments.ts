@@ -17,6 +17,8 @@ import { median, quantile } from "./load/quantile.js";
 const WORKERS = 64;
 const SLICE_MS = 1_000;
 const WARM_UP_MS = 6_000;
+/** Until V8 has compiled the write path of three new nodes. */
+const LAG_WARM_UP_MS = 30_000;
 const LAG_MS = 10_000;
 const LAG_PROBES = 400;
 const BATCH_ITEMS = 25;
@@ -177,7 +179,7 @@ async function measureCosts(client: CoveyClient, cluster: BenchCluster): Promise
 
 async function measureLag(client: CoveyClient): Promise<void> {
   await createTable(client, "lag", { index: true });
-  await write(client, "lag", afterMs(WARM_UP_MS));
+  await write(client, "lag", afterMs(LAG_WARM_UP_MS));
   const began = performance.now();
   const peak = (1_000 * (await write(client, "lag", afterMs(5_000)))) / (performance.now() - began);
   const isOver = afterMs(LAG_MS);
