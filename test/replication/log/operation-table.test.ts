@@ -34,6 +34,22 @@ describe("the table of operations", () => {
     expect(table.bytes / 1_000_000).toBeLessThan(45);
   });
 
+  it("gives its memory back as operations expire", () => {
+    const table = tableOf(0);
+    const emptyBytes = table.bytes;
+    for (let index = 1; index <= 3_000; index++) {
+      table.add(operation(index));
+      if (index % 300 === 0) table.expire(index);
+    }
+    const fullBytes = table.bytes;
+    table.expire(WINDOW_MS + 1_500);
+    expect(table.bytes).toBe(fullBytes);
+    table.expire(WINDOW_MS + 2_700);
+    expect(table.bytes).toBeLessThanOrEqual(fullBytes / 4);
+    table.expire(WINDOW_MS + 3_000);
+    expect(table.bytes).toBe(emptyBytes);
+  });
+
   it("forgets an operation after it has known it for the whole window, and not before", () => {
     const table = tableOf(5);
     table.expire(1_000);
