@@ -56,7 +56,7 @@ export interface ReplicationOptions extends NodeParts {
   /** Something on this node's disk, or on that of a peer whose replica was compared with ours, is not what it should be. */
   readonly onCorruption?: (found: Corruption) => void;
   /** A replica of this node may have changes in its outbox. */
-  readonly onOutbox?: (partition: PartitionId) => void;
+  readonly onOutbox?: NodeContext["onOutbox"];
   /** Whether the store may have forgotten what it had synced: then its replicas have no vote until they are rebuilt (R16). */
   readonly distrusted?: () => boolean;
   /** Whether the disk has not answered for a while. Default: it always answers. */
@@ -129,7 +129,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
         options.diskStalled?.() === true ||
         (this.#successor !== undefined && votersOf(configuration).some(this.#successor)),
       onCommandBug: options.onCommandBug ?? ((_partition, error) => this.#context.fail(error)),
-      onOutbox: (partition) => options.onOutbox?.(partition),
+      onOutbox: (partition, added) => options.onOutbox?.(partition, added),
       onCorruption: (found) => options.onCorruption?.(found),
       wake: (replica) => {
         this.#ticker.hurry();

@@ -77,7 +77,7 @@ export interface Store extends Reader {
    * they are applied in the order of the calls. The promise resolves when the write is visible to reads and, as `sync`
    * asks, after it and every earlier write are on stable storage. It rejects only when the store has failed or was
    * closed before the call. After a failure every further call rejects with the same cause and `onFailure` has been
-   * called once: a failed sync is never retried (R15).
+   * called once: a failed sync is never retried (R15). Writes with `sync: "none"` resolve in the order of the calls.
    */
   write(mutations: readonly Mutation[], options: { readonly sync: Sync }): Promise<void>;
 

@@ -8,6 +8,7 @@ import { CoveyError } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
 import { partitionOfToken } from "../../core/token.js";
 import type { LocalPartition, LocalPartitions } from "../../replication/local-partitions.js";
+import type { Row } from "../../replication/machine.js";
 import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import { encodeCommand } from "../commands/write-command.js";
 import { OUTBOX_RANGE } from "../records/attachment-key.js";
@@ -63,12 +64,12 @@ export class FeedDriver implements OutboxPressure {
     this.#sources.clear();
   }
 
-  /** A replica of this node has new rows in its outbox. */
-  notice(partition: PartitionId): void {
+  /** A replica of this node has new rows in its outbox: `added`, if they are known. */
+  notice(partition: PartitionId, added?: readonly Row[]): void {
     if (this.#cancelCheck === undefined) return;
     if (!this.#waiting.has(partition)) this.#waiting.set(partition, undefined);
     const replica = this.#options.local.localPartition(partition);
-    if (replica?.isProposing === true) this.#feed(replica);
+    if (replica?.isProposing === true) this.#feed(replica, added);
     // One that is left from an earlier time as proposer has not heard of these rows, and must not pass for idle.
     else this.#drop(partition);
   }
@@ -91,7 +92,7 @@ export class FeedDriver implements OutboxPressure {
     })).filter(({ bytes }) => bytes > 0);
   }
 
-  #feed(replica: LocalPartition): void {
+  #feed(replica: LocalPartition, added?: readonly Row[]): void {
     const { partition } = replica;
     let source = this.#sources.get(partition);
     if (source === undefined || source.replica !== replica || source.isStopped) {
@@ -99,7 +100,7 @@ export class FeedDriver implements OutboxPressure {
       source = new SourceFeed({ ...this.#options, replica, counters: this.counters });
       this.#sources.set(partition, source);
     }
-    source.notice();
+    source.notice(added);
   }
 
   #drop(partition: PartitionId): void {

@@ -110,6 +110,11 @@ export class Feeder {
     return since;
   }
 
+  /** How far the outbox has been read, unless more rows wait for `nextRead`. */
+  get caughtUpTo(): Position | undefined {
+    return this.#hasNews ? undefined : this.#readTo;
+  }
+
   /** The outbox has new rows. */
   notice(): void {
     this.#hasNews = true;
@@ -126,7 +131,7 @@ export class Feeder {
     return undefined;
   }
 
-  /** Takes what was read after the position that `nextRead` gave. */
+  /** Takes what was read after the position that `nextRead` or `caughtUpTo` gave. */
   read(page: OutboxPage): void {
     const before = this.#readTo;
     const readTo = later(before, page.upTo);

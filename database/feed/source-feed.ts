@@ -2,12 +2,14 @@
  * Feeds the outbox of one partition, for as long as this node proposes for it: reads the rows from the applied state, which
  * has committed changes only (X3), sends runs to their targets, and deletes what they have applied.
  */
+import { compareBytes } from "../../core/bytes.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
 import { comparePositions, decodePosition, type Position } from "../../core/position.js";
 import { partitionOfToken } from "../../core/token.js";
 import type { LocalPartition } from "../../replication/local-partitions.js";
+import type { Row } from "../../replication/machine.js";
 import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import type { FeedCommand } from "../commands/feed-command.js";
 import { encodeCommand } from "../commands/write-command.js";
@@ -68,8 +70,10 @@ export class SourceFeed {
     return !this.isStopped && !this.#isReading && !this.#isSweeping && this.feeder.waitingBytes === 0;
   }
 
-  /** The outbox has new rows. */
-  notice(): void {
+  /** The outbox has new rows: `added`, if they are known. */
+  notice(added: readonly Row[] | undefined): void {
+    const page = added && this.#pageOfAdded(added);
+    if (page !== undefined) return this.#take(page);
     this.feeder.notice();
     this.#read();
   }
@@ -91,18 +95,41 @@ export class SourceFeed {
         this.#isReading = false;
         // A replica that is being replaced has lost rows: their absence says nothing.
         if (!this.replica.isProposing) this.stop();
-        if (this.isStopped) return;
-        this.feeder.read(page);
-        // Their targets had taken some of them before.
-        if (this.feeder.deletable(1).length > 0) this.#sweepLater();
-        this.#send();
-        this.#read();
+        if (!this.isStopped) this.#take(page);
       },
       (error: unknown) => {
         this.stop();
         this.replica.readFailed(error);
       },
     );
+  }
+
+  #take(page: OutboxPage): void {
+    this.feeder.read(page);
+    // Their targets had taken some of them before.
+    if (this.feeder.deletable(1).length > 0) this.#sweepLater();
+    this.#send();
+    this.#read();
+  }
+
+  /**
+   * The page that `#readPage` would find, if it has just these rows. A scan of rows so new first has to wait until RocksDB has
+   * them (J5).
+   */
+  #pageOfAdded(added: readonly Row[]): OutboxPage | undefined {
+    const after = this.#isReading ? undefined : this.feeder.caughtUpTo;
+    const upTo = this.replica.position;
+    // Around an unsafe recovery, rows can be ahead of their replica's position (X11).
+    if (after?.era !== upTo.era) return undefined;
+    const rows = added
+      .toSorted((a, b) => compareBytes(a.key, b.key))
+      .filter(({ key }, i, all) => i === all.length - 1 || compareBytes(key, all[i + 1]!.key) !== 0)
+      // Copies: a small row that waits for its target must not keep a large log entry alive.
+      .map(({ key, value }) => outboxRow(new Uint8Array(key), new Uint8Array(value), this.#options));
+    const isInPage = ({ position }: OutboxRow): boolean =>
+      comparePositions(position, after) > 0 && comparePositions(position, upTo) <= 0;
+    if (!rows.every(isInPage)) return undefined;
+    return { after, upTo, rows, isLast: true, nowMs: this.#options.clock.monotonicMs() };
   }
 
   async #readPage(after: Position): Promise<OutboxPage> {

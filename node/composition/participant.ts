@@ -277,7 +277,7 @@ export class Participant {
         if (found.kind === "rowDiffers") logger.error(found, "row differs between replicas");
         else logger.error({ partition: found.partition, err: found.cause }, "replica quarantined");
       },
-      onOutbox: (partition) => this.feed.notice(partition),
+      onOutbox: (partition, added) => this.feed.notice(partition, added),
       onEpochMismatch: (peer, partition, epoch) => this.topology.onEpochMismatch(peer, partition, epoch),
     });
   }

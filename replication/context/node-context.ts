@@ -12,6 +12,7 @@ import type { HandoffCounters } from "./handoff-counters.js";
 import type { Corruption, IntegrityCounters } from "./integrity.js";
 import type { Pace } from "./pace.js";
 import type { ReplicationSettings } from "../settings.js";
+import type { Row } from "../machine.js";
 import type { Transport } from "../transport.js";
 import type { Wakeable } from "./turn.js";
 
@@ -42,8 +43,11 @@ export interface NodeContext extends NodeParts {
   readonly yields: (configuration: Configuration) => boolean;
   /** The machine has thrown on a command, which has failed without changing anything. To be logged. */
   readonly onCommandBug: (partition: PartitionId, error: unknown) => void;
-  /** A replica of this node has changes in its outbox that can be read from its view. */
-  readonly onOutbox: (partition: PartitionId) => void;
+  /**
+   * A replica of this node may have changes in its outbox that can be read from its view. `added`, if given, has all rows
+   * applied since the last call, in log order. They alias log entries.
+   */
+  readonly onOutbox: (partition: PartitionId, added?: readonly Row[]) => void;
   /** To be logged. */
   readonly onCorruption: (found: Corruption) => void;
   /** Has `flush` called at the end of this turn. */

@@ -33,8 +33,8 @@ export interface AppliedStateOptions {
   /** `keys` are none if `namesKeys` is false. */
   readonly onVisible: OnApplied;
   readonly namesKeys: boolean;
-  /** Rows of the outbox can be read. */
-  readonly onOutbox: () => void;
+  /** Rows of the outbox can be read; see `NodeContext.onOutbox`. */
+  readonly onOutbox: (added?: readonly Row[]) => void;
   /** A pause has ended: there may be something to apply. */
   readonly wake: () => void;
   readonly readFailed: (error: unknown) => void;
@@ -111,13 +111,13 @@ export class AppliedState {
     const { family, locks, namesKeys } = this.#options;
     const keys: Uint8Array[] = [];
     const locked: Effect[] = [];
-    let feeds = false;
+    const outbox: Row[] = [];
     for (const entry of entries) {
       const decoded = decodeEntry(entry.bytes);
       if (decoded.kind !== "write") continue;
       for (const { key, value, end } of decoded.effects) {
         if (namesKeys) keys.push(key);
-        if (key[0] === RecordKind.outbox && value !== undefined) feeds = true;
+        if (key[0] === RecordKind.outbox && value !== undefined) outbox.push({ key, value });
         if (isLockKey(key)) locked.push({ key, value });
         turn.applied.push({
           family,
@@ -133,7 +133,7 @@ export class AppliedState {
     turn.afterVisible.push(() => {
       for (const { key, value } of locked) locks.changed(key, value);
       this.#becameVisible(last.index, keys);
-      if (feeds) this.#options.onOutbox();
+      if (outbox.length > 0) this.#options.onOutbox(outbox);
     });
   }
 

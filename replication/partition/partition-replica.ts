@@ -90,7 +90,7 @@ export class PartitionReplica {
       index: restored.applied.index,
       namesKeys: options.onApplied !== undefined,
       onVisible: (index, keys) => this.#becameVisible(index, keys),
-      onOutbox: () => context.onOutbox(partition),
+      onOutbox: (added) => context.onOutbox(partition, added),
       wake: () => context.wake(this),
       readFailed: (error) => this.readFailed(error),
       onBug: (error) => context.onCommandBug(partition, error),

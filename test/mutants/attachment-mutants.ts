@@ -104,6 +104,7 @@ export const ATTACHMENT_MUTANTS: readonly Mutant[] = [
       ...effects.filter(({ key, value }) => key[0] === 0x12 && value).map((row) => ({ ...row, index })),
     );\n`,
       },
+      { file: SOURCE, from: "added && this.#pageOfAdded(added)", to: "undefined" },
       {
         file: SOURCE,
         from: "    const { position } = replica;\n",
@@ -138,6 +139,12 @@ export const ATTACHMENT_MUTANTS: readonly Mutant[] = [
     rule: "X4",
     foundBy,
     patches: [{ file: FEEDER, from: "lane.isInFlight = true;", to: "lane.queue = lane.queue.slice(count);" }],
+  },
+  {
+    name: "rows that were just applied overtake those that are being read",
+    rule: "X4",
+    foundBy,
+    patches: [{ file: SOURCE, from: "this.#isReading ? undefined : this.feeder", to: "this.feeder" }],
   },
   {
     name: "changes are deleted once they are sent",

@@ -211,7 +211,7 @@ class LocalView implements PartitionView {
 export class LocalPartitions implements Partitions, Replicas {
   readonly partitionCount: number;
   /** Called when rows of a partition's outbox can be read. */
-  onOutbox: ((partition: number) => void) | undefined;
+  onOutbox: FeedDriver["notice"] | undefined;
   /** What the only replica of every partition says of itself. */
   isProposing = true;
   /** When set, called before every write and read; it may throw to refuse it. */
@@ -332,8 +332,10 @@ export class LocalPartitions implements Partitions, Replicas {
     if (evaluation.kind === "write") {
       await view.apply(evaluation.effects, position.index);
       this.#positions[partition] = position;
-      if (evaluation.effects.some(({ key, value }) => key[0] === RecordKind.outbox && value !== undefined))
-        this.onOutbox?.(partition);
+      const added = evaluation.effects.flatMap(({ key, value }) =>
+        key[0] === RecordKind.outbox && value !== undefined ? [{ key, value }] : [],
+      );
+      if (added.length > 0) this.onOutbox?.(partition, added);
       if (id !== undefined) this.#results.set(id, { command, result: evaluation.result });
     }
     return evaluation.result;
@@ -385,7 +387,7 @@ export class SingleNode {
     const partitions = new LocalPartitions(store, machine, this.clock);
     this.partitions = partitions;
     this.feeding = new FeedDriver({ partitions, local: partitions, tables: this.tables, clock: this.clock });
-    partitions.onOutbox = (partition) => this.feeding.notice(partition);
+    partitions.onOutbox = (partition, added) => this.feeding.notice(partition, added);
     this.database = createDatabase({
       partitions: this.partitions,
       local: this.partitions,

@@ -65,6 +65,17 @@ describe("the feed of global indexes", () => {
     expect(node.feeding.figures()).toEqual([]);
   });
 
+  it("does not scan the outbox for rows that were just applied", async () => {
+    await put("id", "first");
+    await expect.poll(() => node.feeding.counters.rows).toBe(1);
+    const source = partitionOfToken(tokenOf(Buffer.from("id")), PARTITIONS);
+    const scan = vi.spyOn(node.partitions.localPartition(source)!.view, "scan");
+    for (let i = 0; i < 10; i++) await put("id", `color${i}`);
+    await expect.poll(() => node.feeding.counters.rows).toBe(21);
+    expect(scan).not.toHaveBeenCalled();
+    expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(1);
+  });
+
   it("goes on while a target is away, refuses what would wait for it once 4 MiB do, and catches up", async () => {
     let awayIds = 0;
     const text = "x".repeat(390_000);
@@ -165,6 +176,8 @@ describe("the feed of global indexes", () => {
   });
 
   it("believes nothing that it read while its replica was being replaced, and reads again afterwards", async () => {
+    // As after a transfer, the new rows are not named.
+    node.partitions.onOutbox = (partition) => node.feeding.notice(partition);
     const scans = node.partitions.localPartitions().map(({ view }) =>
       vi.spyOn(view, "scan").mockImplementation(async () => {
         node.partitions.isProposing = false;

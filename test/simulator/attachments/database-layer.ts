@@ -96,7 +96,8 @@ export class DatabaseLayer implements NodeLayer {
     this.#lateUntilMs = this.#options.clock.monotonicMs() + lateMs;
   }
 
-  readonly onOutbox = (partition: PartitionId): void => this.#running?.feed.notice(partition);
+  readonly onOutbox: FeedDriver["notice"] = (partition, added) =>
+    this.#running?.feed.notice(partition, added);
 
   async start(replication: ReplicationDriver, cache: RowCache): Promise<void> {
     const { clock, random, nodeId, peers, lastRecovery, onFeed, fail } = this.#options;
