@@ -20,7 +20,7 @@ import type { TopologyReport } from "./topology-report.js";
 import type { TopologyWriter } from "./topology-writer.js";
 
 /** How often the node on duty looks, when no report makes it look sooner. Milliseconds. */
-const LOOK_MS = 250;
+const LOOK_MS = 500;
 /** After a report: a little later, so that reports of one step are weighed together. Milliseconds. */
 const SETTLE_MS = 20;
 
@@ -61,7 +61,7 @@ export class Moves {
   #stopTimer: (() => void) | undefined;
   #scheduled = false;
   #running = false;
-  /** The last look found nothing to wait for. Reports, which are repeated, and new topologies bring the next one. */
+  /** The last look found nothing to wait for. News brings the next one, and so does each repeat of this node's own report. */
   #isAtRest = false;
   #stopped = false;
 
@@ -95,12 +95,14 @@ export class Moves {
 
   /** A member told how far it is. */
   reported(from: NodeId, report: TopologyReport): void {
+    const isRepeated = JSON.stringify(report) === JSON.stringify(this.#reports.get(from));
     this.#reports.set(from, report);
-    this.lookSoon();
+    if (!isRepeated || !this.#isAtRest) this.lookSoon();
   }
 
   lookSoon(): void {
-    if (this.#scheduled || this.#stopped) return;
+    this.#isAtRest = false;
+    if (this.#scheduled || this.#stopped || !this.#options.onDuty()) return;
     this.#scheduled = true;
     this.#options.clock.after(SETTLE_MS, () => {
       this.#scheduled = false;

@@ -53,6 +53,7 @@ export class FeedDriver implements OutboxPressure {
   start(): void {
     for (const { partition } of this.#options.local.localPartitions())
       this.#waiting.set(partition, undefined);
+    this.#cancelCheck = this.#options.clock.every(CHECK_INTERVAL_MS, () => this.#check());
     this.#check();
   }
 
@@ -109,7 +110,6 @@ export class FeedDriver implements OutboxPressure {
   }
 
   #check(): void {
-    this.#cancelCheck = this.#options.clock.after(CHECK_INTERVAL_MS, () => this.#check());
     for (const [partition, firstRow] of this.#waiting) this.#look(partition, firstRow);
   }
 

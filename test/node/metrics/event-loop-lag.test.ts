@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { PHASE_MS } from "../../../core/system.js";
 import { createMetrics } from "../../../node/metrics/metrics.js";
 
 it("tells how long the event loop was blocked, once", async () => {
@@ -12,11 +13,13 @@ it("tells how long the event loop was blocked, once", async () => {
   await looks();
   await maxSeconds();
   // From just after a look, which hides most of a pause.
-  await new Promise((resolve) => setTimeout(resolve, 505 - (performance.now() % 500)));
-  const endMs = performance.now() + 800;
+  await new Promise((resolve) =>
+    setTimeout(resolve, 505 - ((performance.now() + 500 - (PHASE_MS % 500)) % 500)),
+  );
+  const endMs = performance.now() + 1_050;
   while (performance.now() < endMs);
   await looks();
   const blocked = await maxSeconds();
-  // It looks at least every 250 ms, so it was due within the first of them.
+  // It looks at least every 500 ms, so it was due within the first of them.
   expect(blocked).toBeGreaterThanOrEqual(0.54);
 });
