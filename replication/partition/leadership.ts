@@ -4,14 +4,14 @@
  */
 import { BALLOT_NONE, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
-import { isMoving, votersOf } from "../../ring/configuration.js";
+import { isMoving, isQuorum, votersOf } from "../../ring/configuration.js";
 import type { NodeContext } from "../context/node-context.js";
 import { isVoter } from "../consensus/quorum.js";
 import type { Replica } from "../consensus/replica.js";
 
 /** How long entries may wait for the replica whose turn it is to commit them, before it is the next one's. Milliseconds. */
 const FINISH_MS = 3_000;
-/** The same when their proposer is gone: they may lock items (T8). */
+/** The same when their proposer is gone or may have restarted: they may lock items (T8). */
 const FINISH_ORPHANED_MS = 200;
 
 /** What to do with a request that only a proposer can answer. */
@@ -30,6 +30,8 @@ export class Leadership {
   #was: "campaigning" | "leading" | undefined;
   /** The ballot whose owner said that it does not lead. */
   #declined: Ballot = BALLOT_NONE;
+  /** The ballot to whose owner the link broke. If it has restarted, it leads no more, though it can be reached again. */
+  #interrupted: Ballot = BALLOT_NONE;
   /** Since when entries after this index have been waiting for a proposer. */
   #unfinished: { readonly commitIndex: LogIndex; readonly sinceMs: number } | undefined;
   /** How often another voter was asked to take our ballot, because our disk hangs. */
@@ -92,6 +94,10 @@ export class Leadership {
     if (peer === this.#consensus.proposer) this.#declined = this.#consensus.promised;
   }
 
+  linkBroke(peer: NodeId): void {
+    if (peer === this.#consensus.proposer) this.#interrupted = this.#consensus.promised;
+  }
+
   /** Commits what a proposer that is gone has left, or the configuration that a move waits for, when it is our turn. */
   finish(nowMs: number): void {
     const consensus = this.#consensus;
@@ -143,7 +149,11 @@ export class Leadership {
     if (lastIndex > commitIndex && this.#unfinished?.commitIndex !== commitIndex)
       this.#unfinished = { commitIndex, sinceMs: nowMs };
     const { sinceMs } = this.#unfinished ?? { sinceMs: nowMs };
-    const turnMs = this.#otherProposer === undefined ? FINISH_ORPHANED_MS : FINISH_MS;
+    // As just after a start. A campaign would only time out, and delay the next one.
+    if (!isQuorum(configuration, (id) => here.includes(id))) return false;
+    const mayBeOrphaned =
+      this.#otherProposer === undefined || sameBallot(this.#consensus.promised, this.#interrupted);
+    const turnMs = mayBeOrphaned ? FINISH_ORPHANED_MS : FINISH_MS;
     const inTurn = lastIndex > commitIndex && nowMs - sinceMs >= turnMs * (1 + here.indexOf(self));
     if (this.#otherProposer !== undefined) return inTurn;
     return here[0] === self || this.#consensus.proposer === self || inTurn;

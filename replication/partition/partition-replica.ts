@@ -280,6 +280,7 @@ export class PartitionReplica {
   linkChanged(peer: NodeId, up: boolean): void {
     this.consensus.linkChanged(peer, up);
     if (up) this.#context.wake(this);
+    else this.#leadership.linkBroke(peer);
   }
 
   /** A newer configuration in which this node still takes part; its epoch is on disk. */
