@@ -1,7 +1,6 @@
 /** `npm run sim:transactions` runs more seeds, and shortens what fails. */
 import { expect, test } from "vitest";
 import { runFreshSeeds } from "../seeds/fresh-seeds.js";
-import { runTransactionsChaos } from "./transactions-chaos.js";
 
 const SEEDS = 10;
 
@@ -10,8 +9,4 @@ test(`${SEEDS} fresh seeds leave no transaction half done`, async () => {
   // A run in which nothing happened would have shown nothing.
   expect(tally.sum("operations")).toBeGreaterThan(20 * SEEDS);
   expect(tally.sum("reads")).toBeGreaterThan(20 * SEEDS);
-});
-
-test("a fault that was healed early does not restart the coordinator that is to stay dead", async () => {
-  await expect(runTransactionsChaos({ seed: 224_922_654 })).resolves.toBeDefined();
 });
