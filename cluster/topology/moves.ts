@@ -20,7 +20,7 @@ import type { TopologyReport } from "./topology-report.js";
 import type { TopologyWriter } from "./topology-writer.js";
 
 /** How often the node on duty looks, when no report makes it look sooner. Milliseconds. */
-const LOOK_MS = 500;
+const LOOK_MS = 250;
 /** After a report: a little later, so that reports of one step are weighed together. Milliseconds. */
 const SETTLE_MS = 20;
 

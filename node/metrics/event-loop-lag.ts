@@ -8,7 +8,7 @@ import type { Registry } from "prom-client";
 import { PHASE_MS } from "../../core/system.js";
 import { figuresOf } from "./figures.js";
 
-const LOOK_MS = { idle: 500, working: 100, busy: 20 };
+const LOOK_MS = { idle: 250, working: 100, busy: 20 };
 /** The part of the time since the last look in which the event loop has not waited. */
 const UTILIZATION_MIN = { working: 0.03, busy: 0.3 };
 const PREFIX = "nodejs_eventloop_lag";

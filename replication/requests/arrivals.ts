@@ -12,7 +12,7 @@
 import type { Clock } from "../../core/clock.js";
 
 /** How often a process with nothing to do marks that it runs. */
-const MARK_MS = 500;
+const MARK_MS = 250;
 /** After a freeze the event loop is given so many pauses, each long enough for a pass. */
 const PAUSES = 5;
 const PAUSE_MS = 50;

@@ -16,10 +16,10 @@ it("tells how long the event loop was blocked, once", async () => {
   await new Promise((resolve) =>
     setTimeout(resolve, 505 - ((performance.now() + 500 - (PHASE_MS % 500)) % 500)),
   );
-  const endMs = performance.now() + 1_050;
+  const endMs = performance.now() + 800;
   while (performance.now() < endMs);
   await looks();
   const blocked = await maxSeconds();
-  // It looks at least every 500 ms, so it was due within the first of them.
+  // It looks at least every 250 ms, so it was due within the first of them.
   expect(blocked).toBeGreaterThanOrEqual(0.54);
 });
