@@ -1,6 +1,6 @@
 /**
  * One of the three processes of ../parts/replication-floor.ts. It makes the calls into Node.js that a replicated write needs,
- * batched per turn as in Covey, and nothing else: it parses no request, checks nothing and keeps no data.
+ * batched per turn, and nothing else: it parses no request, checks nothing and keeps no data.
  *
  * A request's first byte is the number of its proposer; any other value makes it a read. Arguments: the number of this
  * node, and a directory. It sends its parent its `Ports`, expects those of all nodes, and then answers every message with its CPU

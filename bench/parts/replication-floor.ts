@@ -1,6 +1,7 @@
 /**
  * What moderate load costs three Node.js processes that only move bytes: half reads and half writes, each write with Covey's
- * frames and journal writes. What `compare.js --rates` measures beyond this is Covey's own.
+ * frames and journal writes. It estimates the part of `compare.js --rates` that leaner code cannot remove. It is no strict
+ * bound: waiting for larger batches would cost less.
  *
  * `node dist/bench/parts/replication-floor.js` prints the CPU time of all three per operation, with twice the standard error.
  */
