@@ -87,7 +87,6 @@ class AttachmentsChaos {
       agreement: this.#agreement,
       partitionCount: shape.partitionCount,
       onStopped: (node) => this.#nemesis.nodeStopped(node),
-      onTransferBegun: (node) => this.#nemesis.transferBegun(node),
       corruptible: shape.corruptible.map((number) => `n${number + 1}`),
     });
     this.#cluster = new DatabaseCluster(world, { ...shape, observer: watch });
