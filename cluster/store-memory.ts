@@ -27,6 +27,8 @@ const TURN_MS = 1_000;
 const QUIET_TURNS = 10;
 /** Between two questions to a node that is there and has not opened its store yet. */
 const AGAIN_MS = 100;
+/** Boot numbers that an older copy skips: starts that were too short for any peer to remember may have used them. */
+const UNHEARD_STARTS = 100;
 
 /** The topic of the control message that tells of a new edition. It is empty: only an answer is believed. */
 export const STORE_TOPIC = "store";
@@ -147,7 +149,7 @@ export class StoreMemory {
     const { store, keeper } = this.#options;
     if (later === undefined) return;
     if (!keeper.isLossAccepted) await distrustOlderCopy(keeper);
-    await outgrow(store, keeper, later);
+    await outgrow(store, keeper, { ...later, bootCount: later.bootCount + UNHEARD_STARTS });
   }
 
   /**

@@ -33,13 +33,19 @@ import { Maintenance } from "./maintenance.js";
 import { resign } from "./partition/resignation.js";
 import { Scrub, type ScrubReport } from "./scrub/scrub.js";
 import { StandIns, type Neighbourhood } from "./catch-up/stand-ins.js";
+import { tokenOf } from "../core/token.js";
 import { Ticker } from "../core/ticker.js";
 import { TurnScheduler } from "./context/turn-scheduler.js";
+
+/** Spreads a 32-bit hash over half of the safe integers. */
+const FIRST_ID_STEP = 2 ** 20;
 
 /** Every key of a column family: the first byte is the kind of record. */
 const WHOLE_FAMILY = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff) };
 
 export interface ReplicationOptions extends NodeParts {
+  /** Unique to this start. */
+  readonly startId: string;
   /** The meaning of the partitions' commands, and of the system group's. */
   readonly machine: PartitionMachine;
   readonly systemMachine: PartitionMachine;
@@ -112,6 +118,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#context = {
       self,
       boot,
+      firstId: tokenOf(Buffer.from(options.startId)) * FIRST_ID_STEP,
       store,
       clock,
       random,

@@ -252,6 +252,7 @@ export class Participant {
       continueTrace: tracer?.continueTrace,
       self: directory.nodeId,
       boot: directory.bootCount,
+      startId: directory.startId,
       store,
       clock,
       random,

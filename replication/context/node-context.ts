@@ -30,6 +30,11 @@ export interface NodeParts {
 }
 
 export interface NodeContext extends NodeParts {
+  /**
+   * Where the ids of this start's requests and operations begin, far from those of other starts. Not derived from `boot`,
+   * which an older copy of a data directory repeats (R16).
+   */
+  readonly firstId: number;
   readonly agreedTime: AgreedTime;
   readonly catchUpSlots: CatchUpSlots;
   /** Of what replicas of this node are given while they catch up. */

@@ -14,7 +14,7 @@ import {
 import type { LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import { nextBetween } from "../../core/random.js";
 import { majorityOf, votersOf, type Configuration } from "../../ring/configuration.js";
-import type { NodeParts } from "../context/node-context.js";
+import type { NodeContext, NodeParts } from "../context/node-context.js";
 import type { CachedView } from "../machine.js";
 import type { PartitionReplica } from "../partition/partition-replica.js";
 import type { AttemptResult, Request } from "../partition/request.js";
@@ -24,7 +24,7 @@ import type { Forwarding } from "./forwarding.js";
 import type { QuorumReads, WatchedRead } from "./quorum-reads.js";
 import { anyReplicaOf, proposerOf } from "./routing.js";
 
-export interface ClientRequestsOptions extends Omit<NodeParts, "store"> {
+export interface ClientRequestsOptions extends Omit<NodeParts, "store">, Pick<NodeContext, "firstId"> {
   readonly systemPartition: PartitionId;
   readonly arrivals: Arrivals;
   readonly configurationOf: (partition: PartitionId) => Configuration;
@@ -127,7 +127,7 @@ export class ClientRequests {
 
   /** Never used before by any node: the node, its life, and a counter. */
   #newOperationId(): string {
-    return `${this.options.self}.${this.options.boot}.${++this.#lastOperation}`;
+    return `${this.options.self}.${(this.options.firstId + ++this.#lastOperation).toString(36)}`;
   }
 }
 

@@ -19,7 +19,6 @@ import type { Arrivals } from "./arrivals.js";
 
 /** How often a request may be passed on before it goes back to its coordinator (R12). */
 const HOPS = 2;
-const IDS_PER_BOOT = 2 ** 32;
 
 /**
  * A read is refused while so much waits to be sent to the node that asks: half of what resets the link (node/peer), and
@@ -29,7 +28,7 @@ const READ_WAITING_BYTES_MAX = 32 * 1024 * 1024;
 
 export interface ForwardingOptions {
   readonly self: NodeId;
-  readonly boot: number;
+  readonly firstId: number;
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly arrivals: Pick<Arrivals, "earliestMs">;
   readonly transport: Pick<Transport, "send" | "isLinked" | "waitingBytes">;
@@ -55,7 +54,7 @@ export class Forwarding {
   constructor(options: ForwardingOptions) {
     this.#options = options;
     // Keeps the ids of different lives apart: an answer may arrive that was meant for the one before.
-    this.#lastId = options.boot * IDS_PER_BOOT;
+    this.#lastId = options.firstId;
   }
 
   /** Requests that are under way at other nodes. */

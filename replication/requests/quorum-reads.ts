@@ -13,7 +13,6 @@ import { votersOf, type Configuration } from "../../ring/configuration.js";
 
 /** Quorum reads of a node that are under way; each asks all voters for a result. Past it reads only wait. */
 const READS_MAX = 256;
-const IDS_PER_BOOT = 2 ** 32;
 /**
  * Nothing is answered while so much waits to be sent to the node that asks. It waits for large results rather than for a
  * proposer that is gone, and three copies of each would make it wait longer, until the links broke.
@@ -70,7 +69,7 @@ export class QuorumReads {
     this.#context = options.context;
     this.#configurationOf = options.configurationOf;
     this.#replicaOf = options.replicaOf;
-    this.#lastId = options.context.boot * IDS_PER_BOOT;
+    this.#lastId = options.context.firstId;
   }
 
   /**

@@ -146,6 +146,7 @@ export class SimulatedNode {
     const driver = new ReplicationDriver({
       self: this.nodeId,
       boot: this.identity.bootCount,
+      startId: this.identity.startId,
       store,
       clock,
       random: new SeededRandom(nextInteger(this.#random, 2 ** 32)),

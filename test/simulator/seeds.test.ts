@@ -18,6 +18,13 @@ describe("the simulator", () => {
     expect(tally.sum("histories undecided")).toBeLessThan(FRESH_SEEDS / 20);
   });
 
+  test.each([139, 6_000_092])(
+    "seed %i: an older data directory takes no reply that was meant for another start",
+    async (seed) => {
+      await expect(runChaos({ seed })).resolves.toBeDefined();
+    },
+  );
+
   test("gives the same run for the same seed, and another one for another seed", async () => {
     const [once, again, other] = [await hashOf(7), await hashOf(7), await hashOf(8)];
     expect(again).toBe(once);

@@ -179,6 +179,7 @@ export class TopologyNode {
     const replication: ReplicationDriver = new ReplicationDriver({
       self: this.nodeId,
       boot: this.#life,
+      startId: `start ${this.#life}`,
       store,
       clock,
       random: new SeededRandom(nextInteger(this.#random, 2 ** 32)),
