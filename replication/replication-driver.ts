@@ -1,10 +1,10 @@
 /**
  * All replicas of one node, and the way to every partition of the cluster: hands messages, time and new configurations
- * to the parts that they are for. Its turns are in turn-scheduler.ts, requests in client-requests.ts and forwarding.ts.
+ * to the parts that they are for. Its replicas are in open-replicas.ts, turns in turn-scheduler.ts, and requests in
+ * client-requests.ts and forwarding.ts.
  */
 import { AgreedTime } from "./agreed-time.js";
 import type { LogIndex, NodeId, PartitionId } from "../core/ids.js";
-import type { Family } from "../storage/store.js";
 import { Arrivals } from "./requests/arrivals.js";
 import { Forwarding } from "./requests/forwarding.js";
 import { CatchUpSlots } from "./context/catch-up-slots.js";
@@ -14,20 +14,18 @@ import { Digests } from "./digests.js";
 import { ElectionCounters } from "./context/election-counters.js";
 import { HandoffCounters } from "./context/handoff-counters.js";
 import { IntegrityCounters, type Corruption } from "./context/integrity.js";
-import type { CachedView, PartitionMachine } from "./machine.js";
+import type { CachedView } from "./machine.js";
 import { EarlyMessages } from "./early-messages.js";
 import type { Hints } from "./log/log-keeper.js";
 import type { PartitionMessage, PeerMessage } from "./messages.js";
 import type { NodeContext, NodeParts } from "./context/node-context.js";
 import { Pace } from "./context/pace.js";
 import { QuorumReads, type QuorumReadCounters } from "./requests/quorum-reads.js";
-import type { OnApplied } from "./partition/applied-state.js";
-import { PartitionReplica } from "./partition/partition-replica.js";
+import { OpenReplicas, type OpenReplicasOptions } from "./open-replicas.js";
+import type { PartitionReplica } from "./partition/partition-replica.js";
 import type { CachedPartitions, LocalPartition, LocalPartitions } from "./local-partitions.js";
 import type { Partitions, ReadOptions, WriteOptions } from "./partitions.js";
-import { isReplica, replicasOf } from "./consensus/quorum.js";
 import { votersOf, type Configuration } from "../ring/configuration.js";
-import { amnesiac, isBlank, restorePartition } from "./log/restore.js";
 import { keptHints } from "./kept-hints.js";
 import { Maintenance } from "./maintenance.js";
 import { resign } from "./partition/resignation.js";
@@ -40,31 +38,19 @@ import { TurnScheduler } from "./context/turn-scheduler.js";
 /** Spreads a 32-bit hash over half of the safe integers. */
 const FIRST_ID_STEP = 2 ** 20;
 
-/** Every key of a column family: the first byte is the kind of record. */
-const WHOLE_FAMILY = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff) };
-
-export interface ReplicationOptions extends NodeParts {
+export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   /** Unique to this start. */
   readonly startId: string;
-  /** The meaning of the partitions' commands, and of the system group's. */
-  readonly machine: PartitionMachine;
-  readonly systemMachine: PartitionMachine;
-  /** Configurations by partition number; the last one is the system group's. */
-  readonly configurations: readonly Configuration[];
   /** Without it this node stands in for nobody. */
   readonly neighbourhood?: Neighbourhood;
   /** The node must stop: the store failed or an invariant broke (R15). Called at most once. */
   readonly onFailure: (error: unknown) => void;
   /** The machine has thrown on a command, and only that request has failed. Absent: the node must stop. */
   readonly onCommandBug?: (partition: PartitionId, error: unknown) => void;
-  /** The system group's state changed on this node. */
-  readonly onSystemApplied?: OnApplied;
   /** Something on this node's disk, or on that of a peer whose replica was compared with ours, is not what it should be. */
   readonly onCorruption?: (found: Corruption) => void;
   /** A replica of this node may have changes in its outbox. */
   readonly onOutbox?: NodeContext["onOutbox"];
-  /** Whether the store may have forgotten what it had synced: then its replicas have no vote until they are rebuilt (R16). */
-  readonly distrusted?: () => boolean;
   /** Whether the disk has not answered for a while. Default: it always answers. */
   readonly diskStalled?: () => boolean;
   /** Whether a peer is about to stop: it is given no ballots. Default: none is. */
@@ -80,7 +66,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   readonly handoff = new HandoffCounters();
   readonly #options: ReplicationOptions;
   readonly #context: NodeContext;
-  readonly #replicas = new Map<PartitionId, PartitionReplica>();
+  readonly #replicas: OpenReplicas;
   readonly #scrub: Scrub;
   readonly #quorumReads: QuorumReads;
   readonly #standIns: StandIns | undefined;
@@ -91,9 +77,6 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   readonly #clientRequests: ClientRequests;
   readonly #digests: Digests;
   readonly #maintenance: Maintenance;
-  #configurations: Configuration[];
-  /** All other nodes that take part in them. */
-  #peers: ReadonlySet<NodeId>;
   readonly #earlyMessages = new EarlyMessages();
   readonly #arrivals: Arrivals;
   #failed = false;
@@ -103,8 +86,6 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   constructor(options: ReplicationOptions) {
     this.#options = options;
-    this.#configurations = [...options.configurations];
-    this.#peers = this.#findPeers();
     this.partitionCount = options.configurations.length - 1;
     const { self, boot, store, clock, random, settings, continueTrace } = options;
     const { systemPartition } = this;
@@ -144,13 +125,14 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       },
       fail,
     };
+    this.#replicas = new OpenReplicas(this.#context, options);
     this.#scrub = new Scrub(this.#context, () => this.#replicas.values());
     const { neighbourhood } = options;
     if (neighbourhood !== undefined) {
       this.#standIns = new StandIns({
         context: this.#context,
         neighbourhood,
-        configurations: () => this.#configurations.slice(0, this.partitionCount),
+        configurations: () => this.#replicas.configurations.slice(0, this.partitionCount),
         replicaOf,
         appliedBy: (peer, partition) => this.appliedBy(peer, partition),
       });
@@ -172,12 +154,12 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       clock,
       transport,
       digestMs: settings.digestMs,
-      replicas: this.#replicas,
-      peers: () => this.#peers,
+      replicas: this.#replicas.byPartition,
+      peers: () => this.#replicas.peers,
     });
     this.#maintenance = new Maintenance({
       self,
-      replicas: this.#replicas,
+      replicas: this.#replicas.byPartition,
       operationCountMax: settings.operationCountMax,
       appliedBy: (peer, partition) => this.appliedBy(peer, partition),
       isLeaving: (nodeId) => this.#isLeaving(nodeId),
@@ -186,7 +168,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   /** Reads this node's replicas from disk and begins. */
   async start(): Promise<void> {
-    await Promise.all(this.#configurations.map((_, partition) => this.#open(partition)));
+    await this.#replicas.open();
     await this.#standIns?.start();
     this.#ticker.start();
   }
@@ -265,7 +247,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   }
 
   configurationOf(partition: PartitionId): Configuration {
-    return this.#configurations[partition]!;
+    return this.#replicas.configurations[partition]!;
   }
 
   /** The node believed to lead a partition; undefined when nobody does as far as is known here. */
@@ -363,7 +345,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   /** Only replicas with the same configuration of their partition hear each other (R31). */
   #onPartitionMessage(from: NodeId, message: PartitionMessage): void {
     const { partition } = message;
-    const epoch = this.#configurations[partition]?.epoch ?? 0;
+    const epoch = this.#replicas.configurations[partition]?.epoch ?? 0;
     if (message.epoch === epoch) {
       this.#deliver(from, message);
       return;
@@ -433,12 +415,6 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     return this.#options.isLeaving?.(nodeId) === true;
   }
 
-  #findPeers(): ReadonlySet<NodeId> {
-    const peers = new Set(this.#configurations.flatMap(replicasOf));
-    peers.delete(this.#options.self);
-    return peers;
-  }
-
   #fail(error: unknown): void {
     if (this.#failed || this.#stopped) return;
     this.#failed = true;
@@ -449,86 +425,28 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   // Configurations.
 
-  /**
-   * Takes over newer configurations, which must be on disk: opens the replicas that this node holds from now on, and
-   * closes those that it does not hold any more, whose data stay. Not to be called again before it has resolved.
-   */
+  /** See `OpenReplicas.reconfigure`. Then delivers the messages that waited for these configurations. */
   async reconfigure(configurations: readonly Configuration[]): Promise<void> {
     if (this.#stopped) return;
-    this.#configurations = [...configurations];
-    this.#peers = this.#findPeers();
-    const closed: Promise<void>[] = [];
-    for (const [partition, configuration] of configurations.entries()) {
-      const replica = this.#replicas.get(partition);
-      if (replica === undefined) continue;
-      if (isReplica(configuration, this.#options.self)) {
-        replica.configure(configuration);
-      } else {
-        this.#replicas.delete(partition);
-        closed.push(replica.close());
-      }
-    }
-    await Promise.all(closed);
-    if (closed.length > 0) await this.#writesDone();
-    await Promise.all(configurations.map((_, partition) => this.#open(partition)));
+    await this.#replicas.reconfigure(configurations);
     this.#earlyMessages.release(
-      (partition) => this.#configurations[partition]?.epoch ?? 0,
+      (partition) => this.#replicas.configurations[partition]?.epoch ?? 0,
       (from, message) => this.#onPartitionMessage(from, message),
     );
   }
 
-  /** Partitions that this node does not hold and has data of. Not to be called while `reconfigure` is under way. */
-  async leftovers(): Promise<PartitionId[]> {
-    const { store } = this.#options;
-    const others = [...this.#configurations.keys()].filter(
-      (partition) => partition !== this.systemPartition && !this.#replicas.has(partition),
-    );
-    const rows = await Promise.all(
-      others.map((partition) => store.scan(partition, { ...WHOLE_FAMILY, limit: 1 })),
-    );
-    return others.filter((_, i) => rows[i]!.length > 0);
+  /** See `OpenReplicas.leftovers`. */
+  leftovers(): Promise<PartitionId[]> {
+    return this.#replicas.leftovers();
   }
 
-  /** Deletes the data of a partition that this node does not hold. Not to be called while `reconfigure` is under way. */
-  async dropData(partition: PartitionId): Promise<void> {
-    if (this.#replicas.has(partition)) throw new Error(`partition ${partition} has a replica on this node`);
-    const { gte, lt } = WHOLE_FAMILY;
-    await this.#options.store.write([{ family: partition, key: gte, end: lt }], { sync: "none" });
+  /** See `OpenReplicas.dropData`. */
+  dropData(partition: PartitionId): Promise<void> {
+    return this.#replicas.dropData(partition);
   }
 
-  /** Bytes on disk of this node's replica of a partition, roughly. */
+  /** See `OpenReplicas.bytesOf`. */
   bytesOf(partition: PartitionId): Promise<number> {
-    return this.#options.store.approximateBytes(partition, WHOLE_FAMILY);
-  }
-
-  /** Resolves when every write called before can be read: whoever opens a replica again must see them. */
-  #writesDone(): Promise<void> {
-    const { store } = this.#options;
-    return store.write([{ family: store.nodeFamily, key: Uint8Array.of(0) }], { sync: "none" });
-  }
-
-  async #open(partition: PartitionId): Promise<void> {
-    const configuration = this.#configurations[partition]!;
-    if (!isReplica(configuration, this.#options.self) || this.#replicas.has(partition)) return;
-    const system = partition === this.systemPartition;
-    const { store, settings, machine, systemMachine, onSystemApplied } = this.#options;
-    const family: Family = system ? store.systemFamily : partition;
-    const read = await restorePartition(store, family, settings);
-    const found = this.#options.distrusted?.() === true ? amnesiac(read) : read;
-    // A learner begins with a copy: the log may not reach back to its first entry (R18).
-    const waits = configuration.learners.includes(this.#options.self) && isBlank(found);
-    const restored = waits ? { ...found, complete: false } : found;
-    const replica = new PartitionReplica({
-      context: this.#context,
-      partition,
-      family,
-      configuration,
-      machine: system ? systemMachine : machine,
-      restored,
-      ...(system && onSystemApplied !== undefined ? { onApplied: onSystemApplied } : {}),
-    });
-    this.#replicas.set(partition, replica);
-    // The data may be from an earlier time, with changes that wait since then.
-    if (!system) this.#context.onOutbox(partition);
+    return this.#replicas.bytesOf(partition);
   }
 }
