@@ -1,6 +1,7 @@
 /**
  * `npm run sim:mutants [-- --seeds 1000 --from 1 --jobs 2 --only text --by log]`: every broken variant of the product must be
- * caught by some seed. Prints which seed, after how many, and by which checker; fails when one survives.
+ * caught by some seed. Prints which seed, after how many, and by which checker; fails when one survives, or when
+ * the product fails that seed too.
  */
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
@@ -37,18 +38,26 @@ const workshop = await Workshop.open(process.cwd());
 /** What is not broken must pass this many seeds, or catching the mutants means nothing. */
 const CONTROL_SEEDS = 30;
 let survivors = 0;
+let unjudged = 0;
 
 async function judge(mutant: Mutant): Promise<void> {
   const startedMs = performance.now();
-  const outcome = await workshop.firstFailure(await workshop.make(mutant), range, mutant.foundBy);
+  const verdict = await workshop.judge(mutant, range);
   const seconds = ((performance.now() - startedMs) / 1_000).toFixed();
   const label = `${mutant.rule.padEnd(9)} ${mutant.name}`;
-  if (outcome?.failure === undefined) {
+  if (verdict.kind === "survived") {
     survivors++;
     console.log(`SURVIVED ${range.seeds} seeds: ${label}`);
     return;
   }
-  const { seed, failure } = outcome;
+  const { seed, failure } = verdict;
+  if (verdict.kind === "productFails") {
+    unjudged++;
+    console.log(
+      `PRODUCT FAILS seed ${seed} (${mutant.foundBy ?? "log"}), not judged: ${label}\n${failure.message}`,
+    );
+    return;
+  }
   const [first = ""] = failure.message.split("\n");
   console.log(
     `seed ${String(seed).padStart(3)} (${seed - range.from + 1} seeds, ${seconds} s): ${label} | ${failure.invariant}: ${first.slice(0, 140)}`,
@@ -83,5 +92,7 @@ try {
 } finally {
   await workshop.close();
 }
-console.log(survivors === 0 ? "every mutant was caught" : `${survivors} mutants survived`);
-if (survivors > 0) process.exitCode = 1;
+if (survivors > 0) console.log(`${survivors} mutants survived`);
+if (unjudged > 0) console.log(`${unjudged} mutants were not judged, because the product itself fails`);
+if (survivors + unjudged === 0) console.log("every mutant was caught");
+else process.exitCode = 1;

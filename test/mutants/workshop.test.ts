@@ -1,7 +1,9 @@
 /** That the machinery of `npm run sim:mutants` can catch a mutant. */
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { readFile } from "node:fs/promises";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { ALL_MUTANTS as all } from "./all-mutants.js";
-import { Workshop } from "./workshop.js";
+import { patched } from "./mutant.js";
+import { compile, Workshop } from "./workshop.js";
 
 describe("mutants", () => {
   let workshop: Workshop;
@@ -17,7 +19,22 @@ describe("mutants", () => {
     { name: "promises are not synced", within: 200, by: /I12|I1|assertion/ },
   ])("are caught within $within seeds: $name", async ({ name, within, by }) => {
     const mutant = all.find((one) => one.name === name)!;
-    const outcome = await workshop.firstFailure(await workshop.make(mutant), { from: 1, seeds: within });
-    expect(outcome?.failure?.invariant).toMatch(by);
+    const verdict = await workshop.judge(mutant, { from: 1, seeds: within });
+    expect(verdict.kind === "caught" && verdict.failure.invariant).toMatch(by);
+  });
+
+  test("are not caught by a seed that the product fails too", async () => {
+    const harmless = { name: "nothing is changed", rule: "none", patches: [] };
+    const file = "test/simulator/seeds/seed-run.ts";
+    const from = "switch (simulation) {";
+    const to = `if (simulation === "founding" && seed === 32) throw new Error("a rare bug"); ${from}`;
+    const source = await readFile(file, "utf8");
+    await compile(workshop.original, file, patched(source, { file, from, to }));
+    onTestFinished(() => compile(workshop.original, file, source));
+
+    const judge = (seeds: number) =>
+      workshop.judge({ ...harmless, foundBy: "founding" }, { from: 31, seeds });
+    expect(await judge(1)).toEqual({ kind: "survived" });
+    expect(await judge(2)).toMatchObject({ kind: "productFails", seed: 32 });
   });
 });

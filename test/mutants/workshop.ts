@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import ts from "typescript";
 import { HEAP_FLAGS } from "../simulator/seeds/heap-flags.js";
-import type { SeedOutcome } from "../simulator/seeds/seed-run.js";
+import type { SeedFailure, SeedOutcome } from "../simulator/seeds/seed-run.js";
 import { patched, type Mutant } from "./mutant.js";
 
 /** What a simulated cluster is made of. */
@@ -30,6 +30,16 @@ const RUN_MS_MAX = 900_000;
 
 /** Texts by their path in the repository. */
 type Sources = ReadonlyMap<string, string>;
+
+interface SeedRange {
+  readonly from: number;
+  readonly seeds: number;
+}
+
+/** `productFails`: the seed fails without the mutation too. `failure` is then the product's, and the mutant is unjudged. */
+type Verdict =
+  | { readonly kind: "survived" }
+  | { readonly kind: "caught" | "productFails"; readonly seed: number; readonly failure: SeedFailure };
 
 export class Workshop {
   readonly #directory: string;
@@ -59,8 +69,18 @@ export class Workshop {
     await rm(this.#directory, { recursive: true, force: true });
   }
 
+  /** A mutant is caught only if the first seed that it fails passes on the product. Throws when a patch does not fit. */
+  async judge(mutant: Mutant, range: SeedRange): Promise<Verdict> {
+    const outcome = await this.firstFailure(await this.#make(mutant), range, mutant.foundBy);
+    if (outcome?.failure === undefined) return { kind: "survived" };
+    const { seed, failure } = outcome;
+    const control = await this.firstFailure(this.original, { from: seed, seeds: 1 }, mutant.foundBy);
+    if (control?.failure === undefined) return { kind: "caught", seed, failure };
+    return { kind: "productFails", seed, failure: control.failure };
+  }
+
   /** Makes the mutant; throws when a patch does not fit. Returns its directory. */
-  async make(mutant: Mutant): Promise<string> {
+  async #make(mutant: Mutant): Promise<string> {
     const sources = patchedSources(this.#sources, mutant);
     const directory = await mkdtemp(join(this.#directory, `${mutant.name.replace(/\W+/g, "-")}-`));
     await cp(this.original, directory, { recursive: true });
@@ -71,7 +91,7 @@ export class Workshop {
   /** The first seed that fails in a process of its own; undefined when none of them does. */
   async firstFailure(
     directory: string,
-    range: { readonly from: number; readonly seeds: number },
+    range: SeedRange,
     foundBy: Mutant["foundBy"] = "log",
   ): Promise<SeedOutcome | undefined> {
     const explores = foundBy === "explorer";
