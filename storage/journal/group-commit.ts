@@ -20,6 +20,8 @@ const CHECKPOINT_BYTES = 8 * 1024 * 1024;
 const DONE = Promise.resolve();
 
 export interface CommitTarget extends BatchTarget {
+  /** Removes the previous run's salt from the database, and lets the journal be written. Called once, before `apply`. */
+  releaseJournal(): Promise<void>;
   /** Makes everything that was applied before the call durable. One call at a time. */
   sync(): Promise<void>;
 }
@@ -48,6 +50,7 @@ export class GroupCommit {
   readonly #checkpoints = new Rounds(() => this.#checkpoint(), this.fail.bind(this));
   /** Later writes wait for it too, so that they resolve in order. */
   #backPressure = DONE;
+  #hasBegun = false;
   #closed = false;
   #failure: StoreFailedError | undefined;
 
@@ -55,7 +58,8 @@ export class GroupCommit {
     this.#options = options;
     this.#sequence = options.sequence;
     this.#checkpointed = options.sequence;
-    this.behind = new WriteBehind(options.target, (cause) => this.fail(cause));
+    const target = { reader: options.target.reader, apply: this.#apply.bind(this) };
+    this.behind = new WriteBehind(target, (cause) => this.fail(cause));
   }
 
   /** The number of the newest write. */
@@ -105,6 +109,23 @@ export class GroupCommit {
     this.#closed = true;
     this.checkpointSoon();
     for (const part of [this.#syncs, this.#checkpoints, this.behind]) await part.idle();
+  }
+
+  async #apply(mutations: readonly Mutation[], sequence: number): Promise<void> {
+    if (!this.#hasBegun) await this.#begin();
+    await this.#options.target.apply(mutations, sequence);
+  }
+
+  /**
+   * In this order, the database never has a salt that the journal lacks (J6). Not before the first write: until then,
+   * the next open must still find that the journal was lost.
+   */
+  async #begin(): Promise<void> {
+    const { target, journal } = this.#options;
+    this.#hasBegun = true;
+    await target.releaseJournal();
+    await target.sync();
+    await journal.begin();
   }
 
   /** Keeping the writes for the journal would take memory without bound while a sync stalls. */

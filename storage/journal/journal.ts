@@ -3,7 +3,8 @@
  * write only until a checkpoint has made it durable in the database.
  *
  * The two halves of the file are filled in turn. Invariant: a half is overwritten only when all its writes are
- * checkpointed (J2), and nothing is written before a checkpoint has stored this run's salt (J3).
+ * checkpointed (J2), and no write is recorded before a checkpoint has stored this run's salt (J3). After `begin`, the
+ * file always holds an intact record with that salt, because no record overwrites the one before it (J6).
  */
 import type { Mutation } from "../store.js";
 import { findRecords, RecordWriter, type JournalRecord } from "./journal-record.js";
@@ -40,6 +41,13 @@ export class Journal {
     return this.#newestInOther > (this.#checkpointed ?? 0);
   }
 
+  /** Writes the opening record, which holds no writes (J6). Call it first, once no earlier run's records are needed. */
+  begin(): Promise<void> {
+    const blocks = this.#writer.encode({ first: 0, writes: [] })!;
+    this.#used = blocks.length;
+    return this.#medium.write(blocks, 0);
+  }
+
   /** The salt and all writes up to `sequence` are durable in the database. */
   checkpointed(sequence: number): void {
     this.#checkpointed = sequence;
@@ -67,17 +75,25 @@ export class Journal {
 export interface Replay {
   /** The writes that the database lacks, in order. */
   readonly writes: readonly (readonly Mutation[])[];
-  /** Writes that had been durable are lost. */
+  /** Writes that had been durable may be lost. */
   readonly hasGap: boolean;
 }
 
 /**
  * What a journal adds to a database that has all writes up to `sequence` (J4). A record is written only when every
- * write before it is durable, so a crash cannot leave a gap: only damage can.
+ * write before it is durable, so a crash cannot leave a gap: only damage can. If the run wrote an opening record, the
+ * same goes for a file without any record of it (J6).
  */
-export function replayOf(file: Buffer, salt: Uint8Array, sequence: number): Replay {
+export function replayOf(
+  file: Buffer,
+  salt: Uint8Array,
+  sequence: number,
+  run: { readonly wroteOpeningRecord: boolean },
+): Replay {
+  const records = findRecords(file, salt);
+  if (records.length === 0) return { writes: [], hasGap: run.wroteOpeningRecord };
   const writes: (readonly Mutation[])[] = [];
-  for (const record of findRecords(file, salt)) {
+  for (const record of records) {
     const next = sequence + writes.length + 1;
     if (record.first > next) return { writes, hasGap: true };
     for (const mutations of record.writes.slice(next - record.first)) writes.push(mutations);

@@ -6,7 +6,7 @@
  * log to stable storage, `WalBound` keeps it short, and `SyncWatermark` notices when some of it was lost.
  *
  * Beside the partitions' families there is RocksDB's `default`, which cannot be left out; it holds the store's own
- * record (`store-position.ts`).
+ * records (`store-position.ts`).
  */
 import { randomBytes } from "node:crypto";
 import type RocksDB from "rocksdb-native";
@@ -20,7 +20,7 @@ import { backgroundErrorIn, trimInfoLog } from "./info-log.js";
 import { NativeWriter } from "./native-batches.js";
 import { RocksView } from "./rocks-view.js";
 import { readStoreFigures, type StoreFigures } from "./store-figures.js";
-import { positionRecord, recover, type Recovery, type StorePosition } from "./store-position.js";
+import { openingNote, positionRecord, recover, type Recovery, type StorePosition } from "./store-position.js";
 import type { SyncWatermark } from "./sync-watermark.js";
 import {
   mutationBytes,
@@ -110,11 +110,12 @@ export class RocksStore implements Store {
     this.#commit = new GroupCommit({
       target: {
         reader: view,
-        apply: async (mutations, sequence) => {
-          // Not before the first write: until then, the next open must still find that the journal is missing.
-          if (!journalFile.isOpen) await journalFile.open();
-          await this.#apply(mutations, { sequence, salt: this.#salt });
+        releaseJournal: async () => {
+          await journalFile.open();
+          const position = { sequence: recovery.position.sequence, salt: undefined };
+          await this.#apply([openingNote(this.#ownFamily, this.#salt)], position);
         },
+        apply: (mutations, sequence) => this.#apply(mutations, { sequence, salt: this.#salt }),
         sync: () => this.#sync(),
       },
       journal: new Journal({ bytes, memory, write }, this.#salt),

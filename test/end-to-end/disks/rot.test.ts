@@ -6,6 +6,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
+import { BLOCK_BYTES } from "../../../storage/journal/journal-record.js";
 import { untilFoundAlone } from "../alone.js";
 import { createMessageTable, putBySdk, sdkClient } from "../message-table.js";
 import { until } from "../patience.js";
@@ -43,9 +44,10 @@ describe("a flipped bit", () => {
     await nodes().kill(victim);
     const wal = newest(victim, ".log");
     flip(wal, Math.floor(contentBytes(wal) / 3));
-    // The journal would still have these few writes, and repair the damage.
+    // The journal would still have these few writes, and repair the damage. Its first record stays, so that only
+    // the watermark can tell.
     const journal = join(nodes().dataDirectory(victim), "store", "journal");
-    writeFileSync(journal, readFileSync(journal).fill(0));
+    writeFileSync(journal, readFileSync(journal).fill(0, BLOCK_BYTES));
     const before = nodes().log(victim).length;
     await nodes().restart(victim);
     const said = nodes().log(victim).slice(before);

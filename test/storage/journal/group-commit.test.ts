@@ -20,7 +20,7 @@ beforeEach(async () => {
   log = [];
   // The first write of a run takes a checkpoint.
   await Promise.all([disk.commit.write([], "durable"), disk.endAll()]);
-  Object.assign(disk.begun, { apply: 0, sync: 0 });
+  Object.assign(disk.begun, { apply: 0, sync: 0, journal: 0 });
 });
 
 describe("group commit", () => {

@@ -49,7 +49,7 @@ export function rowsIn(rows: Rows, { gte, lt }: Pick<Range, "gte" | "lt">): Row[
 export function recovered({ database, file }: Image): Image {
   const { rows, sequence, salt } = database;
   if (salt === undefined) return { database, file };
-  const { writes, hasGap } = replayOf(file, salt, sequence);
+  const { writes, hasGap } = replayOf(file, salt, sequence, { wroteOpeningRecord: true });
   if (hasGap) throw new Error("the journal has a gap");
   const replayed = { rows: withMutations(rows, writes.flat()), sequence: sequence + writes.length, salt };
   return { database: replayed, file };
@@ -86,6 +86,8 @@ export class ModelDisk {
           getMany: async (_, keys) => keys.map((key) => this.rows.get(bytesToMapKey(key))),
           scan: async (_, range) => rowsIn(this.rows, range),
         },
+        releaseJournal: () =>
+          this.#begin("apply", () => this.#states.push({ ...this.#states.at(-1)!, salt: undefined })),
         apply: (mutations, sequence) =>
           this.#begin("apply", () =>
             this.#states.push({ rows: withMutations(this.rows, mutations), sequence, salt }),

@@ -1,5 +1,5 @@
 /**
- * Goal: rules J1 to J5 of ADR 0011. Method: random writes, reads and checkpoints on a disk whose operations end in random
+ * Goal: rules J1 to J6 of ADR 0011. Method: random writes, reads and checkpoints on a disk whose operations end in random
  * order. After every step the power is cut on a copy, which must recover a prefix of the writes with all durable ones.
  */
 import assert from "node:assert/strict";
@@ -27,6 +27,19 @@ it("recovers every durable write after a power cut at any step, and hides that w
   }
   // More than the journal holds.
   expect(records / SEEDS / RUNS).toBeGreaterThan(8);
+});
+
+it("reports no loss when the power is cut again and again while runs begin", async () => {
+  const random = new SeededRandom(1);
+  const steps = ["apply", "sync", "journal", "apply", "sync", "journal"] as const;
+  let image: Image | undefined;
+  for (let run = 1; run <= 10 * SEEDS; run++) {
+    const disk = new ModelDisk(run, image);
+    void disk.commit.write([], "durable").then(() => disk.commit.write([], "durable"));
+    for (const kind of steps.slice(0, Math.floor(random.next() * (steps.length + 1)))) await disk.end(kind);
+    image = recovered(disk.afterPowerCut());
+  }
+  expect(image?.database.sequence).toBeGreaterThan(SEEDS);
 });
 
 async function work(disk: ModelDisk, random: SeededRandom): Promise<Image> {

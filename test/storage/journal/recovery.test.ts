@@ -3,7 +3,7 @@ import { cp, readFile, rm, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { setAside } from "../../../storage/directory/corrupt-store.js";
-import { systemFileSync } from "../../../storage/directory/file-sync.js";
+import { systemFileSync, type FileSync } from "../../../storage/directory/file-sync.js";
 import { BLOCK_BYTES } from "../../../storage/journal/journal-record.js";
 import { makeDirectory, openStore, removeDirectory, stillClock } from "../rocks-directory.js";
 import { bytes, put } from "../store-contract.js";
@@ -26,6 +26,11 @@ async function found(name: string): Promise<{ keys: string; isLossy: boolean }> 
   return { keys: Buffer.concat(rows.map(({ key }) => key)).toString(), isLossy: store.recoveredBelowSync };
 }
 
+async function fill(path: string, byte: number): Promise<void> {
+  await writeFile(path, (await readFile(path)).fill(byte));
+}
+
+/** Record 0 is the opening record. */
 async function damageRecord(number: number): Promise<void> {
   const file = await readFile(pathOf("crashed", "journal"));
   file[number * BLOCK_BYTES + 24]! ^= 1;
@@ -67,24 +72,69 @@ describe("a store after a crash", () => {
   });
 
   it("drops a torn last record", async () => {
-    await damageRecord(3);
+    await damageRecord(4);
     expect(await found("crashed")).toEqual({ keys: "abcd", isLossy: false });
   });
 
   it("reports damage before the last record until it is written to, and never replays what followed it", async () => {
-    await damageRecord(1);
+    await damageRecord(2);
     for (let i = 0; i < 2; i++) expect(await found("crashed")).toEqual({ keys: "ab", isLossy: true });
     await crashAfter("x", "crashed", "second");
     expect(await found("second")).toEqual({ keys: "abx", isLossy: false });
   });
 
-  it.each(Object.entries({ removed: rm, truncated: truncate }))(
-    "reports a journal that was %s",
-    async (_, lose) => {
-      await lose(pathOf("crashed", "journal"));
-      for (let i = 0; i < 2; i++) expect(await found("crashed")).toEqual({ keys: "a", isLossy: true });
+  it("reports a journal that was replaced by that of an earlier run", async () => {
+    await crashAfter("xy", "crashed", "second");
+    await cp(pathOf("closed", "journal"), pathOf("second", "journal"));
+    expect(await found("second")).toEqual({ keys: "abcdex", isLossy: true });
+  });
+
+  it("reports nothing when it crashes again at any sync of its next start", async () => {
+    let copies = 0;
+    const copy = () => cp(pathOf("short"), pathOf(`copy-${copies++}`), { recursive: true });
+    let isOpen = false;
+    const fileSync: FileSync = {
+      ...systemFileSync,
+      fdatasync: async () => {
+        if (isOpen) await copy();
+      },
+      writeDurably: (...args) => systemFileSync.writeDurably(...args).then(copy),
+    };
+    // Leaves a journal whose only record of the last run is the one that the next run overwrites.
+    await crashAfter("f", "closed", "short");
+    const store = await openStore(pathOf("short"), { clock: stillClock, fileSync });
+    isOpen = true;
+    await store.write([], { sync: "group" });
+    await store.close();
+    expect(copies).toBe(3);
+    for (let i = 0; i < copies; i++)
+      expect(await found(`copy-${i}`)).toEqual({ keys: "abcdef", isLossy: false });
+  });
+
+  it.each(Object.entries({ "no note": undefined, "an earlier run's note": bytes("previous") }))(
+    "accepts the empty journal of a build without opening records, with %s",
+    async (_, value) => {
+      const store = await openStore(pathOf("old"), { clock: stillClock });
+      const note = { family: store.systemFamily + 1, key: bytes("opening"), value };
+      await store.write([put(0, "a", "v"), note], { sync: "group" });
+      await cp(pathOf("old"), pathOf("second"), { recursive: true });
+      await store.close();
+      await fill(pathOf("second", "journal"), 0);
+      expect(await found("second")).toEqual({ keys: "a", isLossy: false });
     },
   );
+
+  it.each(
+    Object.entries({
+      removed: rm,
+      truncated: truncate,
+      zeroed: (path: string) => fill(path, 0),
+      overwritten: (path: string) => fill(path, 0xff),
+    }),
+  )("reports a journal that was %s", async (_, lose) => {
+    await lose(pathOf("crashed", "journal"));
+    for (let i = 0; i < 2; i++) expect(await found("crashed")).toEqual({ keys: "a", isLossy: true });
+  });
 });
 
 it("a store that was closed needs no journal", async () => {

@@ -50,10 +50,16 @@ async function textAt(store: RocksStore, key: string): Promise<string | undefine
   return value && Buffer.from(value).toString("latin1");
 }
 
+/** The first write of a run takes more syncs than the others (J6). */
+function beginRun(store: RocksStore): Promise<void> {
+  return store.write([], { sync: "always" });
+}
+
 describe("a RocksDB store's syncs", () => {
   it("happen for the writes that wait for them, once for all writes of a turn", async () => {
     const fileSync = new WatchedSync();
     const store = await openStore(directory, { fileSync, clock: stillClock });
+    await beginRun(store);
     const before = fileSync.count;
     await store.write([put(0, "a", "1")], { sync: "none" });
     expect(fileSync.count).toBe(before);
@@ -67,6 +73,7 @@ describe("a RocksDB store's syncs", () => {
   it("are left to the operating system with os durability, but for writes that always want them", async () => {
     const fileSync = new WatchedSync();
     const store = await openStore(directory, { fileSync, durability: "os", clock: stillClock });
+    await beginRun(store);
     const before = fileSync.count;
     await store.write([put(0, "entry", "1")], { sync: "group" });
     expect(fileSync.count).toBe(before);
@@ -78,6 +85,7 @@ describe("a RocksDB store's syncs", () => {
   it("follow within about a second when no write waits for them", async () => {
     const fileSync = new WatchedSync();
     const store = await openStore(directory, { fileSync });
+    await beginRun(store);
     const before = fileSync.count;
     await store.write([put(0, "a", "1")], { sync: "none" });
     await expect.poll(() => fileSync.count).toBeGreaterThan(before);
@@ -87,6 +95,7 @@ describe("a RocksDB store's syncs", () => {
   it("follow at once when much is unsynced", async () => {
     const fileSync = new WatchedSync();
     const store = await openStore(directory, { fileSync, clock: stillClock });
+    await beginRun(store);
     const before = fileSync.count;
     for (let i = 0; i < 9; i++) {
       await store.write([{ family: 0, key: bytes("k"), value: Buffer.alloc(1024 * 1024) }], { sync: "none" });
