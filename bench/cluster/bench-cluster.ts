@@ -8,9 +8,9 @@ import type { NodeConfig } from "../../node/config/settings.js";
 import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
 import type * as v8Flags from "../../node/v8-flags.js";
 import { Child, type NodeCommand } from "../../node/local-cluster/child.js";
-import { LOCAL_HOST, type NodePlan } from "../../node/local-cluster/plan.js";
+import { LOCAL_HOST, planNodes, type NodePlan } from "../../node/local-cluster/plan.js";
+import { freePlacement } from "../../test/support/free-placement.js";
 import { cpuMicrosecondsOf } from "../profile/process-use.js";
-import { freePorts } from "./free-ports.js";
 
 const READY_TIMEOUT_MS = 60_000;
 /** The built product that this program belongs to. */
@@ -51,7 +51,8 @@ export class BenchCluster {
     const program = fileURLToPath(new URL("node/main.js", build));
     const { V8_FLAGS } = (await import(new URL("node/v8-flags.js", build).href)) as typeof v8Flags;
     const secured = options.security && (await securedPlan(directory, options.security));
-    const plans = (await planNodes(directory, nodes)).map((plan) => ({ ...plan, ...secured }));
+    const placement = await freePlacement(directory, nodes);
+    const plans = planNodes(placement, nodes).map((plan) => ({ ...plan, ...secured }));
     const command: NodeCommand = [process.execPath, ...V8_FLAGS, ...nodeFlags, program];
     const cluster = new BenchCluster(directory, command, plans);
     try {
@@ -134,26 +135,6 @@ export class BenchCluster {
       }),
     );
   }
-}
-
-async function planNodes(directory: string, nodes: number): Promise<NodePlan[]> {
-  const ports = await freePorts(nodes * 4);
-  return Array.from({ length: nodes }, (_, i) => {
-    const [httpPort, grpcPort, adminPort, gossipPort] = ports.slice(i * 4) as [
-      number,
-      number,
-      number,
-      number,
-    ];
-    const name = `node-${i + 1}`;
-    return {
-      name,
-      dataDirectory: join(directory, name, "data"),
-      logFile: join(directory, name, "log"),
-      ...{ httpPort, grpcPort, adminPort, gossipPort },
-      expect: nodes,
-    };
-  });
 }
 
 async function securedPlan(directory: string, { tls, auth, encryptAtRest }: Security) {

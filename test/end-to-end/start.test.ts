@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { Placement } from "../../node/local-cluster/plan.js";
-import { freePlacement } from "../support/local-nodes.js";
+import { freePlacement } from "../support/free-placement.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "./message-table.js";
 import { PATIENCE_MS } from "./patience.js";
 import { Program } from "./program.js";

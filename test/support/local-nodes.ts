@@ -16,17 +16,9 @@ import { Connection, type HttpRequest } from "../../cli/connection.js";
 import type { CoveyClientOptions } from "../../client/index.js";
 import type { Credentials } from "../../core/signature.js";
 import { Child, type NodeCommand } from "../../node/local-cluster/child.js";
-import { requireFreePorts } from "../../node/local-cluster/free-ports.js";
-import { LOCAL_HOST, planNodes, type NodePlan, type Placement } from "../../node/local-cluster/plan.js";
-import { StartError } from "../../core/start-error.js";
+import { LOCAL_HOST, planNodes, type NodePlan } from "../../node/local-cluster/plan.js";
 import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
-
-/** Below where the system takes ports of outgoing connections from, so that those of a killed node stay free for its return. */
-const PORT_MIN = 10_000;
-const PORT_MAX = Math.max(PORT_MIN + 2_000, Math.min(32_000, outgoingPortMin()));
-/** Room for the ports of one purpose. */
-const PORTS_EACH = 16;
-const PORT_ATTEMPTS_MAX = 20;
+import { freePlacement, PORT_ATTEMPTS_MAX } from "./free-placement.js";
 
 /** Longer than either takes where everything is slow: they matter only when something is wrong. */
 const READY_TIMEOUT_MS = 180_000;
@@ -316,35 +308,6 @@ export class LocalNodes {
   #removeNow(): void {
     for (const child of this.#children.values()) child.signal("SIGKILL");
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 3 });
-  }
-}
-
-/** Ports for so many nodes, every one of which was free a moment ago. */
-export async function freePlacement(data: string, count: number): Promise<Placement> {
-  for (let attempt = 1; ; attempt++) {
-    const first = PORT_MIN + Math.floor(Math.random() * (PORT_MAX - PORT_MIN - 4 * PORTS_EACH));
-    const placement: Placement = {
-      data,
-      httpPort: first,
-      grpcPort: first + PORTS_EACH,
-      adminPort: first + 2 * PORTS_EACH,
-      gossipPort: first + 3 * PORTS_EACH,
-    };
-    try {
-      await requireFreePorts(planNodes(placement, count));
-      return placement;
-    } catch (error) {
-      if (!(error instanceof StartError) || attempt === PORT_ATTEMPTS_MAX) throw error;
-    }
-  }
-}
-
-/** As Linux has it by default where it cannot be asked. */
-function outgoingPortMin(): number {
-  try {
-    return parseInt(readFileSync("/proc/sys/net/ipv4/ip_local_port_range", "utf8"), 10);
-  } catch {
-    return 32_768;
   }
 }
 

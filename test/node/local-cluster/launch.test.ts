@@ -17,7 +17,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { launch, type LauncherHost } from "../../../node/local-cluster/launch.js";
 import type { LocalClusterOptions } from "../../../node/local-cluster/options.js";
 import { StartError } from "../../../core/start-error.js";
-import { freePlacement } from "../../support/local-nodes.js";
+import { freePlacement } from "../../support/free-placement.js";
 
 const FAKE_NODE = fileURLToPath(new URL("fake-node.js", import.meta.url));
 

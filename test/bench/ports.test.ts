@@ -1,0 +1,16 @@
+import { expect, it, vi } from "vitest";
+import { NODES_MAX } from "../../bench/options.js";
+import { planNodes, PORTS } from "../../node/local-cluster/plan.js";
+import { freePlacement } from "../support/free-placement.js";
+
+// Probing so many ports could take one from a node that another test is starting.
+vi.mock("../../node/local-cluster/free-ports.js");
+
+it("gives different ports to clusters whose nodes are not listening yet", async () => {
+  vi.spyOn(Math, "random").mockReturnValueOnce(0.5).mockReturnValueOnce(0.5);
+  const ports: number[] = [];
+  for (let i = 0; i < 2; i++)
+    for (const plan of planNodes(await freePlacement("unused", NODES_MAX), NODES_MAX))
+      ports.push(...PORTS.map(({ key }) => plan[key]));
+  expect(new Set(ports).size).toBe(ports.length);
+});
