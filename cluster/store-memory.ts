@@ -27,8 +27,6 @@ const TURN_MS = 1_000;
 const QUIET_TURNS = 10;
 /** Between two questions to a node that is there and has not opened its store yet. */
 const AGAIN_MS = 100;
-/** Boot numbers that an older copy skips: starts that were too short for any peer to remember may have used them. */
-const UNHEARD_STARTS = 100;
 
 /** The topic of the control message that tells of a new edition. It is empty: only an answer is believed. */
 export const STORE_TOPIC = "store";
@@ -149,13 +147,13 @@ export class StoreMemory {
     const { store, keeper } = this.#options;
     if (later === undefined) return;
     if (!keeper.isLossAccepted) await distrustOlderCopy(keeper);
-    await outgrow(store, keeper, { ...later, bootCount: later.bootCount + UNHEARD_STARTS });
+    await outgrow(store, keeper, later);
   }
 
   /**
    * Begins to ask `peers`, the other members. `onOutdated` is called, once, when one of them remembers more of this store
    * than it had: the next start has no vote, and this one must end. One that began without a vote may go on, and so may one
-   * whose loss is accepted, unless an earlier start may have used the same ballots.
+   * whose loss is accepted, unless an earlier start may have led in the same rounds.
    */
   start(peers: () => readonly StorePeer[], onOutdated: () => void): void {
     const { clock, fail, keeper } = this.#options;

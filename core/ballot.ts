@@ -1,18 +1,18 @@
 /**
  * Who may add to a partition's log. Ballots are totally ordered, and two proposers never hold the same one: the node
- * breaks ties between nodes, and the boot count between two lives of the same node (R1: a restarted proposer never
- * continues an old ballot).
+ * breaks ties between nodes, and the boot id between two starts of one node. A restarted proposer takes a higher round
+ * (R1), so the boot id matters only if its disk has forgotten a round (R38).
  *
  * Source: Lamport, "Paxos Made Simple", section 2.2 (proposal numbers).
  */
-import type { NodeId } from "./ids.js";
+import type { BootId, NodeId } from "./ids.js";
 
 export interface Ballot {
   /** Grows with every attempt to lead. 0 only in `BALLOT_NONE`. */
   readonly round: number;
   readonly nodeId: NodeId;
-  /** How often the node's process had been started when it made the ballot. */
-  readonly boot: number;
+  /** The start of the node that made the ballot. */
+  readonly boot: BootId;
 }
 
 /** Lower than every ballot that a node can make. */

@@ -29,3 +29,27 @@ export const OPERATION_ID_LENGTH_MAX = 64;
 
 /** The position of an entry in a partition's log. The first entry has index 1; 0 means "none". */
 export type LogIndex = number;
+
+/**
+ * Tells one start of a node from its other starts (R38). It is random, so a later start may have a lower one: anything
+ * counted on disk repeats when a backup is restored. 31 bits, which V8 stores without allocating.
+ */
+export type BootId = number;
+
+/** Spreads the boot ids over half of the safe integers. A start may use more ids than this. */
+const BOOT_SPACING = 2 ** 21;
+
+/** `startId` is the random id of a start. Throws a RangeError unless it begins with eight hex digits. */
+export function bootIdOf(startId: string): BootId {
+  return Buffer.from(startId, "hex").readUInt32BE() & 0x7fffffff;
+}
+
+/** Where a start's counters begin, so that a late reply to another start matches none of its requests. Below 2^52. */
+export function firstIdOf(boot: BootId): number {
+  return boot * BOOT_SPACING;
+}
+
+/** Whether a counter gave out `id` as, or shortly before, `latest`. The ids of other starts are far away, on either side. */
+export function isRecentId(id: number, latest: number): boolean {
+  return id <= latest && latest - id < BOOT_SPACING / 2;
+}

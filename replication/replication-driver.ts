@@ -4,7 +4,7 @@
  * client-requests.ts and forwarding.ts.
  */
 import { AgreedTime } from "./agreed-time.js";
-import type { LogIndex, NodeId, PartitionId } from "../core/ids.js";
+import { bootIdOf, type LogIndex, type NodeId, type PartitionId } from "../core/ids.js";
 import { Arrivals } from "./requests/arrivals.js";
 import { Forwarding } from "./requests/forwarding.js";
 import { CatchUpSlots } from "./context/catch-up-slots.js";
@@ -31,15 +31,11 @@ import { Maintenance } from "./maintenance.js";
 import { resign } from "./partition/resignation.js";
 import { Scrub, type ScrubReport } from "./scrub/scrub.js";
 import { StandIns, type Neighbourhood } from "./catch-up/stand-ins.js";
-import { tokenOf } from "../core/token.js";
 import { Ticker } from "../core/ticker.js";
 import { TurnScheduler } from "./context/turn-scheduler.js";
 
-/** Spreads a 32-bit hash over half of the safe integers. */
-const FIRST_ID_STEP = 2 ** 20;
-
 export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
-  /** Unique to this start. */
+  /** Random hex digits, unique to this start (R38). */
   readonly startId: string;
   /** Without it this node stands in for nobody. */
   readonly neighbourhood?: Neighbourhood;
@@ -87,7 +83,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   constructor(options: ReplicationOptions) {
     this.#options = options;
     this.partitionCount = options.configurations.length - 1;
-    const { self, boot, store, clock, random, settings, continueTrace } = options;
+    const { self, store, clock, random, settings, continueTrace } = options;
     const { systemPartition } = this;
     const transport = new CommitNotices({ ...options, waitMs: settings.tellCommitMs, systemPartition });
     this.#notices = transport;
@@ -98,8 +94,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#ticker = new Ticker({ clock, tickMs: settings.tickMs, tick: (nowMs) => this.#tick(nowMs) });
     this.#context = {
       self,
-      boot,
-      firstId: tokenOf(Buffer.from(options.startId)) * FIRST_ID_STEP,
+      boot: bootIdOf(options.startId),
       store,
       clock,
       random,

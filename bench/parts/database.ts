@@ -47,7 +47,7 @@ const database = createDatabase({
   clock,
   random: new SeededRandom(1),
   newUuid: randomUUID,
-  coordinator: { nodeId: "bench", boot: 1 },
+  coordinator: { nodeId: "bench", startId: "7fffffff", bootCount: 1 },
 });
 
 await createTable("Bench", []);

@@ -5,11 +5,14 @@
  *     committed   2, hash, attempt if there was one, places
  *     inProgress  3, attempt
  *     refused     4, reasons
+ *     fenced      6, fence
  *     and one byte for what needs no more words
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import type { LogIndex } from "../../core/ids.js";
 import {
+  decodeFence,
+  encodeFence,
   HASH_BYTES,
   readAttempt,
   readPlaces,
@@ -17,6 +20,7 @@ import {
   writePlaces,
   type Attempt,
   type CommittedRecord,
+  type Fence,
 } from "../records/transaction-record.js";
 import { decodeWriteResult, encodeWriteResult } from "./write-result.js";
 
@@ -37,8 +41,8 @@ export type TransactionResult =
   | { readonly kind: "refused"; readonly reasons: Uint8Array }
   /** The attempt will never be committed. */
   | { readonly kind: "canceled" }
-  /** The attempt may not be prepared any more (T9). */
-  | { readonly kind: "fenced" }
+  /** The attempt may not be prepared any more (T9). Earlier builds do not name the fence. */
+  | { readonly kind: "fenced"; readonly fence: Fence | undefined }
   /** The token belongs to another request (T13). */
   | { readonly kind: "mismatch" }
   /** There is nothing left to do. */
@@ -69,6 +73,9 @@ export function encodeTransactionResult(result: TransactionResult): Uint8Array {
       return writeAttempt(writer, result.attempt).finish();
     case "refused":
       return writer.raw(result.reasons).finish();
+    case "fenced":
+      if (result.fence !== undefined) writer.raw(encodeFence(result.fence));
+      return writer.finish();
     default:
       return writer.finish();
   }
@@ -92,6 +99,8 @@ export function decodeTransactionResult(bytes: Uint8Array): TransactionResult {
       return { kind, attempt: readAttempt(reader) };
     case "refused":
       return { kind, reasons: bytes.subarray(reader.position) };
+    case "fenced":
+      return { kind, fence: bytes.length > 1 ? decodeFence(bytes.subarray(1)) : undefined };
     case undefined:
       throw new MalformedRecordError(`no result of a transaction has the code ${bytes[0]}`);
     default:

@@ -18,11 +18,14 @@ const Row = { record: 1, refusal: 2, fence: 3, claim: 4 } as const;
 /** One try of a coordinator to carry a transaction out. None is made twice. */
 export interface Attempt {
   readonly nodeId: NodeId;
-  /** Counts the lives of the node. */
-  readonly boot: number;
-  /** Counts the attempts in one life. */
+  /** With `number`, orders the node's attempts for fences. Two starts may use the same series. */
+  readonly series: number;
+  /** Counts up from where no other start of the node does (R38). */
   readonly number: number;
 }
+
+/** The greatest attempt of a node that a decider has canceled. It prepares none up to this one (T9). */
+export type Fence = Omit<Attempt, "nodeId">;
 
 /** Says who holds an item. */
 export interface Lock {
@@ -173,28 +176,31 @@ export function decodeDated(value: Uint8Array): { readonly timeMs: number; reado
   return { timeMs: reader.uint48(), content: value.subarray(reader.position) };
 }
 
-export function encodeFence({ boot, number }: Pick<Attempt, "boot" | "number">): Uint8Array {
-  return new ByteWriter(16).varint(boot).varint(number).finish();
+export function encodeFence({ series, number }: Fence): Uint8Array {
+  return new ByteWriter(16).varint(series).varint(number).finish();
+}
+
+export function decodeFence(value: Uint8Array): Fence {
+  const reader = new ByteReader(value);
+  return { series: reader.varint(), number: reader.varint() };
 }
 
 /** Whether the fence forbids the attempt (T9). */
-export function isFenced({ boot, number }: Attempt, fence: Uint8Array | undefined): boolean {
+export function isFenced({ series, number }: Attempt, fence: Fence | undefined): boolean {
   if (fence === undefined) return false;
-  const reader = new ByteReader(fence);
-  const fencedBoot = reader.varint();
-  return boot < fencedBoot || (boot === fencedBoot && number <= reader.varint());
+  return series < fence.series || (series === fence.series && number <= fence.number);
 }
 
 export function sameAttempt(a: Attempt | undefined, b: Attempt | undefined): boolean {
-  return a !== undefined && a.nodeId === b?.nodeId && a.boot === b.boot && a.number === b.number;
+  return a !== undefined && a.nodeId === b?.nodeId && a.series === b.series && a.number === b.number;
 }
 
-export function writeAttempt(writer: ByteWriter, { nodeId, boot, number }: Attempt): ByteWriter {
-  return writer.string(nodeId).varint(boot).varint(number);
+export function writeAttempt(writer: ByteWriter, { nodeId, series, number }: Attempt): ByteWriter {
+  return writer.string(nodeId).varint(series).varint(number);
 }
 
 export function readAttempt(reader: ByteReader): Attempt {
-  return { nodeId: reader.string(), boot: reader.varint(), number: reader.varint() };
+  return { nodeId: reader.string(), series: reader.varint(), number: reader.varint() };
 }
 
 export function writePlaces(writer: ByteWriter, places: readonly Place[]): ByteWriter {

@@ -26,6 +26,7 @@ import { tableIdOfItemKey } from "../records/record-key.js";
 import {
   claimKey,
   decodeDated,
+  decodeFence,
   decodeRecord,
   encodeCommitted,
   encodeDated,
@@ -37,7 +38,9 @@ import {
   recordKey,
   refusalKey,
   sameAttempt,
+  type Attempt,
   type CommittedRecord,
+  type Fence,
   type PreparedItem,
   type PreparedRecord,
 } from "../records/transaction-record.js";
@@ -180,7 +183,8 @@ class TransactionWrite {
       if (record?.kind === "committed") return answered(committedAnswer(record, hash));
       const refusal = this.#draft.get(refusalKey(operationId));
       if (refusal !== undefined) return answered({ kind: "refused", reasons: decodeDated(refusal).content });
-      if (isFenced(attempt, this.#draft.get(fenceKey(attempt.nodeId)))) return answered({ kind: "fenced" });
+      const fence = this.#fenceOf(attempt);
+      if (isFenced(attempt, fence)) return answered({ kind: "fenced", fence });
     }
     // Attempts of one request agree on the decider, and only that has decisions: the token belongs to another request, too.
     const isOther = record?.kind === "committed" || (record !== undefined && record.decider !== decider);
@@ -249,8 +253,8 @@ class TransactionWrite {
     const effects: Effect[] = [];
     if (record?.kind === "prepared" && sameAttempt(record.attempt, attempt))
       effects.push(...this.#dropped(record));
-    const fence = fenceKey(attempt.nodeId);
-    if (!isFenced(attempt, this.#draft.get(fence))) effects.push({ key: fence, value: encodeFence(attempt) });
+    if (!isFenced(attempt, this.#fenceOf(attempt)))
+      effects.push({ key: fenceKey(attempt.nodeId), value: encodeFence(attempt) });
     return logged(effects, { kind: "canceled" });
   }
 
@@ -265,6 +269,11 @@ class TransactionWrite {
     const effects: Effect[] = record === undefined ? [] : [...this.#dropped(record)];
     effects.push({ key: refusalKey(operationId), value: encodeDated(timeMs, reasons) });
     return logged(effects, { kind: "refused", reasons });
+  }
+
+  #fenceOf({ nodeId }: Attempt): Fence | undefined {
+    const value = this.#draft.get(fenceKey(nodeId));
+    return value && decodeFence(value);
   }
 
   get #record(): PreparedRecord | CommittedRecord | undefined {

@@ -9,6 +9,7 @@ import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import type { RequestContext } from "../database.js";
 import { HASH_BYTES } from "../records/transaction-record.js";
+import { Attempts, type CoordinatorStart } from "./attempts.js";
 import { ItemReader } from "./held-items.js";
 import { TransactionKeeper } from "./keeper.js";
 import { Participants } from "./participants.js";
@@ -25,7 +26,7 @@ export interface TransactionsOptions {
   readonly local: LocalPartitions;
   readonly clock: Clock;
   /** Names this life of this node: its attempts are never made again (T9). */
-  readonly coordinator: { readonly nodeId: NodeId; readonly boot: number };
+  readonly coordinator: CoordinatorStart;
   /** Whether this node has a link to another one. Default: it has. */
   readonly isLinked?: ((nodeId: NodeId) => boolean) | undefined;
   /** A random UUID in text. */
@@ -39,11 +40,12 @@ export class Transactions {
   readonly #keeper: TransactionKeeper;
   readonly #sweeper: TransactionSweeper;
   readonly #background = new Set<Promise<unknown>>();
-  #attempts = 0;
+  readonly #attempts: Attempts;
 
   constructor(options: TransactionsOptions) {
     const { partitions, local, clock, coordinator, isLinked } = options;
     this.#options = options;
+    this.#attempts = new Attempts(coordinator);
     this.#participants = new Participants(partitions);
     this.items = new ItemReader(partitions, this.#participants);
     const isReachable = (nodeId: NodeId): boolean =>
@@ -84,7 +86,7 @@ export class Transactions {
     const refusalId = `${operationId}/${hash.toString("base64")}`;
     const transaction = new WriteTransaction({ token, operationId: refusalId, hash, actions }, context, {
       participants: this.#participants,
-      newAttempt: () => ({ ...this.#options.coordinator, number: ++this.#attempts }),
+      attempts: this.#attempts,
     });
     if (clientToken === undefined) return await transaction.run();
     if (transaction.hasPhases) {

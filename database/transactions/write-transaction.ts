@@ -13,6 +13,7 @@ import {
   type TransactionResult,
 } from "../commands/transaction-result.js";
 import type { Attempt, CommittedRecord, Place } from "../records/transaction-record.js";
+import type { Attempts } from "./attempts.js";
 import type { CallOptions, Participants, Settled } from "./participants.js";
 
 export interface TransactionRequest {
@@ -52,7 +53,7 @@ export class WriteTransaction {
   readonly #request: TransactionRequest;
   readonly #context: RequestContext;
   readonly #options: CallOptions;
-  readonly #newAttempt: () => Attempt;
+  readonly #attempts: Attempts;
   readonly #parts: readonly Part[];
   readonly #decider: PartitionId;
 
@@ -61,11 +62,11 @@ export class WriteTransaction {
     context: RequestContext,
     coordinator: {
       readonly participants: Participants;
-      readonly newAttempt: () => Attempt;
+      readonly attempts: Attempts;
     },
   ) {
     this.#participants = coordinator.participants;
-    this.#newAttempt = coordinator.newAttempt;
+    this.#attempts = coordinator.attempts;
     this.#request = request;
     this.#context = context;
     const { deadlineMs, session, trace } = context;
@@ -114,7 +115,7 @@ export class WriteTransaction {
 
   /** `undefined`: to be tried again, as another attempt. */
   async #inPhases(claim: Promise<void> | undefined): Promise<TransactionOutcome | undefined> {
-    const attempt = this.#newAttempt();
+    const attempt = this.#attempts.next();
     const answers = await Promise.all(this.#parts.map((part) => this.#prepare(part, attempt)));
     await claim?.catch(async (error: unknown) => {
       await this.#drop(attempt);
@@ -196,6 +197,8 @@ export class WriteTransaction {
   }
 
   async #afterRefusal(answers: readonly Answer[], attempt: Attempt): Promise<TransactionOutcome | undefined> {
+    const fence = answers.find((answer) => answer.kind === "fenced")?.fence;
+    if (fence !== undefined) this.#attempts.skipPast(fence);
     const before = answers.find((answer) => answer.kind === "committed");
     if (before !== undefined) return await this.#committedBefore(before);
     if (answers.some(({ kind }) => kind === "mismatch")) throw mismatch();

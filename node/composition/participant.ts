@@ -158,7 +158,7 @@ export class Participant {
       clock,
       random,
       newUuid: randomUUID,
-      coordinator: { nodeId: directory.nodeId, boot: directory.bootCount },
+      coordinator: { nodeId: directory.nodeId, startId: directory.startId, bootCount: directory.bootCount },
       isLinked: (nodeId) => this.#options.transport.isLinked(nodeId),
       config: { endpoint },
     });
@@ -251,7 +251,6 @@ export class Participant {
       distrusted,
       continueTrace: tracer?.continueTrace,
       self: directory.nodeId,
-      boot: directory.bootCount,
       startId: directory.startId,
       store,
       clock,

@@ -6,7 +6,7 @@
  * get in a second are bounded per node.
  */
 import { BALLOT_NONE, sameBallot, type Ballot } from "../../core/ballot.js";
-import type { LogIndex, NodeId } from "../../core/ids.js";
+import { firstIdOf, type LogIndex, type NodeId } from "../../core/ids.js";
 import { nextInteger } from "../../core/random.js";
 import { StoreCorruptError } from "../../storage/errors.js";
 import type { Mutation, Row } from "../../storage/store.js";
@@ -90,7 +90,7 @@ export class CatchUp {
   /** Since when copies have been too short; undefined while none was. */
   #shortSinceMs: number | undefined;
   #installing: Installing | undefined;
-  #lastTransferId = 0;
+  #lastTransferId: number;
   #unreadableCopies = 0;
   readonly #source: TransferSource;
   /** It has had its share for now. */
@@ -102,6 +102,7 @@ export class CatchUp {
   constructor(options: { context: NodeContext; replica: CatchingUpReplica }) {
     this.#context = options.context;
     this.#replica = options.replica;
+    this.#lastTransferId = firstIdOf(options.context.boot);
     this.#source = new TransferSource(options);
   }
 

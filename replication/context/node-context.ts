@@ -1,6 +1,6 @@
 /** What the replicas of one node share: who they are, their store, time and transport, and what is bounded per node. */
 import type { Clock } from "../../core/clock.js";
-import type { NodeId, PartitionId } from "../../core/ids.js";
+import type { BootId, NodeId, PartitionId } from "../../core/ids.js";
 import type { ContinueTrace } from "../../core/request-trace.js";
 import type { Random } from "../../core/random.js";
 import type { Configuration } from "../../ring/configuration.js";
@@ -19,7 +19,6 @@ import type { Wakeable } from "./turn.js";
 /** What the node gives to replication. */
 export interface NodeParts {
   readonly self: NodeId;
-  readonly boot: number;
   readonly store: CachedStore;
   readonly clock: Clock;
   readonly random: Random;
@@ -30,11 +29,7 @@ export interface NodeParts {
 }
 
 export interface NodeContext extends NodeParts {
-  /**
-   * Where the ids of this start's requests and operations begin, far from those of other starts. Not derived from `boot`,
-   * which an older copy of a data directory repeats (R16).
-   */
-  readonly firstId: number;
+  readonly boot: BootId;
   readonly agreedTime: AgreedTime;
   readonly catchUpSlots: CatchUpSlots;
   /** Of what replicas of this node are given while they catch up. */

@@ -24,7 +24,7 @@ import type { Forwarding } from "./forwarding.js";
 import type { QuorumReads, WatchedRead } from "./quorum-reads.js";
 import { anyReplicaOf, proposerOf } from "./routing.js";
 
-export interface ClientRequestsOptions extends Omit<NodeParts, "store">, Pick<NodeContext, "firstId"> {
+export interface ClientRequestsOptions extends Omit<NodeParts, "store">, Pick<NodeContext, "boot"> {
   readonly systemPartition: PartitionId;
   readonly arrivals: Arrivals;
   readonly configurationOf: (partition: PartitionId) => Configuration;
@@ -125,9 +125,9 @@ export class ClientRequests {
     return deadlineMs ?? this.options.arrivals.earliestMs() + this.options.settings.requestTimeoutMs;
   }
 
-  /** Never used before by any node: the node, its life, and a counter. */
+  /** Never used before by any node: the node, its boot id (R38), and a counter. */
   #newOperationId(): string {
-    return `${this.options.self}.${(this.options.firstId + ++this.#lastOperation).toString(36)}`;
+    return `${this.options.self}.${this.options.boot}.${++this.#lastOperation}`;
   }
 }
 

@@ -7,7 +7,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
-import type { NodeId, PartitionId } from "../../core/ids.js";
+import { firstIdOf, type BootId, type NodeId, type PartitionId } from "../../core/ids.js";
 import type { ContinueTrace, TracePart } from "../../core/request-trace.js";
 import type { Forward, ForwardReply } from "../messages.js";
 import type { PartitionReplica } from "../partition/partition-replica.js";
@@ -28,7 +28,7 @@ const READ_WAITING_BYTES_MAX = 32 * 1024 * 1024;
 
 export interface ForwardingOptions {
   readonly self: NodeId;
-  readonly firstId: number;
+  readonly boot: BootId;
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly arrivals: Pick<Arrivals, "earliestMs">;
   readonly transport: Pick<Transport, "send" | "isLinked" | "waitingBytes">;
@@ -54,7 +54,7 @@ export class Forwarding {
   constructor(options: ForwardingOptions) {
     this.#options = options;
     // Keeps the ids of different lives apart: an answer may arrive that was meant for the one before.
-    this.#lastId = options.firstId;
+    this.#lastId = firstIdOf(options.boot);
   }
 
   /** Requests that are under way at other nodes. */

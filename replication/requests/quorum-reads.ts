@@ -2,7 +2,7 @@
  * Quorum reads (R8) for strong reads that their proposer leaves waiting: it is frozen, cut off from whoever asks, or just
  * gone. The read goes on waiting for the proposer beside it, and whoever answers first has answered.
  */
-import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
+import { firstIdOf, type Epoch, type NodeId, type PartitionId } from "../../core/ids.js";
 import type { QuorumReadReply, QuorumReadRequest } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import type { PartitionReplica } from "../partition/partition-replica.js";
@@ -69,7 +69,7 @@ export class QuorumReads {
     this.#context = options.context;
     this.#configurationOf = options.configurationOf;
     this.#replicaOf = options.replicaOf;
-    this.#lastId = options.context.firstId;
+    this.#lastId = firstIdOf(options.context.boot);
   }
 
   /**

@@ -3,7 +3,7 @@
  * row by row, and takes what a majority holds where it holds something else.
  */
 import { bytesToMapKey, compareBytes } from "../../core/bytes.js";
-import type { LogIndex, NodeId } from "../../core/ids.js";
+import { isRecentId, type LogIndex, type NodeId } from "../../core/ids.js";
 import type { Family, Reader, Row, Snapshot } from "../../storage/store.js";
 import { decodeEntry } from "../consensus/entry.js";
 import type { Replica } from "../consensus/replica.js";
@@ -178,7 +178,8 @@ export class ScrubSource {
    * long as there is one; otherwise its end may have been lost on the way, or it never learns that it leads no more.
    */
   #givesWay(view: View, from: NodeId, scrubId: number): boolean {
-    return view.from === from ? view.scrubId < scrubId : this.#replica.consensus.proposer !== view.from;
+    if (view.from === from) return !isRecentId(scrubId, view.scrubId);
+    return this.#replica.consensus.proposer !== view.from;
   }
 
   /** A frozen view of everything up to `index` and nothing above; undefined when that is not to be had. */

@@ -10,7 +10,7 @@
  * Sources: Dynamo, section 4.7 (Merkle trees); Bairavasundaram et al., "An Analysis of Data Corruption in the Storage
  * Stack", FAST 2008 (why to look). Rules R9, R15, R18.
  */
-import type { LogIndex, NodeId, PartitionId } from "../../core/ids.js";
+import { firstIdOf, type LogIndex, type NodeId, type PartitionId } from "../../core/ids.js";
 import { tokenOf } from "../../core/token.js";
 import { votersOf } from "../../ring/configuration.js";
 import { replicasOf } from "../consensus/quorum.js";
@@ -32,8 +32,6 @@ import type { ScrubSource } from "./scrub-source.js";
 const ATTEMPTS = 3;
 /** When a partition is looked at again that could not be compared, or differed. Milliseconds. */
 const AGAIN_MS = 60_000;
-/** Numbers of scrubs in one life of a node. */
-const SCRUBS_PER_BOOT = 2 ** 24;
 
 /** What one scrub found. */
 export interface ScrubReport {
@@ -83,7 +81,7 @@ export class Scrub {
   constructor(context: NodeContext, replicas: () => Iterable<ScrubbedReplica>) {
     this.#context = context;
     this.#replicas = replicas;
-    this.#lastId = context.boot * SCRUBS_PER_BOOT;
+    this.#lastId = firstIdOf(context.boot);
   }
 
   /** Looked at about once a second: begins what is due, one partition at a time, and gives up what cannot end. */

@@ -50,7 +50,7 @@ const identitySchema = z.object({
   /** The secret key that the node id is made of; a copy of the directory has it too. Absent: the id is made of none. */
   key: z.string().optional(),
   storeId: z.string().min(1),
-  /** How often the directory was opened, this time included: the boot of a ballot, the start of an incarnation. */
+  /** How often the directory was opened, this time included: an older copy of it repeats numbers (R38). */
   bootCount: z.int().min(1),
   /** Absent until the node is in a cluster. */
   cluster: z.object({ clusterId: z.string().min(1), partitionCount: z.int().min(1) }).optional(),

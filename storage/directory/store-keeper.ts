@@ -40,7 +40,7 @@ export interface StoreKeeper extends StoreStart {
   recordStart(startEdition: number): Promise<void>;
   /** The same, but not on stable storage: the store itself remembers it. */
   noteEdition(edition: number): void;
-  /** This start counts as one after that number, whose ballots may be under way. */
+  /** This start counts as one after that number, which gossip and peers may remember. */
   startAfter(bootCount: number): Promise<void>;
 }
 

@@ -21,7 +21,7 @@ test("a copy that is older than what a peer remembers has no vote, and counts as
   putBack();
   await a.start(b);
   expect(a.identity.distrusted).toMatch(/older copy/);
-  expect(a.identity.bootCount).toBeGreaterThan(bootCount + 50);
+  expect(a.identity.bootCount).toBeGreaterThan(bootCount);
   expect(a.identity.storeEdition).toBeGreaterThan(storeEdition);
   expect(b.memory.isOutdated(a.identity)).toBe(false);
 });

@@ -39,4 +39,9 @@ export const STORE_MUTANTS: readonly Mutant[] = [
     rule: "R16",
     patches: [NOBODY_REMEMBERS],
   },
+  {
+    name: "all starts of a node have the same boot id",
+    rule: "R38",
+    patches: [{ file: "core/ids.ts", from: ".readUInt32BE() & 0x7fffffff", to: ".length" }],
+  },
 ];

@@ -116,7 +116,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     name: "a canceled attempt is prepared again",
     rule: "T9",
     foundBy,
-    patches: [{ file: REPLICA, from: 'return answered({ kind: "fenced" });', to: ";" }],
+    patches: [{ file: REPLICA, from: 'return answered({ kind: "fenced", fence });', to: ";" }],
   },
   {
     name: "a decision is forgotten before all parts have finished",

@@ -2,6 +2,11 @@
 import type { NodeId } from "../../core/ids.js";
 import type { StoreKeeper } from "../../storage/directory/store-keeper.js";
 
+/** The id of a node's nth start. The boot ids are unique, go down as well as up, and are short enough to read. */
+export function startIdOf(start: number): string {
+  return (start ^ 0b101).toString(16).padStart(8, "0");
+}
+
 export class SimulatedIdentity implements StoreKeeper {
   readonly storeId: string;
   storeEdition = 0;
@@ -18,7 +23,7 @@ export class SimulatedIdentity implements StoreKeeper {
   }
 
   get startId(): string {
-    return `start ${this.#starts}`;
+    return startIdOf(this.#starts);
   }
 
   /** A life of the node begins. */

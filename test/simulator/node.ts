@@ -145,7 +145,6 @@ export class SimulatedNode {
     const layer = options.layer?.(this, { clock, transport });
     const driver = new ReplicationDriver({
       self: this.nodeId,
-      boot: this.identity.bootCount,
       startId: this.identity.startId,
       store,
       clock,

@@ -395,7 +395,7 @@ export class SingleNode {
       clock: this.clock,
       random: new SeededRandom(1),
       newUuid: randomUUID,
-      coordinator: { nodeId: "single", boot: 1 },
+      coordinator: { nodeId: "single", startId: "7fffffff", bootCount: 1 },
       ...(options.config && { config: options.config }),
       ...(options.meter && { meter: options.meter }),
     });

@@ -97,7 +97,7 @@ function frozenCatalog(): TableCatalog {
 
 /** Prepares a new text for an item; answers the command that commits it. */
 async function prepare(pk: string): Promise<Uint8Array> {
-  const common = { kind: "transaction", token: "t", attempt: { nodeId: "n", boot: 1, number: 1 } } as const;
+  const common = { kind: "transaction", token: "t", attempt: { nodeId: "n", series: 1, number: 1 } } as const;
   const write = {
     ...update(pk),
     kind: "put",

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { BALLOT_NONE, sameBallot, type Ballot } from "../../../core/ballot.js";
+import { bootIdOf } from "../../../core/ids.js";
 import type { Digest, PeerMessage, TransferChunk } from "../../../replication/messages.js";
 import {
   APPLIED_KEY,
@@ -396,7 +397,11 @@ describe("a replica without a vote that had promised itself more than its peers 
     const { network } = scene.cluster;
     loseVote(scene.away, 1_000);
     let asks = false;
-    const question: Ballot = { round: 0, nodeId: scene.away.nodeId, boot: 1 };
+    const question: Ballot = {
+      round: 0,
+      nodeId: scene.away.nodeId,
+      boot: bootIdOf(scene.away.identity.startId),
+    };
     network.tap = (_from, _to, message): void => {
       asks ||= message.kind === "prepare" && sameBallot(message.ballot, question);
     };

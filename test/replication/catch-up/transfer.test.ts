@@ -9,6 +9,7 @@ import {
 import { DEFAULT_REPLICA_SETTINGS } from "../../../replication/consensus/replica-settings.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
 import { compareBytes } from "../../../core/bytes.js";
+import { bootIdOf, firstIdOf } from "../../../core/ids.js";
 import { CALM } from "../../simulator/world/network.js";
 import { SimulatedCluster } from "../../simulator/cluster.js";
 import type { SimulatedNode } from "../../simulator/node.js";
@@ -72,7 +73,8 @@ describe("a transfer", () => {
     const { lastIndex, lastBallot } = consensus;
     cluster.network.faults = { ...CALM, lossRate: 1 };
     catchUp.needTransfer();
-    const arrive = async (transferId: number, appliedIndex: number, last: boolean): Promise<void> => {
+    const arrive = async (transfer: number, appliedIndex: number, last: boolean): Promise<void> => {
+      const transferId = firstIdOf(bootIdOf(node.identity.startId)) + transfer;
       const about = { partition: 0, epoch: 1, transferId, appliedIndex, appliedBallot: lastBallot };
       const chunk = { kind: "transferChunk", ...about, rows: [], checksum: 0, last, refused: false } as const;
       // It asks one peer or the other.

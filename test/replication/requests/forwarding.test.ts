@@ -10,10 +10,10 @@ class Asking {
   readonly forwarding: Forwarding;
   readonly #sent: PeerMessage[] = [];
 
-  constructor({ forwardsMax = 10, firstId = 1 } = {}) {
+  constructor({ forwardsMax = 10, boot = 1 } = {}) {
     this.forwarding = new Forwarding({
       self: "a",
-      firstId,
+      boot,
       clock: { monotonicMs: () => 0 },
       arrivals: { earliestMs: () => 0 },
       transport: {
@@ -126,7 +126,7 @@ describe("all forwarded requests", () => {
   });
 
   it("of two lives of a node have different ids: an answer meant for the one before settles nothing", () => {
-    const [before, after] = [new Asking({ firstId: 0 }), new Asking({ firstId: 2 ** 20 })];
+    const [before, after] = [new Asking({ boot: 1 }), new Asking({ boot: 2 })];
     const asked = before.ask("write");
     const { ends } = after.ask("write");
     after.forwarding.answered("b", reply(asked, { kind: "done", result: new Uint8Array() }));

@@ -57,6 +57,7 @@ export class DatabaseCluster extends SimulatedCluster {
           clock,
           random,
           nodeId: node.nodeId,
+          startId: node.identity.startId,
           catalogLagMs: random.next() < 0.15 ? nextBetween(random, 0, CATALOG_LAG_MS) : 0,
           outboxScale: REAL_OUTBOX_BYTES / OUTBOX_BYTES,
           secrets,

@@ -34,6 +34,7 @@ export interface DatabaseLayerOptions {
   readonly clock: SimulatedClock;
   readonly random: Random;
   readonly nodeId: string;
+  readonly startId: string;
   /** All other nodes. */
   readonly others: () => readonly string[];
   /** Undefined: tables are not encrypted. */
@@ -126,7 +127,8 @@ export class DatabaseLayer implements NodeLayer {
       clock,
       random: new SeededRandom(nextInteger(random, 2 ** 32)),
       newUuid: () => `uuid-${nextInteger(random, 2 ** 32)}`,
-      coordinator: { nodeId, boot: clock.monotonicMs() },
+      // How long this start took: a boot count that repeats and goes back (R38).
+      coordinator: { nodeId, startId: this.#options.startId, bootCount: Math.floor(clock.monotonicMs()) },
       isLinked: (id) => peers().includes(id),
     });
     this.#running = { database, tables, feed };

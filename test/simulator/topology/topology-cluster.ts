@@ -22,6 +22,7 @@ import { CachedStore } from "../../../storage/cache/cached-store.js";
 import type { Mutation } from "../../../storage/store.js";
 import { cacheBytesOf } from "../../support/cache-budgets.js";
 import { SimulatedClock, Skew } from "../world/clock.js";
+import { startIdOf } from "../identity.js";
 import { SimulatedDisk } from "../world/disk.js";
 import { Network } from "../world/network.js";
 import { RegisterMachine } from "../world/register-machine.js";
@@ -178,8 +179,7 @@ export class TopologyNode {
     await storeTopology(store, topology);
     const replication: ReplicationDriver = new ReplicationDriver({
       self: this.nodeId,
-      boot: this.#life,
-      startId: `start ${this.#life}`,
+      startId: startIdOf(this.#life),
       store,
       clock,
       random: new SeededRandom(nextInteger(this.#random, 2 ** 32)),

@@ -1,0 +1,120 @@
+/**
+ * Goal: nothing that belongs to one start of a node passes for another start's (R38). Method: the node starts again with the
+ * same boot count, as it does from an older copy of its data directory, and is handed messages from the start before.
+ */
+import { beforeEach, expect, test } from "vitest";
+import type { PeerMessage } from "../../replication/messages.js";
+import { SimulatedCluster } from "../simulator/cluster.js";
+import type { SimulatedNode } from "../simulator/node.js";
+import { decodeRead, encodeCommand, encodeRead } from "../simulator/world/register-machine.js";
+import { World } from "../simulator/world/world.js";
+
+let world: World;
+let cluster: SimulatedCluster;
+let n1: SimulatedNode, n2: SimulatedNode, n3: SimulatedNode;
+let mail: { readonly from: string; readonly to: string; readonly message: PeerMessage }[];
+
+beforeEach(async () => {
+  world = new World(1);
+  const settings = { chunkBytesMax: 5, scrubIntervalMs: 0 };
+  cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3, settings });
+  await cluster.start();
+  [n1, n2, n3] = [cluster.nodeOf("n1"), cluster.nodeOf("n2"), cluster.nodeOf("n3")];
+  mail = [];
+  cluster.network.tap = (from, to, message) => void mail.push({ from, to, message });
+  await pass(200);
+});
+
+const pass = (ms: number) => world.run(world.nowMs + ms);
+const replicaOf = (node: SimulatedNode) => node.driver.replicaOf(0)!;
+const put = (node: SimulatedNode, key: string, value: number) =>
+  world.within(8_000, node.driver.write(0, encodeCommand({ kind: "put", key, value }), {}));
+
+async function get(node: SimulatedNode, key: string, consistency: "strong" | "eventual") {
+  return decodeRead(await world.within(12_000, node.driver.read(0, encodeRead([key]), { consistency })))[0];
+}
+
+async function restart(node: SimulatedNode, { distrusted = false } = {}): Promise<void> {
+  node.crash({ powerCut: false });
+  node.identity.bootCount = 0;
+  node.distrusted = distrusted;
+  await world.within(3_000, node.start());
+  await pass(100);
+}
+
+test("two starts share no request id and no operation id", async () => {
+  for (const value of [1, 2]) {
+    await restart(n3);
+    await put(n3, "x", value);
+  }
+  const forwards = mail.map(({ message }) => message).filter((message) => message.kind === "forward");
+  expect(forwards).toHaveLength(2);
+  expect(forwards[1]!.requestId).not.toBe(forwards[0]!.requestId);
+  expect(forwards[1]!.operationId).not.toBe(forwards[0]!.operationId);
+});
+
+test("a replica that lost its memory does not get its vote from answers to an earlier start", async () => {
+  await put(n1, "x", 1);
+  await restart(n3, { distrusted: true });
+  await pass(10_000);
+  const answers = mail.filter(({ to, message }) => to === "n3" && message.kind === "promised");
+  // Only n1 and n3 get this write. Then n1 is away, and n3 loses it.
+  n2.crash({ powerCut: false });
+  const older = n3.disk.copy();
+  await put(n1, "x", 2);
+  for (const node of [n1, n3]) node.crash({ powerCut: false });
+  n3.disk.putBack(older);
+  await cluster.startNode(n2);
+  await restart(n3, { distrusted: true });
+  for (const { from, message } of answers) n3.driver.onMessage(from, message);
+  await pass(10_000);
+  await expect(get(n2, "x", "strong")).rejects.toThrow();
+  await cluster.startNode(n1);
+  await pass(10_000);
+  expect(await get(n2, "x", "strong")).toBe(2);
+});
+
+test("an older copy that nobody detects does not write other entries under a ballot that it has used", async () => {
+  const [older, putIdentityBack] = [n1.disk.copy(), n1.identity.copy()];
+  n3.crash({ powerCut: false });
+  await put(n1, "x", 1);
+  const used = replicaOf(n2).consensus.lastBallot;
+  for (const node of [n1, n2]) node.crash({ powerCut: false });
+  n1.disk.putBack(older);
+  putIdentityBack();
+  await cluster.startNode(n3);
+  await restart(n1);
+  await put(n1, "x", 2);
+  const { lastBallot } = replicaOf(n3).consensus;
+  expect(lastBallot).toMatchObject({ round: used.round, nodeId: used.nodeId });
+  expect(lastBallot).not.toEqual(used);
+});
+
+test("the last chunk of an earlier start's transfer does not finish a new one", async () => {
+  for (const key of ["a", "b", "c"]) await put(n1, key, 1);
+  await restart(n3, { distrusted: true });
+  await pass(10_000);
+  const late = mail.find(({ message: m }) => m.kind === "transferChunk" && m.partition === 0 && m.last)!;
+  await restart(n3, { distrusted: true });
+  cluster.network.tap = (_from, to, message) => {
+    if (message.kind === "transferRequest" && message.partition === 0) n3.driver.onMessage(to, late.message);
+  };
+  await pass(10_000);
+  expect(replicaOf(n3).consensus.canVote).toBe(true);
+  expect(await get(n3, "a", "eventual")).toBe(1);
+});
+
+test("a scrub takes the place of one that an earlier start left open", async () => {
+  await put(n1, "x", 1);
+  await pass(1_000);
+  // Often enough for the ids to go down as well as up.
+  for (let start = 0; start < 6; start++) {
+    const report = await world.within(1_000, n3.driver.scrub(0));
+    expect(report?.replicas).toHaveLength(3);
+    await pass(10);
+    const { message } = mail.findLast(({ message }) => message.kind === "scrubRequest")!;
+    await restart(n3);
+    await pass(3_000);
+    n2.driver.onMessage("n3", message);
+  }
+});
