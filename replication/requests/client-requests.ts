@@ -127,7 +127,7 @@ export class ClientRequests {
 
   /** Never used before by any node: the node, its boot id (R38), and a counter. */
   #newOperationId(): string {
-    return `${this.options.self}.${this.options.boot}.${++this.#lastOperation}`;
+    return `${this.options.self}.${this.options.boot.toString(36)}.${(++this.#lastOperation).toString(36)}`;
   }
 }
 
