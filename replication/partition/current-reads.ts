@@ -9,7 +9,7 @@
  * this node has acknowledged more than it would show.
  */
 import type { Clock } from "../../core/clock.js";
-import type { LogIndex, NodeId } from "../../core/ids.js";
+import { firstIdOf, type BootId, type LogIndex, type NodeId } from "../../core/ids.js";
 import type { CommitAnswer } from "../messages.js";
 import { takeWhere } from "./pending.js";
 import type { PendingRequest } from "./request.js";
@@ -30,6 +30,7 @@ interface Waiting {
 
 export interface CurrentReadsOptions {
   readonly self: NodeId;
+  readonly boot: BootId;
   readonly clock: Clock;
   readonly transport: Transport;
   readonly consensus: Replica;
@@ -42,14 +43,16 @@ export class CurrentReads {
   readonly #options: CurrentReadsOptions;
   readonly #waiting: Waiting[] = [];
   /** The newest question, and the newest one that was answered. */
-  #asked = 0;
-  #answered = 0;
+  #asked: number;
+  #answered: number;
   /** The newest question leaves at the end of this turn. */
   #isLeaving = false;
   #isTimed = false;
 
   constructor(options: CurrentReadsOptions) {
     this.#options = options;
+    // R38. A reopened replica repeats these numbers, but under a new epoch (R31).
+    this.#asked = this.#answered = firstIdOf(options.boot);
   }
 
   /** Whether a read that must show the log up to `afterIndex` has nothing to wait for. */

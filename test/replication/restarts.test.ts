@@ -118,3 +118,23 @@ test("a scrub takes the place of one that an earlier start left open", async () 
     n2.driver.onMessage("n3", message);
   }
 });
+
+test("an eventual read does not take the commit index that an earlier start was told (R37)", async () => {
+  const readAfterPut = async (value: number) => {
+    await put(n1, "x", value);
+    await pass(5);
+    return await get(n3, "x", "eventual");
+  };
+  await readAfterPut(1);
+  await pass(1_000);
+  const late = mail.find(({ message }) => message.kind === "commitAnswer")!;
+  await restart(n3);
+  let questions = 0;
+  cluster.network.tap = (_from, _to, { kind }) => {
+    if (kind !== "commitQuestion") return;
+    questions++;
+    n3.driver.onMessage(late.from, late.message);
+  };
+  expect(await readAfterPut(2)).toBe(2);
+  expect(questions).toBe(1);
+});
