@@ -4,7 +4,7 @@
  * client-requests.ts and forwarding.ts.
  */
 import { AgreedTime } from "./agreed-time.js";
-import { bootIdOf, type LogIndex, type NodeId, type PartitionId } from "../core/ids.js";
+import { bootIdOf, firstIdOf, type LogIndex, type NodeId, type PartitionId } from "../core/ids.js";
 import { Arrivals } from "./requests/arrivals.js";
 import { Forwarding } from "./requests/forwarding.js";
 import { CatchUpSlots } from "./context/catch-up-slots.js";
@@ -92,9 +92,12 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     const replicaOf = (partition: PartitionId): PartitionReplica | undefined => this.replicaOf(partition);
     this.#turnScheduler = new TurnScheduler({ store, clock, settings, fail });
     this.#ticker = new Ticker({ clock, tickMs: settings.tickMs, tick: (nowMs) => this.#tick(nowMs) });
+    const boot = bootIdOf(options.startId);
+    let lastTransferId = firstIdOf(boot);
     this.#context = {
       self,
-      boot: bootIdOf(options.startId),
+      boot,
+      newTransferId: () => ++lastTransferId,
       store,
       clock,
       random,

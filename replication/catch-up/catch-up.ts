@@ -6,7 +6,7 @@
  * get in a second are bounded per node.
  */
 import { BALLOT_NONE, sameBallot, type Ballot } from "../../core/ballot.js";
-import { firstIdOf, type LogIndex, type NodeId } from "../../core/ids.js";
+import type { LogIndex, NodeId } from "../../core/ids.js";
 import { nextInteger } from "../../core/random.js";
 import { StoreCorruptError } from "../../storage/errors.js";
 import type { Mutation, Row } from "../../storage/store.js";
@@ -83,14 +83,14 @@ export class CatchUp {
   /** What stand-ins keep for this replica. */
   readonly #offers = new Map<NodeId, { readonly fromIndex: LogIndex; readonly lastIndex: LogIndex }>();
   #behindSinceMs: number | undefined;
-  #asked: { peer: NodeId; atMs: number } | undefined;
+  /** Without a transfer id, entries were asked for. Only `close` ends it while a chunk is being installed. */
+  #asked: { peer: NodeId; atMs: number; transferId?: number } | undefined;
   #transferWanted = false;
   /** The greatest end that this replica's log may have had beside the one it has: a majority may count on it. */
   #accepted: Applied = NOTHING;
   /** Since when copies have been too short; undefined while none was. */
   #shortSinceMs: number | undefined;
   #installing: Installing | undefined;
-  #lastTransferId: number;
   #unreadableCopies = 0;
   readonly #source: TransferSource;
   /** It has had its share for now. */
@@ -102,7 +102,6 @@ export class CatchUp {
   constructor(options: { context: NodeContext; replica: CatchingUpReplica }) {
     this.#context = options.context;
     this.#replica = options.replica;
-    this.#lastTransferId = firstIdOf(options.context.boot);
     this.#source = new TransferSource(options);
   }
 
@@ -277,7 +276,7 @@ export class CatchUp {
 
   /** The entries themselves are taken by the replica, right after this. */
   #onCaughtUp(from: NodeId, message: CaughtUp): void {
-    if (this.#asked?.peer !== from) return;
+    if (this.#asked?.peer !== from || this.#asked.transferId !== undefined) return;
     this.#finishAsking();
     const last = message.entries.at(-1)?.index ?? 0;
     if (message.trimmed) {
@@ -309,9 +308,10 @@ export class CatchUp {
 
   #askTransfer(peer: NodeId, nowMs: number): void {
     if (!this.#context.catchUpSlots.take()) return;
-    this.#asked = { peer, atMs: nowMs };
+    const transferId = this.#context.newTransferId();
+    this.#asked = { peer, atMs: nowMs, transferId };
     this.#installing = undefined;
-    this.#requestChunk(peer, ++this.#lastTransferId, undefined);
+    this.#requestChunk(peer, transferId, undefined);
   }
 
   #requestChunk(peer: NodeId, transferId: number, afterKey: Uint8Array | undefined): void {
@@ -321,13 +321,17 @@ export class CatchUp {
 
   async #install(from: NodeId, chunk: TransferChunk): Promise<void> {
     const asked = this.#asked;
-    if (asked?.peer !== from || chunk.transferId !== this.#lastTransferId) return;
+    if (asked?.peer !== from || chunk.transferId !== asked.transferId) return;
     const { consensus, family } = this.#replica;
     if (chunk.refused || chunk.checksum !== checksumOf(chunk.rows)) {
       // Another peer next, until this one tells again how far it is.
       this.#passOver(from);
       return this.#finishAsking();
     }
+    // A first request that arrives twice can open a second snapshot under the same id.
+    if (this.#installing !== undefined && chunk.appliedIndex !== this.#installing.applied.index) return;
+    // The peer is not overdue while our own disk is slow. Another transfer, begun now, would be mixed with this one.
+    asked.atMs = Infinity;
     const { store, handoff } = this.#context;
     if (this.#installing === undefined) {
       // What we have beyond the snapshot may be what a majority relies on. If we still have it, entries can help, and
@@ -364,15 +368,12 @@ export class CatchUp {
     installing.bytes += bytes;
     installing.lastKey = chunk.rows.at(-1)?.key ?? installing.lastKey;
     if (!chunk.last) {
-      // Nothing is overdue while nothing is asked.
-      asked.atMs = Infinity;
       await this.#context.catchUpPace.spent(bytes);
       if (this.#closed) return;
       asked.atMs = this.#context.clock.monotonicMs();
       return this.#requestChunk(from, chunk.transferId, installing.lastKey);
     }
     if (this.#closed) return;
-    asked.atMs = this.#context.clock.monotonicMs();
     const { applied } = installing;
     // While the transfer still counts as unfinished: it begins anew when they cannot be read.
     this.#replica.operations.clear();

@@ -30,6 +30,8 @@ export interface NodeParts {
 
 export interface NodeContext extends NodeParts {
   readonly boot: BootId;
+  /** Unique over the node's starts (R38), and over replicas that are closed and opened again. */
+  readonly newTransferId: () => number;
   readonly agreedTime: AgreedTime;
   readonly catchUpSlots: CatchUpSlots;
   /** Of what replicas of this node are given while they catch up. */

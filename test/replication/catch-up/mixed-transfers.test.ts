@@ -1,0 +1,131 @@
+/**
+ * Goal: a replica's copy is all of one snapshot and nothing else (R18). Method: n3 gets a copy of one row per chunk, while
+ * its disk stalls, its replica is reopened, or messages come late or twice. Then its rows are compared with its source's.
+ */
+import { beforeEach, expect, test } from "vitest";
+import { SCRUBBED_RANGES } from "../../../replication/log/records.js";
+import type { PeerMessage } from "../../../replication/messages.js";
+import { SimulatedCluster } from "../../simulator/cluster.js";
+import type { SimulatedNode } from "../../simulator/node.js";
+import { encodeCommand } from "../../simulator/world/register-machine.js";
+import { World } from "../../simulator/world/world.js";
+
+interface Mail {
+  readonly from: string;
+  readonly to: string;
+  readonly message: PeerMessage;
+}
+
+let world: World;
+let cluster: SimulatedCluster;
+let n1: SimulatedNode, n3: SimulatedNode;
+
+beforeEach(async () => {
+  world = new World(1);
+  const settings = { chunkBytesMax: 5, scrubIntervalMs: 0 };
+  const shape = { nodeCount: 3, partitionCount: 1, replicationFactor: 3 };
+  cluster = new SimulatedCluster(world, { ...shape, settings, syncMs: [1, 1] });
+  await cluster.start();
+  [n1, n3] = [cluster.nodeOf("n1"), cluster.nodeOf("n3")];
+  await pass(200);
+  await putAll(1);
+  await pass(3_000);
+  replica().quarantine(new Error("for a test"));
+});
+
+const pass = (ms: number) => world.run(world.nowMs + ms);
+const replica = () => n3.driver.replicaOf(0)!;
+const isRequest = ({ kind }: PeerMessage) => kind === "transferRequest";
+const isChunk = ({ kind }: PeerMessage) => kind === "transferChunk";
+const isLastChunk = (message: PeerMessage) => message.kind === "transferChunk" && message.last;
+const rowsOf = ({ disk }: SimulatedNode) =>
+  SCRUBBED_RANGES.flatMap((range) => disk.rowsNow(0, { ...range, limit: Infinity }));
+
+function putAll(value: number): Promise<unknown> {
+  const command = encodeCommand({ kind: "putAll", keys: ["a", "b", "c"], value });
+  return world.within(8_000, n1.driver.write(0, command, {}));
+}
+
+/** Runs until such a message arrives. */
+async function next(isWanted: (message: PeerMessage) => boolean): Promise<Mail> {
+  let found: Mail | undefined;
+  cluster.network.tap = (from, to, message) => {
+    if (isWanted(message)) found ??= { from, to, message };
+  };
+  await world.run(world.nowMs + 10_000, () => found !== undefined);
+  if (found === undefined) throw new Error("the message did not come");
+  return found;
+}
+
+/** Holds the sync that begins the next transfer for six seconds, and changes all rows meanwhile. */
+async function stallFirstChunk(): Promise<Mail> {
+  const request = await next(isRequest);
+  n3.disk.slowness = 6_000;
+  await next(isChunk);
+  await pass(50);
+  n3.disk.slowness = 1;
+  await putAll(2);
+  return request;
+}
+
+/** At the moment when it gets its vote, n3 has the rows that belong to its applied index: `before`, or those of now. */
+async function expectOneSnapshot(before = rowsOf(n1)): Promise<void> {
+  await world.run(world.nowMs + 60_000, () => replica().consensus.canVote);
+  expect(replica().consensus.canVote).toBe(true);
+  const isCurrent = replica().appliedIndex === n1.driver.replicaOf(0)!.appliedIndex;
+  expect(rowsOf(n3)).toEqual(isCurrent ? rowsOf(n1) : before);
+}
+
+test("a transfer whose disk stalls is not continued from another snapshot", async () => {
+  const before = rowsOf(n1);
+  await stallFirstChunk();
+  await expectOneSnapshot(before);
+});
+
+test("a late answer to a request for entries does not end a transfer", async () => {
+  const before = rowsOf(n1);
+  const { to: source } = await stallFirstChunk();
+  const { header } = replica().consensus;
+  n3.driver.onMessage(source, { kind: "caughtUp", ...header, entries: [], commitIndex: 0, trimmed: true });
+  await expectOneSnapshot(before);
+});
+
+test("a source that restarts and gets the first request again does not continue from a new snapshot", async () => {
+  const before = rowsOf(n1);
+  const { to, message } = await stallFirstChunk();
+  const source = cluster.nodeOf(to);
+  await pass(100);
+  source.crash({ powerCut: false });
+  await cluster.startNode(source);
+  source.driver.onMessage("n3", message);
+  await expectOneSnapshot(before);
+});
+
+test("a repeated last chunk is no answer to a request for entries", async () => {
+  const { from, message } = await next(isLastChunk);
+  await expectOneSnapshot();
+  const { catchUp, consensus } = replica();
+  const nowMs = n3.clock.monotonicMs();
+  catchUp.peerCommitted(from, consensus.commitIndex + 1, nowMs - 1_000);
+  catchUp.maintain(nowMs);
+  n3.driver.onMessage(from, message);
+  await pass(1_000);
+  await expectOneSnapshot();
+});
+
+test("the last chunk for a replica that was closed does not finish its successor's transfer", async () => {
+  const { message } = await next(isLastChunk);
+  await expectOneSnapshot();
+  const system = cluster.configurations[1]!;
+  const reconfigure = async (epoch: number, learners: readonly string[]): Promise<void> => {
+    const configurations = [{ epoch, voters: [["n1", "n2"]], learners }, system];
+    for (const { driver } of cluster.nodes) await world.within(1_000, driver.reconfigure(configurations));
+  };
+  await reconfigure(2, []);
+  await world.within(1_000, n3.driver.dropData(0));
+  await reconfigure(3, ["n3"]);
+  const { to: source } = await next(isRequest);
+  // A chunk has the epoch at which its rows had been read, not that of its request.
+  n3.driver.onMessage(source, { ...message, ...replica().consensus.header });
+  await expectOneSnapshot();
+});
