@@ -13,6 +13,11 @@ interface Interval {
 /** What is due this soon is done at once: timers count whole milliseconds, and fire up to one early. */
 const EARLY_MS = 1;
 
+/** The first multiple of `lengthMs`, shifted by `phaseMs`, that is later than `afterMs`. */
+export function nextMultiple(afterMs: number, lengthMs: number, phaseMs: number): number {
+  return (Math.floor((afterMs - phaseMs) / lengthMs) + 1) * lengthMs + phaseMs;
+}
+
 export class Intervals {
   readonly #clock: Pick<Clock, "monotonicMs" | "after">;
   readonly #phaseMs: number;
@@ -65,6 +70,6 @@ export class Intervals {
 
   /** The next multiple, or the one after it when that is too close: a process that was frozen is late once, not twice. */
   #dueAfter(nowMs: number, lengthMs: number): number {
-    return (Math.floor((nowMs - this.#phaseMs) / lengthMs + 0.5) + 1) * lengthMs + this.#phaseMs;
+    return nextMultiple(nowMs + lengthMs / 2, lengthMs, this.#phaseMs);
   }
 }

@@ -5,6 +5,7 @@
  */
 import { createHistogram, performance } from "node:perf_hooks";
 import type { Registry } from "prom-client";
+import { nextMultiple } from "../../core/intervals.js";
 import { PHASE_MS } from "../../core/system.js";
 import { figuresOf } from "./figures.js";
 
@@ -49,8 +50,8 @@ export function registerEventLoopLag(registry: Registry): void {
 function look(seen: (lagMs: number) => void, intervalMs = LOOK_MS.idle): void {
   const startMs = performance.now();
   const idleMs = performance.nodeTiming.idleTime;
-  // At a multiple, when intervals of the node are over too (core/intervals.ts). Timers fire up to a millisecond early.
-  const dueMs = (Math.floor((startMs + 1 - PHASE_MS) / intervalMs) + 1) * intervalMs + PHASE_MS;
+  // Wakes together with the node's intervals. Timers fire up to a millisecond early.
+  const dueMs = nextMultiple(startMs + 1, intervalMs, PHASE_MS);
   const looked = (): void => {
     const nowMs = performance.now();
     seen(nowMs - dueMs);
