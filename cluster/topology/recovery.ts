@@ -247,7 +247,7 @@ export class Recovery {
     const copies = [...replication.replicas()]
       .filter(({ partition }) => partition !== replication.systemPartition)
       .map((copy) => [copy.partition, copyOf(copy)] as const);
-    const unseen = systemGroup.consensus.lastIndex - systemGroup.visibleIndex;
+    const unseen = systemGroup.consensus.lastIndex - driver.followedIndex;
     return {
       topology: driver.topology,
       // Each entry that is not in this node's copy yet may hold one more document.

@@ -7,7 +7,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
-import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
+import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import { Ticker } from "../../core/ticker.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
@@ -138,6 +138,11 @@ export class TopologyDriver {
     const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
     const recorded = record === undefined ? 1 : recordedTopology(record).epoch;
     return Math.max(this.#keeper.newestEpoch, recorded);
+  }
+
+  /** How much of the system group's log `newestEpoch` covers. While the disk is slow, that is less than is applied. */
+  get followedIndex(): LogIndex {
+    return this.#options.systemGroup.version;
   }
 
   /** Partitions of which this node has rows and takes no part. */

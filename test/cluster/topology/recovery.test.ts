@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { decodeRecoveryMessage, encodeRecoveryMessage } from "../../../cluster/topology/recovery-message.js";
+import { Recovery } from "../../../cluster/topology/recovery.js";
+import type { Transport } from "../../../replication/transport.js";
+import { TopologyCluster } from "../../simulator/topology/topology-cluster.js";
+import { World } from "../../simulator/world/world.js";
+
+test("a survivor's bound on epochs covers a document that it has applied but not read yet (R33)", async () => {
+  const world = new World(1);
+  const cluster = new TopologyCluster(world, { founders: 3, partitionCount: 8 });
+  for (const node of cluster.nodes) node.start();
+  await world.run(3_000);
+  const { disk, parts, nodeId } = cluster.serving[2]!;
+  disk.readMs = 10_000;
+  // The others are lost before they send it the document itself.
+  parts.topology.receive = () => undefined;
+  cluster.add("node-4").start();
+  await world.run(8_000);
+  expect(cluster.newest.epoch).toBeGreaterThan(parts.topology.newestEpoch);
+
+  let bound = 0;
+  const send: Transport["send"] = (_to, message) => {
+    const answer = message.kind === "control" ? decodeRecoveryMessage(message.bytes) : undefined;
+    if (answer?.kind === "state") bound = answer.state.epochBound;
+  };
+  const transport = { send, sendBulk: send, isLinked: () => true, waitingBytes: () => 0 };
+  const recovery = new Recovery({
+    ...parts,
+    self: nodeId,
+    transport,
+    isDead: () => true,
+    log: () => undefined,
+  });
+  recovery.receive("n1", encodeRecoveryMessage({ kind: "ask", id: "attempt" }));
+  expect(bound).toBeGreaterThanOrEqual(cluster.newest.epoch);
+});
