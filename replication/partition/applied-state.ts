@@ -52,8 +52,9 @@ export class AppliedState {
   #pause: ApplyPause | undefined;
   /** Committed entries that a pause, which is over, has held back. */
   #heldBack: readonly LogEntry[] = [];
-  /** How often the state began to be replaced. */
-  #replacements = 0;
+  /** How often the state was replaced. */
+  #generation = 0;
+  #isAbandoned = false;
 
   constructor(options: AppliedStateOptions) {
     this.#options = options;
@@ -71,13 +72,23 @@ export class AppliedState {
     return this.#visibleIndex;
   }
 
-  /** Answers from what is applied, unless that begins to be replaced meanwhile. */
+  /** To be taken before a read of `view`, for `isIntactSince`. */
+  get generation(): number {
+    return this.#generation;
+  }
+
+  /** False: rows may have been missing from `view` at some time since `generation` was taken. */
+  isIntactSince(generation: number): boolean {
+    return !this.#isAbandoned && generation === this.#generation;
+  }
+
+  /** Answers from what is applied, if that stays intact during the read. */
   answer(request: Uint8Array, settle: Settle, readHere?: ViewRead): void {
-    const replacements = this.#replacements;
+    const generation = this.#generation;
     const reading = readHere?.(this.view) ?? this.#options.machine.read(request, this.view);
     reading.then(
       (result) => {
-        if (replacements === this.#replacements) settle({ kind: "done", result });
+        if (this.isIntactSince(generation)) settle({ kind: "done", result });
         else settle({ kind: "elsewhere", hint: undefined });
       },
       (error: unknown) => {
@@ -158,13 +169,15 @@ export class AppliedState {
     this.#heldBack = [];
   }
 
-  /** A transfer has begun to replace all of it: whoever is reading gets no answer. */
-  beginReplacement(): void {
-    this.#replacements++;
+  /** The rows are about to be replaced or deleted: no read is answered until `replaced`. */
+  abandon(): void {
+    this.#isAbandoned = true;
   }
 
   /** A transfer has replaced all of it. */
   replaced(index: LogIndex, locks: readonly Row[]): void {
+    this.#generation++;
+    this.#isAbandoned = false;
     this.#appliedIndex = index;
     this.#options.locks.replaced(locks);
     this.#becameVisible(index, undefined);

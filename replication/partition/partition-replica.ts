@@ -172,6 +172,13 @@ export class PartitionReplica {
     return this.#applied.view;
   }
 
+  /** What `read` finds in the applied state; undefined if that was being replaced, or the replica closed, meanwhile. */
+  async readIntact<T>(read: (view: PartitionView) => Promise<T>): Promise<T | undefined> {
+    const { generation, view } = this.#applied;
+    const found = await read(view);
+    return this.#applied.isIntactSince(generation) ? found : undefined;
+  }
+
   /** What the lock rows of the applied state say. */
   locks(): readonly Uint8Array[] {
     return this.#locks.values();
@@ -299,6 +306,7 @@ export class PartitionReplica {
     this.consensus.forget();
     this.giveUpRequests();
     this.#applied.dropHeldBack();
+    this.#applied.abandon();
     await Promise.all([this.catchUp.close(), this.scrub.close(), this.log.close()]);
   }
 
@@ -505,7 +513,7 @@ export class PartitionReplica {
   /** From now on this replica's data are being replaced. */
   beginTransfer(): void {
     this.#transferring = true;
-    this.#applied.beginReplacement();
+    this.#applied.abandon();
     this.#loseVote();
   }
 

@@ -194,12 +194,13 @@ export class ScrubSource {
     return snapshot;
   }
 
-  async #nextRows(view: View, { leaves, afterKey }: ScrubRowsRequest): Promise<RowPage> {
+  /** Undefined when the replica is closed meanwhile: a short page would vote that the other rows are absent. */
+  async #nextRows(view: View, { leaves, afterKey }: ScrubRowsRequest): Promise<RowPage | undefined> {
     const { scrubPace: pace, settings } = this.#context;
     const rows: Row[] = [];
     let bytes = 0;
     for await (const page of scrubbedPages(view.snapshot, this.#replica.family, pace, afterKey)) {
-      if (this.#closed) break;
+      if (this.#closed) return undefined;
       for (const row of page) {
         if (!holdsLeaf(leaves, leafOf(row.key))) continue;
         rows.push(row);

@@ -10,6 +10,9 @@ import { decodeOutcome, encodeChanges, readAll, readRecord } from "./system-mach
 /** How long a caller waits for this node's copy to follow. */
 const FOLLOW_MS = 10_000;
 
+/** Records by key; undefined for one that was deleted. */
+type Changes = Map<string, SystemRecord | undefined>;
+
 interface FollowerOptions {
   readonly replication: ReplicationDriver;
   readonly clock: Clock;
@@ -25,6 +28,8 @@ export class SystemGroupFollower implements SystemGroup {
   readonly #listeners = new Set<(keys: readonly string[]) => void>();
   #waiters: { readonly version: LogIndex; readonly resolve: () => void }[] = [];
   #version: LogIndex = 0;
+  /** A transfer spoiled the last read: the version must not rise before everything was read again. */
+  #hasMissedChanges = false;
   /** Changes are read from the store one after another, in log order. */
   #work: Promise<void> = Promise.resolve();
 
@@ -84,8 +89,18 @@ export class SystemGroupFollower implements SystemGroup {
   }
 
   async #follow(index: LogIndex, keys: readonly Uint8Array[] | undefined): Promise<void> {
-    const { view } = this.#replication.replicaOf(this.#replication.systemPartition)!;
-    const changed = keys === undefined ? await this.#reload(view) : await this.#reread(view, keys);
+    const replica = this.#replication.replicaOf(this.#replication.systemPartition)!;
+    const changes = await replica.readIntact((view) =>
+      keys === undefined || this.#hasMissedChanges ? this.#reload(view) : this.#reread(view, keys),
+    );
+    this.#hasMissedChanges = changes === undefined;
+    // The end of the transfer brings another call.
+    if (changes === undefined) return;
+    for (const [key, record] of changes) {
+      if (record === undefined) this.#records.delete(key);
+      else this.#records.set(key, record);
+    }
+    const changed = [...changes.keys()];
     this.#version = Math.max(this.#version, index);
     const waiters = this.#waiters;
     this.#waiters = waiters.filter((waiter) => waiter.version > this.#version);
@@ -94,24 +109,20 @@ export class SystemGroupFollower implements SystemGroup {
     this.#replication.announce();
   }
 
-  async #reload(view: PartitionView): Promise<string[]> {
-    const before = [...this.#records.keys()];
-    const records = await readAll(view);
-    this.#records.clear();
-    for (const record of records) this.#records.set(record.key, record);
-    return [...new Set([...before, ...this.#records.keys()])];
+  async #reload(view: PartitionView): Promise<Changes> {
+    const changes: Changes = new Map();
+    for (const key of this.#records.keys()) changes.set(key, undefined);
+    for (const record of await readAll(view)) changes.set(record.key, record);
+    return changes;
   }
 
-  async #reread(view: PartitionView, keys: readonly Uint8Array[]): Promise<string[]> {
-    const changed: string[] = [];
+  async #reread(view: PartitionView, keys: readonly Uint8Array[]): Promise<Changes> {
+    const changes: Changes = new Map();
     for (const key of keys) {
       const found = await readRecord(view, key);
-      if (found === undefined) continue;
-      if (found.record === undefined) this.#records.delete(found.key);
-      else this.#records.set(found.key, found.record);
-      changed.push(found.key);
+      if (found !== undefined) changes.set(found.key, found.record);
     }
-    return changed;
+    return changes;
   }
 
   #reach(version: LogIndex): Promise<void> {

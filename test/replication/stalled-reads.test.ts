@@ -1,0 +1,175 @@
+/**
+ * Goal: a replica whose data are replaced or deleted during a read does not report the rows as absent (R18, R30). Method: one
+ * node's disk stalls while a transfer begins there or the replica is closed.
+ */
+import { beforeEach, expect, test } from "vitest";
+import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
+import { SystemGroupFollower } from "../../replication/system-group/follower.js";
+import { SimulatedCluster } from "../simulator/cluster.js";
+import type { SimulatedNode } from "../simulator/node.js";
+import {
+  decodeRead,
+  encodeCommand,
+  encodeRead,
+  RegisterMachine,
+} from "../simulator/world/register-machine.js";
+import { World } from "../simulator/world/world.js";
+import { replaceRow, rowsOf } from "./scrub/flip-bit.js";
+
+const SYSTEM = 1;
+/** A short absence needs a transfer, which brings one row at a time. */
+const SETTINGS = {
+  scrubIntervalMs: 0,
+  quorumReadAfterMs: 0,
+  hintBytesMax: 500,
+  logBytesKept: 100,
+  chunkBytesMax: 5,
+  scrubAnswerMs: 5_000,
+  consensus: { ...DEFAULT_REPLICA_SETTINGS, tailBytesMax: 100 },
+};
+
+let world: World;
+let cluster: SimulatedCluster;
+let n1: SimulatedNode, n2: SimulatedNode, n3: SimulatedNode;
+let groups: Map<SimulatedNode, SystemGroupFollower>;
+/** Reads of n1's store look at the rows, and its writes resolve, only after these. */
+let stalls: { reads?: Promise<void>; writes?: Promise<void> };
+
+beforeEach(async () => {
+  world = new World(1);
+  groups = new Map();
+  stalls = {};
+  cluster = new SimulatedCluster(world, {
+    nodeCount: 3,
+    partitionCount: 1,
+    replicationFactor: 3,
+    cacheBytes: 0,
+    settings: SETTINGS,
+    layer: (node, { clock }) => ({
+      machine: new RegisterMachine(),
+      onSystemApplied: (index, keys) => groups.get(node)!.applied(index, keys),
+      start: (replication) => {
+        const fail = (error: unknown) => world.fail(error);
+        groups.set(node, new SystemGroupFollower({ replication, clock, peers: () => [], fail }));
+        return groups.get(node)!.start();
+      },
+    }),
+  });
+  [n1, n2, n3] = [cluster.nodeOf("n1"), cluster.nodeOf("n2"), cluster.nodeOf("n3")];
+  makeStallable(n1);
+  await cluster.start();
+  await pass(200);
+  await put(n1, "a", 1);
+  await put(n1, "x", 1);
+  await pass(3_000);
+});
+
+const pass = (ms: number) => world.run(world.nowMs + ms);
+const put = ({ driver }: SimulatedNode, key: string, value: number) =>
+  world.within(8_000, driver.write(0, encodeCommand({ kind: "put", key, value }), {}));
+const readX = () => n1.driver.read(0, encodeRead(["x"]), { consistency: "strong" }).then(decodeRead);
+
+function makeStallable({ disk }: SimulatedNode): void {
+  const open = disk.open.bind(disk);
+  disk.open = (clock) => {
+    const [store, real] = [open(clock), open(clock)];
+    store.get = (...what) => Promise.resolve(stalls.reads).then(() => real.get(...what));
+    store.getMany = (...what) => Promise.resolve(stalls.reads).then(() => real.getMany(...what));
+    store.write = (...what) => real.write(...what).then(() => stalls.writes);
+    return store;
+  };
+}
+
+/** Returns what ends the stall. */
+function stall(what: keyof typeof stalls): () => void {
+  let end!: () => void;
+  stalls[what] = new Promise((resolve) => (end = resolve));
+  return end;
+}
+
+async function until(isTrue: () => boolean): Promise<void> {
+  await world.run(world.nowMs + 10_000, isTrue);
+  expect(isTrue()).toBe(true);
+}
+
+/** Until a transfer has deleted n1's rows, and brought just the first one back. */
+const untilCleared = (partition: number) =>
+  until(() => n1.driver.replicaOf(partition)!.catchUp.transferredBytes > 0);
+
+function moveTo({ driver }: SimulatedNode, voters: readonly string[]): Promise<void> {
+  const configurations = [{ epoch: 4, voters: [voters], learners: [] }, cluster.configurations[SYSTEM]!];
+  return world.within(8_000, driver.reconfigure(configurations));
+}
+
+function setRecord(key: string): Promise<number | undefined> {
+  const group = groups.get(n2)!;
+  const change = { key, expectedVersion: group.get(key)?.version ?? 0, value: Uint8Array.of(1) };
+  return world.within(8_000, group.compareAndSet([change]));
+}
+
+test("a read finds its row although the partition moves away and is deleted meanwhile", async () => {
+  const resume = stall("reads");
+  const read = readX();
+  await pass(100);
+  for (const node of cluster.nodes) await moveTo(node, ["n2", "n3"]);
+  await world.within(1_000, n1.driver.dropData(0));
+  resume();
+  expect(await world.within(10_000, read)).toEqual([1]);
+});
+
+test("a read that waited for a write until a transfer had begun finds its row", async () => {
+  const resumeWrites = stall("writes");
+  await put(n1, "x", 2);
+  const read = readX();
+  await pass(100);
+  for (const peer of ["n2", "n3"]) {
+    cluster.network.cut("n1", peer, true);
+    cluster.network.cut(peer, "n1", true);
+    cluster.network.breakLink("n1", peer);
+  }
+  for (let i = 0; i < 30; i++) await put(n2, "a", i);
+  await pass(1_500);
+  cluster.network.healAll();
+  await until(() => n1.driver.replicaOf(0)!.transferring);
+  const resumeReads = stall("reads");
+  resumeWrites();
+  await untilCleared(0);
+  resumeReads();
+  expect(await world.within(10_000, read)).toEqual([2]);
+});
+
+test.each(["during", "after"])(
+  "the copy of the system group has all records of its version when a stall ends %s a transfer",
+  async (when) => {
+    const group = groups.get(n1)!;
+    const replica = n1.driver.replicaOf(SYSTEM)!;
+    const resume = stall("reads");
+    const versions = { x: await setRecord("x"), y: await setRecord("y") };
+    await until(() => replica.visibleIndex === versions.y);
+    const missing: string[] = [];
+    group.onChange(() => {
+      for (const [key, version] of Object.entries(versions))
+        if (version! <= group.version && group.get(key) === undefined) missing.push(key);
+    });
+    replica.quarantine(new Error("for a test"));
+    await untilCleared(SYSTEM);
+    if (when === "after") await until(() => replica.consensus.canVote);
+    resume();
+    await until(() => replica.consensus.canVote && group.version === versions.y);
+    expect(missing).toEqual([]);
+  },
+);
+
+test("a replica that is closed during a scrub does not vote against the rows that it has not read", async () => {
+  const items = { gte: Uint8Array.of(1), lt: Uint8Array.of(2) };
+  const before = rowsOf(n1, 0, items);
+  await replaceRow(world, n2, { family: 0, key: before[0]!.key });
+  cluster.network.tap = (_from, to, { kind }) => {
+    if (to === "n3" && kind === "scrubRowsRequest") n3.disk.lateMs = 1_000;
+  };
+  const scrubbed = n1.driver.scrub(0);
+  await until(() => n3.disk.lateMs > 0);
+  await moveTo(n3, ["n1", "n2"]);
+  await world.within(10_000, scrubbed);
+  expect(rowsOf(n1, 0, items)).toEqual(before);
+});
