@@ -31,6 +31,7 @@ export const DEFAULT_CONFIG: DatabaseConfig = {
 export type Tables = Pick<
   TableCatalog,
   | "generation"
+  | "mayBePartial"
   | "sealsNewTables"
   | "byName"
   | "usable"

@@ -106,6 +106,11 @@ export class TableCatalog implements TableLookup {
     return this.#generation;
   }
 
+  /** True until a node that is new, lost its store or restarted during a transfer has a copy: any table may be missing. */
+  get mayBePartial(): boolean {
+    return this.#group.version === 0;
+  }
+
   get sealsNewTables(): boolean {
     return this.#sealing?.newKey !== undefined;
   }
@@ -188,8 +193,8 @@ export class TableCatalog implements TableLookup {
     await this.#group.refresh();
   }
 
-  /** Adds a table under a new id. */
-  async create(table: NewTable): Promise<CatalogEntry> {
+  /** Adds a table under a new id. It may have been deleted again by the time this resolves. */
+  async create(table: NewTable): Promise<void> {
     const { name } = table;
     const { secrets, newKey } = this.#sealing ?? {};
     const keys = newKey && { keyring: TableKeyring.create({ table, secrets }, newKey) };
@@ -202,29 +207,28 @@ export class TableCatalog implements TableLookup {
         { key: TABLE_PREFIX + name, expectedVersion: 0, value, numberedBy: TABLE_ID_KEY },
       ]);
     });
-    return this.described(name);
   }
 
   /**
    * Changes a table. `change` sees the current entry and answers the new definition (its revision is raised here), or
    * the same object for "nothing to do"; it may throw to refuse. Throws ResourceInUseException while the table is being
-   * created or deleted.
+   * created or deleted. Resolves to what it wrote: by then the name may belong to another table, or to none.
    */
   async change(name: string, change: (entry: CatalogEntry) => TableDefinition): Promise<CatalogEntry> {
-    await this.#attempt(name, async () => {
+    const written = await this.#attempt(name, async () => {
       const entry = this.described(name);
       this.#refuseWhileChanging(entry);
       const table = change(entry);
-      if (table === entry.table) return entry.version;
+      if (table === entry.table) return entry;
       const changed = entry.table.attachments === undefined ? this.#withoutRepair(table) : table;
-      const value = encodeTableDefinition({ ...changed, revision: entry.table.revision + 1 });
-      return await this.#group.compareAndSet([
-        { key: TABLE_PREFIX + name, expectedVersion: entry.version, value },
+      const next = { ...changed, revision: entry.table.revision + 1 };
+      const version = await this.#group.compareAndSet([
+        { key: TABLE_PREFIX + name, expectedVersion: entry.version, value: encodeTableDefinition(next) },
       ]);
+      return version === undefined ? undefined : { table: next, version };
     });
-    const changed = this.described(name);
-    this.onOwnChange?.(changed.table);
-    return changed;
+    this.onOwnChange?.(written.table);
+    return written;
   }
 
   /**
@@ -277,9 +281,10 @@ export class TableCatalog implements TableLookup {
   }
 
   /** Calls `once` until it is not refused, which happens when others change the same table at the same time. */
-  async #attempt(name: string, once: () => Promise<number | undefined>): Promise<void> {
+  async #attempt<T>(name: string, once: () => Promise<T | undefined>): Promise<T> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      if ((await once()) !== undefined) return;
+      const result = await once();
+      if (result !== undefined) return result;
       await this.#group.refresh();
     }
     throw new CoveyError("ThrottlingException", `too many changes of one table at once: ${name}`);

@@ -91,7 +91,7 @@ export function indexKeys(index: TableIndex): readonly KeyAttribute[] {
 }
 
 /** The attributes that some key of the table uses: those of indexes that are gone stay in the record. */
-export function usedAttributes(table: TableDefinition): readonly KeyAttribute[] {
+export function usedAttributes(table: NewTable): readonly KeyAttribute[] {
   const indexes: readonly TableIndex[] = [...table.localIndexes, ...(table.attachments?.globalIndexes ?? [])];
   const used = new Set([...keyNames(table.key), ...indexes.flatMap(indexKeys).map(({ name }) => name)]);
   return table.attributes.filter(({ name }) => used.has(name));

@@ -5,12 +5,7 @@ import type { DatabaseConfig } from "../operations/operation.js";
 import { attachmentsOf, latestStream, type GlobalIndex, type TableStream } from "./attachments.js";
 import type { TableStatus } from "./table-catalog.js";
 import type { OnDemandThroughput, Throughput } from "./index-settings.js";
-import {
-  usedAttributes,
-  type LocalIndex,
-  type TableDefinition,
-  type TableIndex,
-} from "./table-definition.js";
+import { usedAttributes, type LocalIndex, type NewTable, type TableIndex } from "./table-definition.js";
 
 /** The warm throughput of a table on demand that has never had more. */
 const ON_DEMAND_READ_UNITS = 12_000;
@@ -32,7 +27,7 @@ export function streamArn(config: DatabaseConfig, tableName: string, stream: Tab
 /** `figures`: by the number of an index, the table's under 0; what has none yet is shown as empty. */
 export function describeTable(
   config: DatabaseConfig,
-  table: TableDefinition,
+  table: NewTable,
   status: TableStatus,
   figures: ReadonlyMap<number, Figures> = new Map(),
 ): object {
@@ -74,8 +69,8 @@ export function describeTable(
 
 /** While a change of its throughput is on its way to all members, a table or index has what it had. */
 function shownThroughput(
-  table: TableDefinition,
-  { replacedThroughput: replaced, throughput }: Pick<TableDefinition, "replacedThroughput" | "throughput">,
+  table: NewTable,
+  { replacedThroughput: replaced, throughput }: Pick<NewTable, "replacedThroughput" | "throughput">,
   status: TableStatus,
 ): Throughput {
   return status === "UPDATING" && replaced?.atRevision === table.revision ? replaced : throughput;
@@ -92,7 +87,7 @@ function describeOnDemandThroughput(throughput: OnDemandThroughput | undefined):
 }
 
 /** What a table can take at once: at least what is provisioned, and on demand what every new table can. */
-function describeWarmThroughput({ billingMode }: TableDefinition, throughput: Throughput): object {
+function describeWarmThroughput({ billingMode }: NewTable, throughput: Throughput): object {
   const isOnDemand = billingMode === "PAY_PER_REQUEST";
   return {
     ReadUnitsPerSecond: isOnDemand ? ON_DEMAND_READ_UNITS : throughput.readUnits,
@@ -116,7 +111,7 @@ function describeThroughput(throughput: Throughput): object {
 }
 
 /** Only tables that are, or once were, on demand say how they are billed. */
-function describeBilling(table: TableDefinition): object {
+function describeBilling(table: NewTable): object {
   if (table.onDemandSinceMs === undefined) return {};
   return {
     BillingModeSummary: {
@@ -127,7 +122,7 @@ function describeBilling(table: TableDefinition): object {
 }
 
 /** A disabled stream is still the latest. */
-function describeStream(config: DatabaseConfig, table: TableDefinition): object {
+function describeStream(config: DatabaseConfig, table: NewTable): object {
   const stream = latestStream(table);
   if (stream === undefined) return {};
   return {
@@ -141,7 +136,7 @@ function describeStream(config: DatabaseConfig, table: TableDefinition): object 
 
 /** What the description of an index needs to know of its table. */
 interface IndexSurroundings {
-  readonly table: TableDefinition;
+  readonly table: NewTable;
   readonly status: TableStatus;
   /** Of the table. */
   readonly arn: string;
@@ -198,7 +193,7 @@ function describeFigures(
 }
 
 /** Of the table itself. */
-export function tableKeySchema({ key }: TableDefinition): readonly object[] {
+export function tableKeySchema({ key }: NewTable): readonly object[] {
   return keySchema([key.partition], key.sort === undefined ? [] : [key.sort]);
 }
 

@@ -35,6 +35,10 @@ export class AuthorizedTables implements Tables {
     return this.#tables.sealsNewTables;
   }
 
+  get mayBePartial(): boolean {
+    return this.#tables.mayBePartial;
+  }
+
   get generation(): number {
     return this.#tables.generation;
   }
@@ -63,7 +67,7 @@ export class AuthorizedTables implements Tables {
     return this.#tables.refresh();
   }
 
-  create(table: NewTable): Promise<CatalogEntry> {
+  create(table: NewTable): Promise<void> {
     return this.#checked().create(table);
   }
 

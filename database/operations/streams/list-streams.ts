@@ -41,6 +41,7 @@ export const listStreams: Operation<ListStreamsRequest> = {
         `One or more parameter values were invalid: ExclusiveStartStreamArn provided is invalid: ${startArn}`,
       );
     }
+    if (services.tables.mayBePartial) await services.tables.refresh();
     const names = tableName === undefined ? services.tables.names() : [tableName];
     const page: object[] = [];
     let lastArn: string | undefined;

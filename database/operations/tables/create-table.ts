@@ -74,8 +74,8 @@ export const createTable: Operation<CreateTableRequest> = {
       );
     }
     const table = definitionOf(request, { name, mode, keys, attachments, tags, services });
-    const created = await services.tables.create(table);
-    return jsonAnswer({ TableDescription: describeTable(services.config, created.table, "CREATING") });
+    await services.tables.create(table);
+    return jsonAnswer({ TableDescription: describeTable(services.config, table, "CREATING") });
   },
 };
 

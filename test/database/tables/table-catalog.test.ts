@@ -54,8 +54,8 @@ describe("the table catalog", () => {
     expect(await attach("plain")).toBe(7);
     const indexed = tables.usable("plain");
     const attachments = { ...attachmentsOf(indexed), repaired: 0 };
-    const { table } = await tables.create({ ...indexed, name: "new", attachments });
-    expect(attachmentsOf(table).repaired).toBe(7);
+    await tables.create({ ...indexed, name: "new", attachments });
+    expect(attachmentsOf(tables.usable("new")).repaired).toBe(7);
   });
 
   it("adds one table when several of a name are created at once", async () => {

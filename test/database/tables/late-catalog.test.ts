@@ -1,0 +1,210 @@
+/**
+ * Goal: a node whose copy of the system group is partial or late does not take it for the truth. Method: real replication
+ * and databases in the simulator; n1 restarts during a transfer, or reads its copy seconds after it has applied a change.
+ */
+import { beforeEach, describe, expect, test } from "vitest";
+import { IdentityCatalog } from "../../../access/identities/identity-catalog.js";
+import { userPrincipal } from "../../../access/identities/principals.js";
+import type { CoveyError } from "../../../core/errors.js";
+import { createDatabase } from "../../../database/create-database.js";
+import type { Database } from "../../../database/database.js";
+import { createMachine } from "../../../database/machine.js";
+import { TableCatalog } from "../../../database/tables/table-catalog.js";
+import { SystemGroupFollower } from "../../../replication/system-group/follower.js";
+import { rowsOf } from "../../replication/scrub/flip-bit.js";
+import { SimulatedCluster, type NodeLayer } from "../../simulator/cluster.js";
+import type { SimulatedNode } from "../../simulator/node.js";
+import { World } from "../../simulator/world/world.js";
+
+const SYSTEM = 1;
+const TableName = "things";
+const Key = { pk: { S: "a" } };
+const TABLE = {
+  TableName,
+  AttributeDefinitions: [{ AttributeName: "pk", AttributeType: "S" }],
+  KeySchema: [{ AttributeName: "pk", KeyType: "HASH" }],
+  BillingMode: "PAY_PER_REQUEST",
+  StreamSpecification: { StreamEnabled: true, StreamViewType: "KEYS_ONLY" },
+};
+
+let world: World;
+let n1: SimulatedNode, n2: SimulatedNode;
+let parts: Map<SimulatedNode, { database: Database; tables: TableCatalog; identities: IdentityCatalog }>;
+let isTransferHeld: boolean;
+
+beforeEach(async () => {
+  world = new World(1);
+  parts = new Map();
+  isTransferHeld = false;
+  const cluster = new SimulatedCluster(world, {
+    nodeCount: 3,
+    partitionCount: 1,
+    replicationFactor: 3,
+    // A transfer brings one row at a time.
+    settings: { scrubIntervalMs: 0, chunkBytesMax: 5 },
+    layer: layerOf,
+  });
+  [n1, n2] = [cluster.nodeOf("n1"), cluster.nodeOf("n2")];
+  await cluster.start();
+  await pass(1_000);
+});
+
+function layerOf(node: SimulatedNode): NodeLayer {
+  const { clock, nodeId, identity, life } = node;
+  let group: SystemGroupFollower;
+  let tables: TableCatalog;
+  return {
+    machine: createMachine({
+      tables: { byId: (id) => tables.byId(id), hasIssued: (id) => tables.hasIssued(id) },
+    }),
+    onSystemApplied: (index, keys) => group.applied(index, keys),
+    start: async (replication) => {
+      const { catchUp } = replication.replicaOf(SYSTEM)!;
+      const receive = catchUp.receive.bind(catchUp);
+      catchUp.receive = (...what) => (isTransferHeld ? undefined : receive(...what));
+      group = new SystemGroupFollower({
+        replication,
+        clock,
+        peers: () => [],
+        fail: (error) => world.fail(error),
+      });
+      await group.start();
+      tables = new TableCatalog(group);
+      const random = world.stream(`database of ${nodeId}, life ${life}`);
+      const database = createDatabase({
+        partitions: replication,
+        local: replication,
+        tables,
+        clock,
+        // Sweepers look every 15 s exactly.
+        random: { next: () => 0 },
+        newUuid: () => String(random.next()),
+        coordinator: { nodeId, startId: identity.startId, bootCount: life },
+      });
+      database.start();
+      parts.set(node, { database, tables, identities: new IdentityCatalog(group) });
+    },
+  };
+}
+
+const pass = (ms: number) => world.run(world.nowMs + ms);
+
+async function until(isTrue: () => boolean): Promise<void> {
+  await world.run(world.nowMs + 60_000, isTrue);
+  expect(isTrue()).toBe(true);
+}
+
+/** Resolves to the answer, or to the code of the error. */
+function send(node: SimulatedNode, operation: string, input: object): Promise<unknown> {
+  return parts
+    .get(node)!
+    .database.execute(operation, input, {})
+    .then(
+      (answer) => JSON.parse(Buffer.from(answer).toString()) as unknown,
+      (error: CoveyError) => error.code,
+    );
+}
+
+const run = (...what: Parameters<typeof send>) => world.within(30_000, send(...what));
+const getItem = (node: SimulatedNode) => run(node, "GetItem", { TableName, Key, ConsistentRead: true });
+const untilForgotten = () => until(() => parts.get(n2)!.tables.byName(TableName) === undefined);
+
+/** Stalls n1's reads of records of the system group. Returns what ends the stall. */
+function stallCatalog(): () => void {
+  let end!: () => void;
+  const stall = new Promise<void>((resolve) => (end = resolve));
+  const { view } = n1.driver.replicaOf(SYSTEM)!;
+  const get = view.get.bind(view);
+  view.get = (key) => (key.length === 1 ? get(key) : stall.then(() => get(key)));
+  return end;
+}
+
+test("a slow DeleteTable spares a new table of the same name", async () => {
+  await run(n2, "CreateTable", TABLE);
+  // With n1's clock behind, the others take its sweep over at their next look, which is due in a few seconds.
+  const wallMs = n1.clock.wallMs.bind(n1.clock);
+  n1.clock.wallMs = () => wallMs() - 60_000;
+  await until(() => n2.clock.monotonicMs() > 10_000);
+  const resume = stallCatalog();
+  const deleted = send(n1, "DeleteTable", { TableName });
+  await untilForgotten();
+  await run(n2, "CreateTable", TABLE);
+  await pass(1_000);
+  resume();
+  await run(n2, "PutItem", { TableName, Item: Key });
+  expect(await world.within(10_000, deleted)).toMatchObject({ TableDescription: { TableName } });
+  await pass(1_000);
+  expect(await getItem(n2)).toEqual({ Item: Key });
+});
+
+test("a slow CreateTable does not bring its table back after it was deleted", async () => {
+  const resume = stallCatalog();
+  const created = send(n1, "CreateTable", TABLE);
+  await pass(1_000);
+  expect(await run(n2, "DeleteTable", { TableName })).toMatchObject({ TableDescription: { TableName } });
+  await untilForgotten();
+  await pass(1_000);
+  resume();
+  expect(await world.within(10_000, created)).toMatchObject({ TableDescription: { TableName } });
+  await pass(1_000);
+  expect(await getItem(n2)).toBe("ResourceNotFoundException");
+});
+
+describe.each([
+  ["lost its store", undefined],
+  ["restarted with a user but not its group", "identity/a"],
+  ["restarted with the count of tables but not the table", "table-id"],
+])("a node that %s", (_what, lastRecord) => {
+  beforeEach(async () => {
+    await run(n2, "CreateTable", TABLE);
+    await run(n2, "PutItem", { TableName, Item: Key });
+    const holder = { name: "x", path: "/", createdAtMs: 0, tags: [], inlinePolicies: [], policyIds: [] };
+    for (const put of [
+      { ...holder, kind: "Group", id: "b" },
+      { ...holder, kind: "User", id: "a", groupIds: ["b"], keys: [] },
+    ] as const)
+      await world.within(
+        8_000,
+        parts.get(n2)!.identities.change(() => ({ put })),
+      );
+    await pass(1_000);
+    if (lastRecord === undefined) {
+      n1.crash({ powerCut: false });
+      n1.disk.clear();
+      n1.distrusted = true;
+    } else {
+      const replica = n1.driver.replicaOf(SYSTEM)!;
+      replica.quarantine(new Error("for a test"));
+      const records = () => rowsOf(n1, replica.family, { gte: Uint8Array.of(1), lt: Uint8Array.of(2) });
+      await until(() => Buffer.from(records().at(-1)?.key ?? []).includes(lastRecord));
+      n1.crash({ powerCut: false });
+    }
+    isTransferHeld = true;
+    await world.within(10_000, n1.start());
+    await pass(1_000);
+    expect(parts.get(n1)!.tables.names()).toEqual([]);
+  });
+
+  test("takes no table for deleted, and knows no user without all its policies", async () => {
+    const { tables, identities } = parts.get(n1)!;
+    // Feeds, fills and transactions drop the rows of a missing table only if its id was issued.
+    expect(tables.hasIssued(parts.get(n2)!.tables.usable(TableName).id)).toBe(false);
+    const user = identities.account.byId("User", "a");
+    expect(user !== undefined).toBe(lastRecord !== undefined);
+    expect((user && userPrincipal(identities.account, user)) !== undefined).toBe(lastRecord === "table-id");
+    expect(await getItem(n1)).toBe("ServiceUnavailable");
+    expect(await run(n1, "CreateTable", TABLE)).toBe("ServiceUnavailable");
+    await pass(60_000);
+    isTransferHeld = false;
+    expect(await getItem(n1)).toEqual({ Item: Key });
+  });
+
+  test("lists tables and streams only when it has them all", async () => {
+    const lists = Promise.all([send(n1, "ListTables", {}), send(n1, "ListStreams", {})]);
+    isTransferHeld = false;
+    expect(await world.within(30_000, lists)).toMatchObject([
+      { TableNames: [TableName] },
+      { Streams: [{ TableName }] },
+    ]);
+  });
+});
