@@ -7,11 +7,13 @@ import { REQUEST_MUTANTS } from "./request-mutants.js";
 import { STORE_MUTANTS } from "./store-mutants.js";
 import { TOPOLOGY_MUTANTS } from "./topology-mutants.js";
 import { TRANSACTION_MUTANTS } from "./transaction-mutants.js";
+import { TRANSFER_MUTANTS } from "./transfer-mutants.js";
 
 export const ALL_MUTANTS: readonly Mutant[] = [
   ...LOG_MUTANTS,
   ...REQUEST_MUTANTS,
   ...STORE_MUTANTS,
+  ...TRANSFER_MUTANTS,
   ...CACHE_MUTANTS,
   ...TOPOLOGY_MUTANTS,
   ...ATTACHMENT_MUTANTS,

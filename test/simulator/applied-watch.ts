@@ -56,7 +56,8 @@ export class AppliedWatch<Node extends Applier> {
   }
 }
 
-function appliedOn(disk: SimulatedDisk, family: Family): LogIndex | undefined {
+/** Undefined: nothing was applied yet, or a transfer has cleared the family. */
+export function appliedOn(disk: SimulatedDisk, family: Family): LogIndex | undefined {
   const range = { gte: APPLIED_KEY, lt: Uint8Array.of(...APPLIED_KEY, 0), limit: 1 };
   const [row] = disk.rowsNow(family, range);
   return row === undefined ? undefined : decodeApplied(row.value).index;

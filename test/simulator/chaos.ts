@@ -79,7 +79,8 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
   };
 }
 
-function countsOf(
+/** What a run did, for its report. */
+export function countsOf(
   { network, nodesUp, integrity }: SimulatedCluster,
   history: History,
   { entries, undecided, transfers }: Findings & { readonly transfers: number },

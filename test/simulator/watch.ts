@@ -13,7 +13,7 @@ import type { SimulatedNode } from "./node.js";
 import { replay, stateWrittenOn } from "./replayed-state.js";
 import type { World } from "./world/world.js";
 
-const UNFINISHED_TRANSFER = { gte: INSTALLING_KEY, lt: Uint8Array.of(...INSTALLING_KEY, 0), limit: 1 };
+export const UNFINISHED_TRANSFER = { gte: INSTALLING_KEY, lt: Uint8Array.of(...INSTALLING_KEY, 0), limit: 1 };
 
 export class Watch implements ClusterObserver {
   readonly #world: World;
@@ -58,7 +58,7 @@ export class Watch implements ClusterObserver {
 
   /** A replica that has a vote begins with exactly what the log leaves behind up to its applied index. */
   ready(node: SimulatedNode): void {
-    this.#guard(() => {
+    this.guard(() => {
       for (const { partition, consensus, appliedIndex } of node.driver.replicas()) {
         if (!consensus.canVote || partition >= this.#partitionCount) continue;
         const log = this.#agreement.entries(partition).slice(0, appliedIndex);
@@ -75,19 +75,19 @@ export class Watch implements ClusterObserver {
   }
 
   written(node: SimulatedNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
-    this.#guard(() => this.#applied.written(node, disk, mutations));
+    this.guard(() => this.#applied.written(node, disk, mutations));
     for (const { family, key, value } of mutations) {
       if (key === INSTALLING_KEY && value !== undefined) this.#onTransferBegun?.(node);
       // The family of the node itself comes after those of the partitions.
       if (family !== this.#partitionCount || value === undefined || key[0] !== HINTS_START[0]) continue;
       const { partition, index } = hintOf(key);
-      this.#guard(() => this.#agreement.kept(node, partition, index, value));
+      this.guard(() => this.#agreement.kept(node, partition, index, value));
     }
   }
 
   turned(node: SimulatedNode): void {
     if (!node.isUp) return;
-    this.#guard(() => {
+    this.guard(() => {
       for (const { partition, consensus } of node.driver.replicas())
         this.#agreement.committed(node, partition, consensus.commitIndex);
     });
@@ -100,7 +100,7 @@ export class Watch implements ClusterObserver {
   /** Only what was harmed may be found wrong: a scrub must give no false alarm (I6). */
   corrupted({ nodeId }: SimulatedNode, found: Corruption): void {
     const accused = found.kind === "quarantined" ? [nodeId] : found.wrong;
-    this.#guard(() => {
+    this.guard(() => {
       // With replicas away there may be no majority to say who is wrong.
       if (this.#corruptible.size === 0)
         throw new InvariantViolation("I6", `${nodeId} reports ${JSON.stringify(found)}; every disk is sound`);
@@ -112,7 +112,7 @@ export class Watch implements ClusterObserver {
   }
 
   /** A driver must not see the checkers' errors. */
-  #guard(check: () => void): void {
+  protected guard(check: () => void): void {
     try {
       check();
     } catch (error) {

@@ -31,7 +31,7 @@ const BURST = 16;
  * A replica that lacks what its node has acknowledged waits for it, and then passes an eventual read on to another one, which
  * may be behind the one that answered the read before (R37). It waits for longer than this, whatever its clock does.
  */
-const PASSED_ON_MS = 10;
+export const PASSED_ON_MS = 10;
 /** How late a client may repeat an operation that has succeeded. */
 const LATE_MS = 6_000;
 /** How often a client asks again for an outcome that it does not know. */

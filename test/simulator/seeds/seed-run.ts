@@ -7,15 +7,17 @@ import { runFoundingChaos } from "../topology/founding-chaos.js";
 import { runMoveFault } from "../topology/move-faults.js";
 import { runTopologyChaos } from "../topology/topology-chaos.js";
 import { runTransactionsChaos } from "../transactions/transactions-chaos.js";
+import { runTransfersChaos } from "../transfers/transfers-chaos.js";
 import type { SeedReport } from "./tally.js";
 
-/** `log`: chaos.ts. `attachments`: attachments-chaos.ts. `transactions`: transactions-chaos.ts. `topology`: topology-chaos.ts. `move`: move-faults.ts. `founding`: founding-chaos.ts. `cache`: cache-chaos.ts. */
-export type Simulation = "log" | "attachments" | "transactions" | "topology" | "move" | "founding" | "cache";
+/** `log`: chaos.ts. `transfers`: transfers-chaos.ts. `attachments`: attachments-chaos.ts. `transactions`: transactions-chaos.ts. `topology`: topology-chaos.ts. `move`: move-faults.ts. `founding`: founding-chaos.ts. `cache`: cache-chaos.ts. */
+export type Simulation =
+  "log" | "transfers" | "attachments" | "transactions" | "topology" | "move" | "founding" | "cache";
 
 export interface SeedTask {
   readonly simulation: Simulation;
   readonly seed: number;
-  /** Numbers of faults that are left out; only of `log`, `attachments` and `transactions`. */
+  /** Numbers of faults that are left out; only of `log`, `transfers`, `attachments` and `transactions`. */
   readonly without: readonly number[];
 }
 
@@ -52,6 +54,8 @@ function reportOf({ simulation, seed, without }: SeedTask, log?: Log): Promise<S
   switch (simulation) {
     case "log":
       return runChaos(options);
+    case "transfers":
+      return runTransfersChaos(options);
     case "attachments":
       return runAttachmentsChaos(options);
     case "transactions":

@@ -35,6 +35,8 @@ export class SimulatedDisk {
   /** Reads take this much longer: before what they find is determined, and after. */
   readMs = 0;
   lateMs = 0;
+  /** Writes, synced or not, take this much longer to resolve. */
+  writeMs = 0;
   /** Every write fails. */
   full = false;
   /** The next sync fails, once. */
@@ -146,7 +148,7 @@ export class SimulatedDisk {
       ? nextBetween(this.#random, low, high) * this.slowness
       : nextBetween(this.#random, 0.01, 0.2);
     // The real store resolves other writes in a microtask, unless RocksDB is behind (ADR 0011).
-    if (durable || this.#options.lateness) await this.#sleep(delayMs);
+    if (durable || this.#options.lateness || this.writeMs > 0) await this.#sleep(delayMs + this.writeMs);
     if (full) throw new Error("no space left on device");
     if (fails) throw new Error("fdatasync: input/output error");
   }

@@ -33,7 +33,7 @@ export interface Listener extends TransportListener {
   afterMessage(): void;
 }
 
-interface Copy {
+export interface Mail {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: PeerMessage;
@@ -59,8 +59,10 @@ export class Network {
   waitingBytes = 0;
   /** Sees every message that arrives. For tests. */
   tap: ((from: NodeId, to: NodeId, message: PeerMessage) => void) | undefined;
+  /** Sees every message that leaves. If it returns true, it has taken the message, and may `deliverLater`. */
+  intercept: ((mail: Mail) => boolean) | undefined;
   /** The latest messages between replicas, oldest first. */
-  readonly #remembered: Copy[] = [];
+  readonly #remembered: Mail[] = [];
 
   constructor(world: World) {
     this.#world = world;
@@ -74,7 +76,7 @@ export class Network {
     return {
       send: (to, message) => this.#send(nodeId, clock, to, message),
       sendBulk: (to, message) => this.#send(nodeId, clock, to, message),
-      isLinked: (to) => this.#endpoints.get(nodeId)?.linked.has(to) ?? false,
+      isLinked: (to) => this.isLinked(nodeId, to),
       waitingBytes: () => this.waitingBytes,
     };
   }
@@ -98,6 +100,11 @@ export class Network {
       this.#cuts.delete(key);
       this.#connectSoon(from, to);
     }
+  }
+
+  /** Whether a node takes its link to a peer to be up. */
+  isLinked(nodeId: NodeId, peer: NodeId): boolean {
+    return this.#endpoints.get(nodeId)?.linked.has(peer) ?? false;
   }
 
   /** Whether nothing gets through in one direction or the other. */
@@ -138,9 +145,14 @@ export class Network {
   /** Some of the latest messages arrive once more, up to `lateMs` from now: maybe in another life of either node. */
   repeatOldMessages(count: number, lateMs: number): void {
     for (let i = 0; i < count && this.#remembered.length > 0; i++) {
-      const { from, to, message } = this.#remembered[nextInteger(this.#random, this.#remembered.length)]!;
-      this.#world.after(nextBetween(this.#random, 0, lateMs), () => this.#deliver(from, to, message));
+      const mail = this.#remembered[nextInteger(this.#random, this.#remembered.length)]!;
+      this.deliverLater(mail, nextBetween(this.#random, 0, lateMs));
     }
+  }
+
+  /** Out of order, to whichever life of the receiver is linked then. */
+  deliverLater({ from, to, message }: Mail, delayMs: number): void {
+    this.#world.after(delayMs, () => this.#deliver(from, to, message));
   }
 
   healAll(): void {
@@ -182,6 +194,7 @@ export class Network {
       this.dropped++;
       return;
     }
+    if (this.intercept?.({ from, to, message }) === true) return;
     // A request is never doubled: a stream carries it once, and a coordinator's "failed" must stay true (R10).
     const isReplicas = message.kind !== "forward" && message.kind !== "forwardReply";
     if (isReplicas) this.#remember({ from, to, message });
@@ -218,7 +231,7 @@ export class Network {
     strike(to);
   }
 
-  #remember(copy: Copy): void {
+  #remember(copy: Mail): void {
     this.#remembered.push(copy);
     if (this.#remembered.length > REMEMBERED) this.#remembered.shift();
   }

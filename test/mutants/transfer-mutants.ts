@@ -1,0 +1,71 @@
+/** Broken variants of transfers, and of how a node tells its starts apart. Nearly all were once the product. */
+import type { Mutant, Patch } from "./mutant.js";
+
+const CATCH_UP = "replication/catch-up/catch-up.ts";
+
+/**
+ * The check of each chunk's applied index also keeps two overlapping transfers apart, and so hides the mutants that let them
+ * overlap. This confines it to the chunks of one transfer, which is harmless by itself.
+ */
+const INDEX_PER_TRANSFER: Patch = {
+  file: CATCH_UP,
+  from: "this.#installing !== undefined && chunk.appliedIndex !== this.#installing.applied.index",
+  to: "chunk.appliedIndex !== (asked.index ??= chunk.appliedIndex)",
+};
+
+function mutant(rule: string, name: string, ...patches: Patch[]): Mutant {
+  return { name, rule, patches, foundBy: "transfers" };
+}
+
+export const TRANSFER_MUTANTS: readonly Mutant[] = [
+  mutant("R18", "a transfer times out while its own disk stalls", INDEX_PER_TRANSFER, {
+    file: CATCH_UP,
+    from: "asked.atMs = Infinity;",
+    to: "",
+  }),
+  mutant("R18", "a late answer with entries ends a transfer", INDEX_PER_TRANSFER, {
+    file: CATCH_UP,
+    from: " || this.#asked.transferId !== undefined",
+    to: "",
+  }),
+  mutant("R18", "a transfer goes on from a second snapshot", {
+    file: CATCH_UP,
+    from: "chunk.appliedIndex !== this.#installing.applied.index",
+    to: "false",
+  }),
+  mutant(
+    "R18",
+    "a chunk of the last transfer answers a request for entries",
+    { file: CATCH_UP, from: "chunk.transferId !== asked.transferId", to: "chunk.transferId !== this.lastId" },
+    {
+      file: CATCH_UP,
+      from: "this.#context.newTransferId()",
+      to: "(this.lastId = this.#context.newTransferId())",
+    },
+  ),
+  mutant("R18", "a reopened replica repeats its transfer ids", {
+    file: CATCH_UP,
+    from: "this.#context.newTransferId()",
+    to: "(this.lastId = (this.lastId ?? this.#context.boot * 2 ** 21) + 1)",
+  }),
+  mutant("R38", "every start repeats the transfer ids", {
+    file: "replication/replication-driver.ts",
+    from: "firstIdOf(boot)",
+    to: "0",
+  }),
+  mutant("R38", "every start repeats the numbers of commit questions", {
+    file: "replication/partition/current-reads.ts",
+    from: "firstIdOf(options.boot)",
+    to: "0",
+  }),
+  mutant("R38", "every start repeats the ids of forwarded requests", {
+    file: "replication/requests/forwarding.ts",
+    from: "firstIdOf(options.boot)",
+    to: "0",
+  }),
+  mutant("R38", "every start that has lost its memory asks the same question", {
+    file: "replication/partition/lost-memory.ts",
+    from: "boot: context.boot",
+    to: "boot: 0",
+  }),
+];

@@ -1,0 +1,63 @@
+/** A client that writes at the proposer and at once reads at a follower that holds the entry: it must see its write (R37). */
+import { sameBallot } from "../../../core/ballot.js";
+import { InvariantViolation } from "../../checkers/violation.js";
+import { request } from "../request.js";
+import { PASSED_ON_MS } from "../workload.js";
+import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../world/register-machine.js";
+import { PARTITION, replicaOn, type Stage } from "./stage.js";
+
+/** After the workload's keys, so that a late chunk has a row that always changes. */
+const KEY = "tally";
+const INCREMENT = encodeCommand({ kind: "add", key: KEY, value: 1 });
+
+export class FollowerReads {
+  /** Reads that R37 applied to. */
+  checked = 0;
+  readonly #stage: Stage;
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+  }
+
+  start(): void {
+    this.#stage.repeat([20, 200], () => this.#writeAndRead());
+  }
+
+  async #writeAndRead(): Promise<void> {
+    const { world, nodes, options } = this.#stage.cluster;
+    const voters = nodes.slice(0, options.replicationFactor);
+    const proposer = voters.find((node) => replicaOn(node)?.isProposing);
+    if (proposer === undefined) return;
+    const { consensus } = replicaOn(proposer)!;
+    const written = await request(world, proposer, (partitions) =>
+      partitions.write(PARTITION, INCREMENT, {}),
+    );
+    if (written.kind !== "ok" || !consensus.isOpen) return;
+    const least = (decodeResult(written.result).before ?? 0) + 1;
+    const { promised, commitIndex } = consensus;
+    for (const node of voters.filter((voter) => voter !== proposer)) {
+      const follows = (): boolean => {
+        const own = replicaOn(node)?.consensus;
+        return (
+          own?.canVote === true &&
+          own.lastIndex >= commitIndex &&
+          sameBallot(own.promised, promised) &&
+          this.#stage.cluster.network.isLinked(node.nodeId, proposer.nodeId)
+        );
+      };
+      if (!follows()) continue;
+      const calledMs = world.nowMs;
+      const read = await request(world, node, (partitions) =>
+        partitions.read(PARTITION, encodeRead([KEY]), { consistency: "eventual" }),
+      );
+      if (read.kind !== "ok" || !follows() || world.nowMs - calledMs >= PASSED_ON_MS) continue;
+      this.checked++;
+      const shown = decodeRead(read.result)[0] ?? 0;
+      if (shown < least)
+        throw new InvariantViolation(
+          "R37",
+          `${node.nodeId} shows ${shown} without waiting; ${least} was acknowledged`,
+        );
+    }
+  }
+}

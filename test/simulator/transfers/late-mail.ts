@@ -1,0 +1,130 @@
+/**
+ * Holds messages for seconds, doubles them, and repeats old ones at the worst moment: when their receiver has just asked
+ * something that they could pass for the answer to. They outlive restarts of either node. None is altered or made up.
+ */
+import { nextBetween, nextInteger } from "../../../core/random.js";
+import type { PeerMessage } from "../../../replication/messages.js";
+import type { Mail } from "../world/network.js";
+import { PARTITION, TROUBLE_MS_MAX, type Stage } from "./stage.js";
+
+type Kind = PeerMessage["kind"];
+
+/** By question: what might be taken for its answer. */
+const ANSWERS: Partial<Record<Kind, readonly Kind[]>> = {
+  transferRequest: ["transferChunk", "caughtUp"],
+  catchUp: ["caughtUp", "transferChunk"],
+  prepare: ["promised"],
+  fetch: ["fetched"],
+  commitQuestion: ["commitAnswer"],
+  quorumRead: ["quorumReadReply"],
+  forward: ["forwardReply"],
+};
+/** Not `forward`: a stream carries a request once, and in time (R10, R11). */
+const KEPT = new Set<Kind>([
+  ...Object.values(ANSWERS).flat(),
+  "transferRequest",
+  "catchUp",
+  "prepare",
+  "takeOver",
+]);
+const SAME_REQUESTS_MAX = 3;
+
+export class LateMail {
+  readonly #stage: Stage;
+  /** By route, oldest first. */
+  readonly #sent = new Map<string, Mail[]>();
+  /** How often each page was asked for. */
+  readonly #asked = new Map<string, number>();
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+  }
+
+  /** Returns true if it holds the message back, or loses it. */
+  sent(mail: Mail): boolean {
+    const { from, to, message } = mail;
+    if (this.#isSurplus(mail)) return true;
+    for (const kind of ANSWERS[message.kind] ?? []) this.#answer(mail, kind);
+    if (!KEPT.has(message.kind)) return false;
+    const route = routeOf(from, to, message.kind);
+    const earlier = this.#sent.get(route) ?? [];
+    this.#sent.set(route, earlier);
+    this.#repeatRequest(mail, earlier);
+    earlier.push(mail);
+    if (this.#stage.strikes("doubled", 0.02, route)) this.#deliver(mail, 5);
+    if (this.#stage.strikes("doubledLate", 0.02, route)) this.#deliver(mail, TROUBLE_MS_MAX);
+    if (!this.#stage.strikes("held", 0.005, route)) return false;
+    this.#deliver(mail, TROUBLE_MS_MAX);
+    return true;
+  }
+
+  /** Every copy of a page makes its receiver ask for the next one. Unless some requests are lost, copies grow exponentially. */
+  #isSurplus(mail: Mail): boolean {
+    if (mail.message.kind !== "fetch" && mail.message.kind !== "transferRequest") return false;
+    const page = JSON.stringify(mail);
+    const times = (this.#asked.get(page) ?? 0) + 1;
+    this.#asked.set(page, times);
+    return times > SAME_REQUESTS_MAX;
+  }
+
+  /** Old answers race the real one: the latest, any, and one that bears the question's id. */
+  #answer({ from, to, message }: Mail, kind: Kind): void {
+    const stage = this.#stage;
+    const route = routeOf(to, from, kind);
+    // Those of other epochs would not be looked at (R31).
+    const { epoch } = stage.cluster.configurations[PARTITION]!;
+    const old = (this.#sent.get(route) ?? []).filter(
+      ({ message: m }) => !("epoch" in m) || m.epoch === epoch,
+    );
+    if (old.length === 0) return;
+    const goesOn =
+      message.kind === "fetch" || (message.kind === "transferRequest" && message.afterKey !== undefined);
+    const probability = goesOn || message.kind === "forward" ? 0.02 : 0.5;
+    if (stage.strikes("latestAnswer", probability, route))
+      this.#deliver(old.at(-1)!, stage.random.next() < 0.5 ? 0.1 : 500);
+    if (stage.strikes("oldAnswer", probability, route)) this.#deliver(this.#oneOf(old), 1);
+    const id = idOf(message);
+    const alike = id === undefined ? [] : old.filter((mail) => idOf(mail.message) === id);
+    if (alike.length > 0 && (!goesOn || stage.strikes("earlierPage", 0.02, route)))
+      this.#deliver(this.#oneOf(alike), 0.1);
+  }
+
+  #repeatRequest({ from, to, message }: Mail, earlier: readonly Mail[]): void {
+    const { network } = this.#stage.cluster;
+    const route = routeOf(from, to, message.kind);
+    if (message.kind === "transferRequest" && message.afterKey !== undefined) {
+      // The first request of the transfer before makes the source drop its snapshot; this one's opens another.
+      if (!this.#stage.strikes("firstRequestsAgain", 0.03, route)) return;
+      const firsts = earlier.filter(({ message: m }) => m.kind === message.kind && m.afterKey === undefined);
+      for (const mail of firsts.slice(-2)) network.deliverLater(mail, 0);
+    } else if (message.kind === "prepare" && message.ballot.round > 0) {
+      const { round, boot } = message.ballot;
+      for (const mail of earlier) {
+        const old = mail.message;
+        if (old.kind !== "prepare" || old.ballot.round !== round || old.ballot.boot === boot) continue;
+        this.#stage.count(boot < old.ballot.boot ? "sameRoundLowerBoot" : "sameRoundHigherBoot", route);
+        this.#deliver(mail, this.#stage.random.next() < 0.5 ? 1 : 500);
+      }
+    }
+  }
+
+  #deliver(mail: Mail, withinMs: number): void {
+    this.#stage.cluster.network.deliverLater(mail, nextBetween(this.#stage.random, 0, withinMs));
+  }
+
+  #oneOf(mails: readonly Mail[]): Mail {
+    return mails[nextInteger(this.#stage.random, mails.length)]!;
+  }
+}
+
+function routeOf(from: string, to: string, kind: Kind): string {
+  return `${from}>${to} ${kind}`;
+}
+
+/** What a question and its answer have in common. Of a ballot only the round, which starts may share. */
+function idOf(message: PeerMessage): number | undefined {
+  if ("transferId" in message) return message.transferId;
+  if ("question" in message) return message.question;
+  if ("requestId" in message) return message.requestId;
+  return "ballot" in message ? message.ballot.round : undefined;
+}

@@ -1,0 +1,67 @@
+/** A move that is begun and canceled again and again: its learner's replica is closed and reopened in one life of the node. */
+import type { ReplicationDriver } from "../../../replication/replication-driver.js";
+import type { SimulatedNode } from "../node.js";
+import { FALSE_ALARM } from "./copy-watch.js";
+import { PARTITION, replicaOn, type Stage } from "./stage.js";
+
+/** How long a node may take to hear of a configuration. */
+const FOLLOW_MS = 50;
+
+export class Learner {
+  readonly node: SimulatedNode;
+  /** False: the move lasts for the whole run, so that no new epoch fences off old messages (R31). */
+  readonly isRestless: boolean;
+  readonly #stage: Stage;
+  readonly #reconfiguring = new WeakSet<ReplicationDriver>();
+
+  constructor(stage: Stage, node: SimulatedNode) {
+    this.#stage = stage;
+    this.node = node;
+    this.isRestless = stage.random.next() < 0.3;
+  }
+
+  start(): void {
+    this.#followAll();
+    this.#stage.repeat([100, 400], () => {
+      if (!this.#isMember) this.#configure([this.node.nodeId]);
+    });
+    this.#stage.repeat([500, 4_000], () => {
+      const replica = replicaOn(this.node);
+      if (replica?.consensus.canVote !== true) return;
+      if (this.isRestless) this.leave();
+      else replica.quarantine(FALSE_ALARM);
+    });
+  }
+
+  /** Cancels the move. Until the faults are over, it soon begins again. */
+  leave(): void {
+    if (this.#isMember) this.#configure([]);
+  }
+
+  get #isMember(): boolean {
+    return this.#stage.cluster.configurations[PARTITION]!.learners.length > 0;
+  }
+
+  #configure(learners: readonly string[]): void {
+    const { cluster } = this.#stage;
+    const { epoch, voters } = cluster.configurations[PARTITION]!;
+    cluster.configurations = cluster.configurations.with(PARTITION, { epoch: epoch + 1, voters, learners });
+    this.#stage.count(learners.length > 0 ? "moveBegun" : "moveCanceled", `epoch ${epoch + 1}`);
+  }
+
+  #followAll(): void {
+    const { world, nodesUp } = this.#stage.cluster;
+    for (const { driver } of nodesUp) this.#follow(driver).catch((error: unknown) => world.fail(error));
+    world.after(FOLLOW_MS, () => this.#followAll());
+  }
+
+  async #follow(driver: ReplicationDriver): Promise<void> {
+    const { cluster, random } = this.#stage;
+    const isCurrent = driver.configurationOf(PARTITION) === cluster.configurations[PARTITION];
+    if (isCurrent || this.#reconfiguring.has(driver)) return;
+    this.#reconfiguring.add(driver);
+    await driver.reconfigure(cluster.configurations);
+    if (driver.replicaOf(PARTITION) === undefined && random.next() < 0.8) await driver.dropData(PARTITION);
+    this.#reconfiguring.delete(driver);
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * The run of ../chaos.ts, in a cluster that is nearly always in the middle of a transfer (R16, R18, R38). There a transfer
+ * takes milliseconds and faults come at random times, so the two rarely meet. Here the messages of a transfer trigger them.
+ */
+import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
+import { LogAgreement } from "../../checkers/log-agreement.js";
+import { MonotonicReads } from "../../checkers/monotonic-reads.js";
+import { countsOf, type ChaosOptions } from "../chaos.js";
+import { SimulatedCluster } from "../cluster.js";
+import { describeFault, type Fault, type FaultKind } from "../faults/faults.js";
+import { Nemesis } from "../faults/nemesis.js";
+import { checkRun } from "../final-checks.js";
+import { History } from "../history.js";
+import { Recovery } from "../recovery.js";
+import type { SeedReport } from "../seeds/tally.js";
+import { drawShape, type Shape } from "../shape.js";
+import { Workload } from "../workload.js";
+import { World } from "../world/world.js";
+import { CopyWatch } from "./copy-watch.js";
+import { FollowerReads } from "./follower-reads.js";
+import { LateMail } from "./late-mail.js";
+import { Learner } from "./learner.js";
+import { PARTITION, Stage, TROUBLE_MS_MAX } from "./stage.js";
+import { TransferFaults } from "./transfer-faults.js";
+
+type Options = Pick<ChaosOptions, "seed" | "without" | "log">;
+
+const CHAOS_MS = 40_000;
+const CLIENTS = 2;
+/** One more node is the learner. */
+const VOTERS = 3;
+const FAULTS: readonly FaultKind[] = ["crash", "powerCut", "isolate", "cutPair", "badNetwork", "blackout"];
+const LOSSES: readonly FaultKind[] = ["lostStore", "lostStore", "olderStore", "olderDirectory"];
+
+/** Throws InvariantViolation, or the assertion of the product that failed. */
+export async function runTransfersChaos(options: Options): Promise<SeedReport> {
+  const { seed, log = (): void => undefined } = options;
+  const world = new World(seed);
+  const shape = shapeOf(world.stream("shape"));
+  log(JSON.stringify(shape));
+  const agreement = new LogAgreement();
+  const watch = new CopyWatch(world, agreement, (node) => nemesis.nodeStopped(node));
+  const cluster = new SimulatedCluster(world, { ...shape, observer: watch });
+  const history = new History();
+  const workload = new Workload({ cluster, history, monotonic: new MonotonicReads() });
+  const nemesis = new Nemesis(cluster, shape.corruptible, log);
+  const stage = new Stage(cluster, log);
+  const learner = new Learner(stage, cluster.nodes[VOTERS]!);
+  const faults = new TransferFaults({ stage, nemesis, learner, corruptible: shape.corruptible });
+  const lateMail = new LateMail(stage);
+  const followerReads = new FollowerReads(stage);
+
+  await cluster.start();
+  cluster.network.intercept = (mail) => {
+    const { message } = mail;
+    if (stage.isOver || ("partition" in message && message.partition !== PARTITION)) return false;
+    const isHeld = lateMail.sent(mail);
+    return faults.sent(mail) || isHeld;
+  };
+  workload.start(CLIENTS);
+  nemesis.start(faultsOf(options), describeFault);
+  for (const part of [learner, faults, followerReads]) part.start();
+  await world.run(world.nowMs + CHAOS_MS);
+
+  stage.isOver = true;
+  nemesis.heal();
+  learner.leave();
+  workload.stop();
+  log(`${world.nowMs.toFixed(0)} ms: healed`);
+  await world.run(world.nowMs + TROUBLE_MS_MAX);
+  await new Recovery(cluster, workload).complete();
+  const findings = checkRun(cluster, history, agreement);
+  const counts = {
+    ...countsOf(cluster, history, { ...findings, transfers: watch.transfers }),
+    chunks: cluster.network.delivered["transferChunk"] ?? 0,
+    "follower reads": followerReads.checked,
+  };
+  return { seed, traceHash: world.traceHash(), counts, faults: { ...nemesis.bitten, ...stage.bitten } };
+}
+
+/** Voters need transfers either because the log is short or because one has a bad disk. Both would cost the majority. */
+function shapeOf(random: Random): Shape {
+  const { settings, ...shape } = drawShape(random);
+  const hasBadDisk = random.next() < 0.6;
+  return {
+    ...shape,
+    nodeCount: VOTERS + 1,
+    replicationFactor: VOTERS,
+    partitionCount: 1,
+    // Mostly the preferred proposer, which asks for a ballot whenever it is back.
+    corruptible: hasBadDisk ? [random.next() < 0.6 ? 0 : 1] : [],
+    settings: {
+      ...settings,
+      hintBytesMax: hasBadDisk ? 64_000_000 : 2_000,
+      chunkBytesMax: random.next() < 0.5 ? 60 : 400,
+      catchUpBytesPerSecond: random.next() < 0.5 ? 50_000 : 64_000_000,
+      requestTimeoutMs: 1_000,
+      handOverAfterMs: 1_500,
+      // Nothing expires, so every copy must bring every operation.
+      operationWindowMs: 600_000,
+      operationCountMax: 1_000_000,
+    },
+  };
+}
+
+/** The faults that come at fixed times, without those that are left out. */
+export function faultsOf({ seed, without }: Options): Fault[] {
+  const world = new World(seed);
+  const kinds = shapeOf(world.stream("shape")).corruptible.length > 0 ? [...FAULTS, ...LOSSES] : FAULTS;
+  const random = world.stream("faults");
+  const faults: Fault[] = [];
+  for (let atMs = 2_000; atMs < CHAOS_MS - 2_000; atMs += 1_000 + nextInteger(random, 6_000)) {
+    faults.push({
+      number: faults.length + 1,
+      kind: kinds[nextInteger(random, kinds.length)]!,
+      atMs,
+      durationMs: Math.round(nextBetween(random, 50, 2_500)),
+      nodes: [...shuffle(random, [...Array(VOTERS).keys()]), VOTERS],
+      strength: random.next(),
+    });
+  }
+  return faults.filter(({ number }) => without?.has(number) !== true);
+}

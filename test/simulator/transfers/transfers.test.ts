@@ -1,0 +1,21 @@
+/** `npm run sim:transfers` runs more seeds. */
+import { expect, test } from "vitest";
+import { ReportTally } from "../seeds/tally.js";
+import { runTransfersChaos } from "./transfers-chaos.js";
+
+const SEEDS = [1, 2, 3, 4, 5, 6];
+
+test("copies are exact despite stalls, crashes and late messages", { timeout: 120_000 }, async () => {
+  const tally = new ReportTally();
+  for (const seed of SEEDS) tally.add(await runTransfersChaos({ seed }));
+  // A run in which nothing happened would have shown nothing.
+  expect(tally.sum("transfers")).toBeGreaterThan(4 * SEEDS.length);
+  expect(tally.sum("chunks")).toBeGreaterThan(4 * tally.sum("transfers"));
+  expect(tally.sum("follower reads")).toBeGreaterThan(20 * SEEDS.length);
+  for (const kind of ["syncStall", "snapshotStall", "sourceCrash", "receiverCrash", "held", "oldAnswer"])
+    expect(tally.faults(kind), kind).toBeGreaterThan(0);
+});
+
+test("the same seed gives the same run", { timeout: 120_000 }, async () => {
+  expect(await runTransfersChaos({ seed: 1 })).toEqual(await runTransfersChaos({ seed: 1 }));
+});
