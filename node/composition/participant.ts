@@ -114,6 +114,7 @@ export class Participant {
       isLinked: (nodeId) => options.transport.isLinked(nodeId),
       replicas: () => this.replication.replicas(),
       topology: () => this.topology.topology,
+      followedIndex: () => this.#systemGroup.version,
     });
     this.recovery = new Recovery({
       self: options.directory.nodeId,

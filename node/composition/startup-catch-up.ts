@@ -2,9 +2,11 @@
  * Whether a node that has just started has what its cluster wrote while it was away. Until then it is not ready, so that a
  * rolling restart waits: if the next node stopped now, partitions would have no majority that is up to date. Once the node has
  * caught up, this never holds it back again.
+ *
+ * The system group counts on learners too, and must have been read into memory: the check of the secrets relies on it (K2).
  */
 import type { Clock } from "../../core/clock.js";
-import type { NodeId } from "../../core/ids.js";
+import type { LogIndex, NodeId } from "../../core/ids.js";
 import type { PartitionReplica } from "../../replication/partition/partition-replica.js";
 import { votersOf } from "../../ring/configuration.js";
 import { memberOf, type Topology } from "../../ring/topology.js";
@@ -18,8 +20,10 @@ export interface StartupCatchUpOptions {
   readonly isLive: (nodeId: NodeId) => boolean;
   readonly isLinked: (nodeId: NodeId) => boolean;
   /** The replicas that this node holds now. */
-  readonly replicas: () => Iterable<Pick<PartitionReplica, "consensus" | "catchUp">>;
+  readonly replicas: () => Iterable<Pick<PartitionReplica, "partition" | "consensus" | "catchUp">>;
   readonly topology: () => Topology;
+  /** How much of the system group's log this node has read into memory. */
+  readonly followedIndex: () => LogIndex;
 }
 
 export class StartupCatchUp {
@@ -44,15 +48,19 @@ export class StartupCatchUp {
   }
 
   #countBehind(): number {
-    const { self, clock, isLive, isLinked, replicas } = this.#options;
+    const { self, clock, isLive, isLinked, replicas, topology, followedIndex } = this.#options;
     const awaitsLinks = clock.monotonicMs() - this.#startedMs < LINKS_MS;
     const matters = (peer: NodeId): boolean => isLinked(peer) || (awaitsLinks && isLive(peer));
     let behind = 0;
-    for (const { consensus, catchUp } of replicas()) {
+    for (const { partition, consensus, catchUp } of replicas()) {
       const voters = votersOf(consensus.configuration);
-      if (!voters.includes(self)) continue;
+      const isVoter = voters.includes(self);
+      const isSystem = partition === topology().partitionCount;
+      if (!isVoter && !isSystem) continue;
       const peers = voters.filter((peer) => peer !== self && matters(peer));
-      if (!peers.every((peer) => catchUp.hasCaughtUpWith(peer))) behind++;
+      const isUnread = isSystem && followedIndex() < consensus.commitIndex;
+      const isEmptyAndAlone = !isVoter && followedIndex() === 0 && peers.length === 0;
+      if (isUnread || isEmptyAndAlone || !peers.every((peer) => catchUp.hasCaughtUpWith(peer))) behind++;
     }
     return behind;
   }

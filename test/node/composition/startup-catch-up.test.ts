@@ -30,6 +30,7 @@ class World {
       } as never,
     ],
     topology: () => this.topology,
+    followedIndex: () => 0,
   });
 }
 
