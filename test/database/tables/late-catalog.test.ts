@@ -100,7 +100,7 @@ function send(node: SimulatedNode, operation: string, input: object): Promise<un
     .get(node)!
     .database.execute(operation, input, {})
     .then(
-      (answer) => JSON.parse(Buffer.from(answer).toString()) as unknown,
+      (answer) => JSON.parse(Buffer.from(answer).toString() || "{}") as unknown,
       (error: CoveyError) => error.code,
     );
 }
@@ -148,6 +148,22 @@ test("a slow CreateTable does not bring its table back after it was deleted", as
   expect(await world.within(10_000, created)).toMatchObject({ TableDescription: { TableName } });
   await pass(1_000);
   expect(await getItem(n2)).toBe("ResourceNotFoundException");
+});
+
+test("UntagResource removes a tag that its node has not heard of yet", async () => {
+  const ResourceArn = `arn:aws:dynamodb:us-east-1:000000000000:table/${TableName}`;
+  await run(n2, "CreateTable", TABLE);
+  await pass(1_000);
+  const resume = stallCatalog();
+  await run(n2, "TagResource", { ResourceArn, Tags: [{ Key: "access", Value: "all" }] });
+  const tags = () => parts.get(n2)!.tables.usable(TableName).tags;
+  expect(tags()).toHaveLength(1);
+  const untagged = send(n1, "UntagResource", { ResourceArn, TagKeys: ["access"] });
+  await pass(1_000);
+  resume();
+  expect(await world.within(10_000, untagged)).toEqual({});
+  await pass(1_000);
+  expect(tags()).toEqual([]);
 });
 
 describe.each([
