@@ -99,9 +99,10 @@ export class TopologyAdmin {
 
   /**
    * Moves under way go back, what has moved stays, and members that were about to leave stay, if their disks may. Where
-   * there is nothing to cancel the topology stays as it is.
+   * there is nothing to cancel the topology stays as it is. Throws CoveyError as `commit`.
    */
-  cancel(): Promise<ChangeOutcome> {
+  async cancel(): Promise<ChangeOutcome> {
+    await this.#driver.writer.refresh();
     return this.#change(({ members, partitions, fenced }) => {
       const staying = members
         .filter(({ state, storeId }) => state === "leaving" && !fenced.includes(storeId))

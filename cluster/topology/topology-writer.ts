@@ -62,6 +62,14 @@ export class TopologyWriter {
     throw new CoveyError("ServiceUnavailable", "the topology keeps changing; try again");
   }
 
+  /**
+   * Waits until this node has every change that was committed before the call. Without it, a decision to change nothing
+   * may rest on an old topology, as no write checks it. Throws CoveyError.
+   */
+  async refresh(): Promise<void> {
+    await this.#options.systemGroup.refresh();
+  }
+
   async #newest(): Promise<Found> {
     const found = this.#find();
     if (found !== undefined) return found;

@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import type { Recovery } from "../../../cluster/topology/recovery.js";
+import { TopologyAdmin } from "../../../cluster/topology/topology-admin.js";
+import { memberOf } from "../../../ring/topology.js";
+import { TopologyCluster } from "../../simulator/topology/topology-cluster.js";
+import { World } from "../../simulator/world/world.js";
+
+test("a node that has not heard of a decommission yet cancels it", async () => {
+  const world = new World(1);
+  const cluster = new TopologyCluster(world, { founders: 4, partitionCount: 8 });
+  for (const node of cluster.nodes) node.start();
+  await world.run(3_000);
+  const adminOf = (i: number) => new TopologyAdmin(cluster.serving[i]!.parts.topology, {} as Recovery);
+  const { disk, parts } = cluster.serving[2]!;
+  disk.readMs = 500;
+  parts.topology.receive = () => undefined;
+  await world.within(5_000, adminOf(0).commit({ change: "decommission", node: "n4" }, { basedOn: 1 }));
+  expect(memberOf(cluster.newest, "n4")?.state).toBe("leaving");
+  expect(parts.topology.newestEpoch).toBe(1);
+
+  disk.readMs = 0;
+  expect(await world.within(30_000, adminOf(2).cancel())).toMatchObject({ kind: "changed" });
+  await world.run(world.nowMs + 30_000);
+  expect(memberOf(cluster.newest, "n4")?.state).toBe("active");
+});
