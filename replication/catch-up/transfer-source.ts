@@ -7,6 +7,7 @@ import { compareBytes } from "../../core/bytes.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import type { Family, Row, Snapshot } from "../../storage/store.js";
 import { operationOf } from "../consensus/entry.js";
+import { isReplica } from "../consensus/quorum.js";
 import type { Replica } from "../consensus/replica.js";
 import type { TransferChunk, TransferRequest } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
@@ -111,6 +112,7 @@ export class TransferSource {
     if (known?.transferId === request.transferId) return known;
     if (request.afterKey !== undefined || !this.#replica.consensus.canVote) return undefined;
     if (known !== undefined) this.#endServing(to, known);
+    if (this.#serving.size >= SNAPSHOTS_MAX) this.#endServingFormerReplicas();
     if (this.#serving.size >= SNAPSHOTS_MAX) return undefined;
     const snapshot = this.#context.store.snapshot();
     const serving: Serving = {
@@ -124,6 +126,13 @@ export class TransferSource {
     };
     this.#serving.set(to, serving);
     return serving;
+  }
+
+  /** The learner of a canceled move asks no more. Its snapshot must not keep out a voter that the majority waits for. */
+  #endServingFormerReplicas(): void {
+    const { configuration } = this.#replica.consensus;
+    for (const [to, serving] of this.#serving)
+      if (!isReplica(configuration, to)) this.#endServing(to, serving);
   }
 
   #send(

@@ -8,6 +8,7 @@ import { checkRepetition } from "../checkers/exactly-once.js";
 import type { MonotonicReads } from "../checkers/monotonic-reads.js";
 import { OwnWrites } from "../checkers/own-writes.js";
 import { nextBetween, nextInteger, type Random } from "../../core/random.js";
+import { isVoter } from "../../replication/consensus/quorum.js";
 import type { SimulatedCluster } from "./cluster.js";
 import type { History } from "./history.js";
 import type { SimulatedNode } from "./node.js";
@@ -257,9 +258,11 @@ export class Workload implements Clients {
   }
 
   async #readEventual(node: SimulatedNode, partition: number, key: string): Promise<void> {
-    // Without its data a replica passes the question on, to a different one each time, as does one that is none.
+    // Without its data a replica passes the question on, to a different one each time, as does a node that is no voter.
     const answersItself = (): boolean =>
-      node.isUp && node.driver.replicaOf(partition)?.consensus.canVote === true;
+      node.isUp &&
+      isVoter(node.driver.configurationOf(partition), node.nodeId) &&
+      node.driver.replicaOf(partition)?.consensus.canVote === true;
     const before = answersItself();
     const calledMs = this.#world.nowMs;
     const reader = `${node.nodeId}, life ${node.life}`;

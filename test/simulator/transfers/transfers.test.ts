@@ -5,7 +5,7 @@ import { runTransfersChaos } from "./transfers-chaos.js";
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 
-test("copies are exact despite stalls, crashes and late messages", { timeout: 120_000 }, async () => {
+test("copies are exact despite stalls, crashes and late messages", async () => {
   const tally = new ReportTally();
   for (const seed of SEEDS) tally.add(await runTransfersChaos({ seed }));
   // A run in which nothing happened would have shown nothing.
@@ -16,6 +16,13 @@ test("copies are exact despite stalls, crashes and late messages", { timeout: 12
     expect(tally.faults(kind), kind).toBeGreaterThan(0);
 });
 
-test("the same seed gives the same run", { timeout: 120_000 }, async () => {
+test.each([
+  [1363, "the snapshot of a canceled move does not keep a voter from its copy"],
+  [1496, "eventual reads through a learner may go back, as it passes them on"],
+])("seed %i: %s", async (seed) => {
+  await expect(runTransfersChaos({ seed })).resolves.toMatchObject({ seed });
+});
+
+test("the same seed gives the same run", async () => {
   expect(await runTransfersChaos({ seed: 1 })).toEqual(await runTransfersChaos({ seed: 1 }));
 });
