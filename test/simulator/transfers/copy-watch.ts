@@ -39,12 +39,18 @@ export class CopyWatch extends Watch {
   readonly #agreement: LogAgreement;
   /** Of the rows of the first replica that reached each index. */
   readonly #checksums = new Map<LogIndex, number>();
-  /** The most that each node has applied, in any life and on any store. */
+  /** The most that each node has applied, also on a store that it has lost. */
   readonly #reached = new Map<SimulatedNode, LogIndex>();
 
   constructor(world: World, agreement: LogAgreement, onStopped: (node: SimulatedNode) => void) {
     super({ world, agreement, onStopped, partitionCount: 1, corruptible: [] });
     this.#agreement = agreement;
+  }
+
+  /** A sound store may lose what it had not synced: nobody counted on that. */
+  override ready(node: SimulatedNode): void {
+    super.ready(node);
+    if (!node.distrusted) this.#reached.set(node, appliedOn(node.disk, PARTITION) ?? 0);
   }
 
   override written(node: SimulatedNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
