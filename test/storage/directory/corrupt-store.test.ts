@@ -73,7 +73,8 @@ async function fill(value: number): Promise<unknown> {
     () => failed,
   );
   await store.close();
-  return written;
+  // The compaction can also fail the store after the write, while it closes.
+  return Promise.race([failed, written]);
 }
 
 function key(i: number): Uint8Array {
