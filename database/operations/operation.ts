@@ -31,7 +31,6 @@ export const DEFAULT_CONFIG: DatabaseConfig = {
 export type Tables = Pick<
   TableCatalog,
   | "generation"
-  | "mayBePartial"
   | "sealsNewTables"
   | "byName"
   | "usable"

@@ -106,11 +106,6 @@ export class TableCatalog implements TableLookup {
     return this.#generation;
   }
 
-  /** True until a node that is new, lost its store or restarted during a transfer has a copy: any table may be missing. */
-  get mayBePartial(): boolean {
-    return this.#group.version === 0;
-  }
-
   get sealsNewTables(): boolean {
     return this.#sealing?.newKey !== undefined;
   }
@@ -158,8 +153,12 @@ export class TableCatalog implements TableLookup {
     return entry.table.revision === 1 ? "CREATING" : "UPDATING";
   }
 
-  /** Names in order, those being deleted included. */
-  names(): readonly string[] {
+  /**
+   * Names in order, including those of tables that are being deleted. A node that is new, lost its store or restarted during
+   * a transfer first waits for its copy. Any other may miss the latest changes, but needs no majority.
+   */
+  async names(): Promise<readonly string[]> {
+    if (this.#group.version === 0) await this.refresh();
     return [...this.#byName.keys()].sort();
   }
 
@@ -210,7 +209,7 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Changes a table. `change` sees the current entry and answers the new definition (its revision is raised here), or
+   * Changes a table. `change` sees the current entry and returns the new definition (its revision is raised here), or
    * the same object for "nothing to do"; it may throw to refuse. Throws ResourceInUseException while the table is being
    * created or deleted. Resolves to what it wrote: by then the name may belong to another table, or to none.
    */
@@ -280,12 +279,15 @@ export class TableCatalog implements TableLookup {
     );
   }
 
-  /** Calls `once` until it is not refused, which happens when others change the same table at the same time. */
+  /**
+   * Calls `once` until it is not refused, which happens when others change the same table at the same time. Each call sees a
+   * fresh copy: the system group checks only writes, not a decision to refuse or to do nothing.
+   */
   async #attempt<T>(name: string, once: () => Promise<T | undefined>): Promise<T> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      await this.#group.refresh();
       const result = await once();
       if (result !== undefined) return result;
-      await this.#group.refresh();
     }
     throw new CoveyError("ThrottlingException", `too many changes of one table at once: ${name}`);
   }

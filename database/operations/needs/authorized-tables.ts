@@ -35,10 +35,6 @@ export class AuthorizedTables implements Tables {
     return this.#tables.sealsNewTables;
   }
 
-  get mayBePartial(): boolean {
-    return this.#tables.mayBePartial;
-  }
-
   get generation(): number {
     return this.#tables.generation;
   }
@@ -55,7 +51,7 @@ export class AuthorizedTables implements Tables {
     return this.#checked().described(name);
   }
 
-  names(): readonly string[] {
+  names(): Promise<readonly string[]> {
     return this.#checked().names();
   }
 

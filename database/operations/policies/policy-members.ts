@@ -74,8 +74,6 @@ export async function changePolicy(
   json: string | undefined,
   services: Services,
 ): Promise<string | undefined> {
-  // An old copy of the table could make the change look needless, or its expected revision wrong.
-  await services.tables.refresh();
   let revisionId: string | undefined;
   await services.tables.change(policyPlace(operation, arn, services).table.name, ({ table }) => {
     const { key } = policyPlace(operation, arn, services);

@@ -41,8 +41,9 @@ export const listStreams: Operation<ListStreamsRequest> = {
         `One or more parameter values were invalid: ExclusiveStartStreamArn provided is invalid: ${startArn}`,
       );
     }
-    if (services.tables.mayBePartial) await services.tables.refresh();
-    const names = tableName === undefined ? services.tables.names() : [tableName];
+    const names = (await services.tables.names()).filter(
+      (name) => tableName === undefined || name === tableName,
+    );
     const page: object[] = [];
     let lastArn: string | undefined;
     for (const name of names) {

@@ -67,7 +67,7 @@ export const createTable: Operation<CreateTableRequest> = {
     const name = request.TableName;
     // The shape lets any ARN through, and a name with a slash would pass for an index or a stream in policies.
     if (!VALID_NAME.test(name)) throw validationError(`Invalid table name in ARN: ${name}`);
-    if (services.tables.names().length >= TABLES_MAX) {
+    if ((await services.tables.names()).length >= TABLES_MAX) {
       throw new CoveyError(
         "LimitExceededException",
         `Subscriber limit exceeded: There is a limit of ${TABLES_MAX} tables per subscriber`,

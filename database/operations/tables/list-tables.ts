@@ -22,8 +22,7 @@ export const listTables: Operation<ListTablesRequest> = {
   async run(request, _context, services) {
     const start = request.ExclusiveStartTableName;
     const limit = request.Limit ?? LIMIT_MAX;
-    if (services.tables.mayBePartial) await services.tables.refresh();
-    const names = services.tables.names().filter((name) => start === undefined || name > start);
+    const names = (await services.tables.names()).filter((name) => start === undefined || name > start);
     const page = names.slice(0, limit);
     return jsonAnswer({
       ...(names.length > limit && { LastEvaluatedTableName: page[page.length - 1] }),

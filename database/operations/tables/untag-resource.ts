@@ -32,8 +32,6 @@ export const untagResource: Operation<UntagResourceRequest> = {
       throw validationError("Atleast one Tag Key needs to be provided as Input.");
     }
     for (const key of keys) checkTagKey(key);
-    // An old copy of the table could make the change look needless.
-    await services.tables.refresh();
     tableOfArn(name, arn, services);
     await services.tables.change(name, (current) => {
       const tags = current.table.tags.filter((tag) => !keys.includes(tag.Key));

@@ -166,6 +166,38 @@ test("UntagResource removes a tag that its node has not heard of yet", async () 
   expect(tags()).toEqual([]);
 });
 
+describe("a node that has not heard of the last change does not refuse", () => {
+  const PROTECTED = { TableName, DeletionProtectionEnabled: true };
+
+  /** Sends a request to n1, which reads its copy only a second later. `change` happens elsewhere before that. */
+  async function sendAfter(change: () => Promise<unknown>, operation: string, input: object) {
+    await pass(1_000);
+    const resume = stallCatalog();
+    await change();
+    const response = send(n1, operation, input);
+    await pass(1_000);
+    resume();
+    return await world.within(10_000, response);
+  }
+
+  beforeEach(() => run(n2, "CreateTable", TABLE));
+
+  test("to delete a table that is no longer protected", async () => {
+    await run(n2, "UpdateTable", PROTECTED);
+    const unprotect = () => run(n2, "UpdateTable", { ...PROTECTED, DeletionProtectionEnabled: false });
+    expect(await sendAfter(unprotect, "DeleteTable", { TableName })).toMatchObject({
+      TableDescription: { TableStatus: "DELETING" },
+    });
+  });
+
+  test("to create a table under a name that is free again", async () => {
+    const drop = () => run(n2, "DeleteTable", { TableName }).then(untilForgotten);
+    expect(await sendAfter(drop, "CreateTable", TABLE)).toMatchObject({
+      TableDescription: { TableStatus: "CREATING" },
+    });
+  });
+});
+
 describe.each([
   ["lost its store", undefined],
   ["restarted with a user but not its group", "identity/a"],
@@ -198,7 +230,7 @@ describe.each([
     isTransferHeld = true;
     await world.within(10_000, n1.start());
     await pass(1_000);
-    expect(parts.get(n1)!.tables.names()).toEqual([]);
+    expect(parts.get(n1)!.tables.all()).toEqual([]);
   });
 
   test("takes no table for deleted, and knows no user without all its policies", async () => {

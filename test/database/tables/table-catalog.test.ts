@@ -1,5 +1,5 @@
 import { setImmediate as turn } from "node:timers/promises";
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { throttled } from "../../../core/errors.js";
 import { addStream, attachmentsOf, withAttachments } from "../../../database/tables/attachments.js";
 import { TableCatalog } from "../../../database/tables/table-catalog.js";
@@ -67,10 +67,14 @@ describe("the table catalog", () => {
     await createTable(node, "abc", "id:S");
     const table = node.tables.usable("abc");
     const { value, version } = node.group.get("table/abc")!;
-    const other = node.group.compareAndSet([{ key: "table/abc", expectedVersion: version, value }]);
+    const compareAndSet = node.group.compareAndSet.bind(node.group);
+    const writes = vi.spyOn(node.group, "compareAndSet").mockImplementationOnce(async (changes) => {
+      await compareAndSet([{ key: "table/abc", expectedVersion: version, value }]);
+      return await compareAndSet(changes);
+    });
     await node.tables.forget(table);
-    expect(await other).toBeDefined();
-    expect(node.tables.names()).toEqual([]);
+    expect(writes).toHaveBeenCalledTimes(2);
+    expect(node.tables.all()).toEqual([]);
   });
 
   it("does not take a table for deleted that it has only heard counted", async () => {
@@ -106,11 +110,11 @@ describe("the table catalog", () => {
     await refused;
     isRefusing = false;
     // The failure needs a moment to get around; 15 s would let the check for sweeps left behind do it.
-    for (let second = 0; second < 10 && node.tables.names().length > 0; second++) {
+    for (let second = 0; second < 10 && node.tables.all().length > 0; second++) {
       await turn();
       node.clock.advance(1_000);
     }
     await node.database.stop();
-    expect(node.tables.names()).toEqual([]);
+    expect(node.tables.all()).toEqual([]);
   });
 });

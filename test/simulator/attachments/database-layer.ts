@@ -162,7 +162,7 @@ export class DatabaseLayer implements NodeLayer {
       newKey: seededKeys(random),
       membersBehind,
     });
-    for (const name of tables.names())
+    for (const { name } of tables.all())
       await unlessRefused(async () => {
         await keeper.rotate(name);
         const { unreadable } = await keeper.reseal(name, undefined, Infinity);

@@ -348,7 +348,7 @@ describe("CreateTable refuses global indexes with", () => {
   for (const [what, input, message] of refused) {
     it(what, async () => {
       expect(await sdk.error("CreateTable", input)).toEqual({ name: "ValidationException", message });
-      expect(sdk.node.tables.names()).toEqual([]);
+      expect(sdk.node.tables.all()).toEqual([]);
     });
   }
 });

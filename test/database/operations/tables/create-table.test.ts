@@ -278,7 +278,7 @@ describe("CreateTable", () => {
     it(`refuses ${what}`, async () => {
       const error = await node.error("CreateTable", input);
       expect({ code: error.code, message: error.message }).toEqual({ code: "ValidationException", message });
-      expect(node.tables.names()).toEqual([]);
+      expect(node.tables.all()).toEqual([]);
     });
   }
 
