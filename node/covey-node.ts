@@ -37,7 +37,7 @@ import { FOUNDING_TOPIC } from "../cluster/founding/founding.js";
 import type { Logger } from "./logging.js";
 import { MemoryAccount } from "./memory/memory-account.js";
 import { createMetrics } from "./metrics/metrics.js";
-import { registerNodeMetrics, registerParticipantMetrics } from "./metrics/node-metrics.js";
+import { registerNodeMetrics, registerParticipantMetrics } from "./composition/node-metrics.js";
 import type { RunningNode } from "./node-process.js";
 import { PeerTransport } from "./peer/peer-transport.js";
 import { createStoresService } from "./peer/store-questions.js";

@@ -22,8 +22,8 @@ import type { Metrics } from "./metrics/metrics.js";
 import { PageGuard } from "./page-guard.js";
 import type { PeerTransport } from "./peer/peer-transport.js";
 import type { Gate } from "./security/gate.js";
-import { gateInterceptor } from "./security/grpc-gate.js";
-import { openGate } from "./security/open-gate.js";
+import { gateInterceptor } from "./grpc/grpc-gate.js";
+import { openGate } from "./composition/open-gate.js";
 import type { TopologyAdmin } from "../cluster/topology/topology-admin.js";
 
 export interface EndpointsOptions extends NodeContext {

@@ -1,5 +1,5 @@
 /** What must hold between settings that are each right by themselves. */
-import { exposedHost } from "../security/exposure.js";
+import { exposedHost } from "./exposure.js";
 import type { NodeConfig } from "./settings.js";
 
 /** Hosts that listen everywhere and so name no place to be reached at. */

@@ -5,7 +5,7 @@
 import { z } from "zod";
 import { HOST_PATTERN } from "../known-hosts.js";
 import { isOrigin } from "../page-guard.js";
-import { exposedHost } from "../security/exposure.js";
+import { exposedHost } from "./exposure.js";
 import { securitySettings } from "./security-settings.js";
 import {
   bytes,

@@ -9,7 +9,7 @@ import {
 } from "node:http2";
 import type { Clock } from "../../core/clock.js";
 import type { Strangers } from "../../core/connections/strangers.js";
-import { allowanceOn } from "../security/grpc-gate.js";
+import { allowanceOn } from "./grpc-gate.js";
 
 /** Calls on a connection before it has authenticated. */
 const STRANGER_CALLS_MAX = 64;

@@ -6,7 +6,7 @@ import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { databaseService, OPERATION_ID_METADATA, type UnaryOperation } from "../../proto/services.js";
 import { allowanceExhausted } from "../security/allowance.js";
-import { passOf } from "../security/grpc-gate.js";
+import { passOf } from "./grpc-gate.js";
 import { ownerOf } from "../security/pass.js";
 import { conversions } from "./conversions.js";
 import { StreamFollowers, type FollowerOptions } from "./follow-stream.js";

@@ -12,7 +12,7 @@ import {
 import type { covey } from "../../proto/generated/covey.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryShare } from "../memory/memory-share.js";
-import { passOf } from "../security/grpc-gate.js";
+import { passOf } from "./grpc-gate.js";
 import { ownerOf } from "../security/pass.js";
 import type { OperationRunner } from "./operation-runner.js";
 import { serviceError } from "./status.js";

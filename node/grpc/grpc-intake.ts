@@ -21,7 +21,7 @@ import { throttled } from "../../core/errors.js";
 import { OPERATION_ID_METADATA } from "../../proto/services.js";
 import { errorOfAttempt, type Attempt } from "../attempt.js";
 import type { MemoryShare } from "../memory/memory-share.js";
-import { allowanceOn } from "../security/grpc-gate.js";
+import { allowanceOn } from "./grpc-gate.js";
 import { screenCalls } from "./call-screen.js";
 import { GrpcConnections } from "./grpc-connections.js";
 import { MessageFraming } from "./message-framing.js";

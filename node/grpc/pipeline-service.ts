@@ -15,7 +15,7 @@ import { parseInput } from "../http/input.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
 import { allowanceExhausted } from "../security/allowance.js";
-import { onPassEnd, passOf } from "../security/grpc-gate.js";
+import { onPassEnd, passOf } from "./grpc-gate.js";
 import { ownerOf, passEnded, type Pass } from "../security/pass.js";
 import { CallSession } from "./call-session.js";
 import type { ClusterView } from "./cluster-view.js";

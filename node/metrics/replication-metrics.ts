@@ -3,12 +3,14 @@ import type { Registry } from "prom-client";
 import type { NodeId } from "../../core/ids.js";
 import type { Hints } from "../../replication/log/log-keeper.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
-import type { PeerTransport } from "../peer/peer-transport.js";
 import { figuresOf, type Sample } from "./figures.js";
 
 export function registerReplicationMetrics(
   registry: Registry,
-  parts: { readonly replication: ReplicationDriver; readonly transport: PeerTransport },
+  parts: {
+    readonly replication: ReplicationDriver;
+    readonly transport: { links(): readonly { readonly up: boolean }[] };
+  },
 ): void {
   const gauge = figuresOf(registry, "gauge");
   const counter = figuresOf(registry, "counter");

@@ -10,7 +10,7 @@ import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { createGrpcServer, type GrpcServer, type GrpcServerOptions } from "../../../node/grpc/grpc-server.js";
 import type { OperationRunnerOptions } from "../../../node/grpc/operation-runner.js";
 import { PipelineHandler } from "../../../node/grpc/pipeline-service.js";
-import { gateInterceptor, type GrpcGateOptions } from "../../../node/security/grpc-gate.js";
+import { gateInterceptor, type GrpcGateOptions } from "../../../node/grpc/grpc-gate.js";
 import type { covey } from "../../../proto/generated/covey.js";
 import { pipelineMethod, type Method } from "../../../proto/services.js";
 import { FakeDatabase, runnerFor } from "./fake-database.js";

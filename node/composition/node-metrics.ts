@@ -1,14 +1,14 @@
 /** Registers the figures of a node's parts: those that it has from its start, and those of its part in a cluster. */
 import type { Registry } from "prom-client";
-import type { Participant } from "../composition/participant.js";
+import type { Participant } from "./participant.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
-import { registerDatabaseMetrics } from "./database-metrics.js";
-import { registerFeedMetrics } from "./feed-metrics.js";
-import { figuresOf } from "./figures.js";
-import { registerProposerMetrics } from "./proposer-metrics.js";
-import { registerReplicationMetrics } from "./replication-metrics.js";
-import { registerStorageMetrics, type StorageParts } from "./storage-metrics.js";
-import { registerTopologyMetrics } from "./topology-metrics.js";
+import { registerDatabaseMetrics } from "../metrics/database-metrics.js";
+import { registerFeedMetrics } from "../metrics/feed-metrics.js";
+import { figuresOf } from "../metrics/figures.js";
+import { registerProposerMetrics } from "../metrics/proposer-metrics.js";
+import { registerReplicationMetrics } from "../metrics/replication-metrics.js";
+import { registerStorageMetrics, type StorageParts } from "../metrics/storage-metrics.js";
+import { registerTopologyMetrics } from "../metrics/topology-metrics.js";
 
 export interface NodeMetricsParts extends StorageParts {
   readonly version: string;

@@ -21,11 +21,11 @@ import {
   storesService,
 } from "../../proto/services.js";
 import { errorOfAttempt } from "../attempt.js";
-import { serviceError } from "../grpc/status.js";
+import { serviceError } from "./status.js";
 import type { Logger } from "../logging.js";
-import { allowanceExhausted, type Allowance } from "./allowance.js";
-import type { Connection, Gate, GateRequest } from "./gate.js";
-import { ownerOf, passEnded, type Pass } from "./pass.js";
+import { allowanceExhausted, type Allowance } from "../security/allowance.js";
+import type { Connection, Gate, GateRequest } from "../security/gate.js";
+import { ownerOf, passEnded, type Pass } from "../security/pass.js";
 
 interface Rule {
   /** Absent: any principal may open the call. */

@@ -1,10 +1,10 @@
 /** Builds a node's gate, with its audit log and metrics. */
 import type { Registry } from "prom-client";
 import { AuditLog } from "../../access/audit-log.js";
-import type { NodeContext } from "../composition/node-context.js";
+import type { NodeContext } from "./node-context.js";
 import { figuresOf, type Sample } from "../metrics/figures.js";
-import { AuditFile } from "./audit-file.js";
-import { Gate, type Authentication } from "./gate.js";
+import { AuditFile } from "../security/audit-file.js";
+import { Gate, type Authentication } from "../security/gate.js";
 
 /** There is no gate if there is nothing to verify and nothing to record. Rejects with StartError. */
 export async function openGate(
