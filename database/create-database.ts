@@ -11,16 +11,12 @@ import type { Partitions } from "../replication/partitions.js";
 import { StreamTrimmer } from "./attachments/stream-trimmer.js";
 import { AttachmentKeeper } from "./attachments/keeper.js";
 import { IndexMender, type MenderOptions } from "./attachments/mender.js";
+import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { Database, RequestContext } from "./database.js";
 import type { FeedDriver } from "./feed/feed-driver.js";
 import { OPERATIONS } from "./operations/index.js";
 import { AuthorizedTables } from "./operations/needs/authorized-tables.js";
-import {
-  DEFAULT_CONFIG,
-  type DatabaseConfig,
-  type Operation,
-  type Services,
-} from "./operations/operation.js";
+import { type Operation, type Services } from "./operations/operation.js";
 import { LocalReads } from "./replica/local-reads.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
 import { NO_METER, type TableMeter } from "./tables/table-meter.js";

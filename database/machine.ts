@@ -17,7 +17,7 @@ import type { ExpireCommand } from "./commands/expire-command.js";
 import type { ItemWriteCommand } from "./commands/item-command.js";
 import { decodeCommand } from "./commands/write-command.js";
 import { encodeWriteResult, type Written } from "./commands/write-result.js";
-import { DEFAULT_CONFIG, type DatabaseConfig } from "./operations/operation.js";
+import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import { fillKey, indexStatisticsKey } from "./records/attachment-key.js";
 import { statisticsKey, tableIdOfItemKey } from "./records/record-key.js";
 import {

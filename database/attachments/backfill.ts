@@ -11,7 +11,7 @@ import { encodeCommand } from "../commands/write-command.js";
 import { decodeFillProgress } from "../records/fill-record.js";
 import { rangeOfKind } from "../records/record-key.js";
 import { FillPace } from "./fill-pace.js";
-import { readKeys } from "./partition-steps.js";
+import { readKeys } from "../tables/read-keys.js";
 
 export interface BackfillOptions {
   readonly partitions: Partitions;

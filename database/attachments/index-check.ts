@@ -12,7 +12,7 @@ import { addressOfItemKey, itemKey } from "../records/record-key.js";
 import { jsonOfStored, storedItem } from "../records/stored-item.js";
 import { globalIndexRow } from "../replica/global-indexes.js";
 import type { IndexRow } from "../replica/index-row.js";
-import { plainPartitionKey, storedPartitionKey } from "../sealing/partition-key.js";
+import { plainPartitionKey, storedPartitionKey } from "../tables/partition-key.js";
 import type { GlobalIndex } from "../tables/attachments.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 

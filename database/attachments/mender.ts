@@ -29,17 +29,12 @@ import {
   type Expiry,
   type GlobalIndex,
 } from "../tables/attachments.js";
+import { readKeys } from "../tables/read-keys.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { FillPace } from "./fill-pace.js";
 import { IndexCheck, isUnchanged, type Difference } from "./index-check.js";
-import {
-  adoptEverywhere,
-  forEachPartition,
-  readKeys,
-  sweepAttachments,
-  untilArrived,
-} from "./partition-steps.js";
+import { adoptEverywhere, forEachPartition, sweepAttachments, untilArrived } from "./partition-steps.js";
 import { RepairProgress } from "./repair-progress.js";
 import { TableChores } from "./table-chores.js";
 

@@ -14,7 +14,7 @@ import {
   outboxPrefix,
   rangeOfAttachment,
 } from "../records/attachment-key.js";
-import { keyAfter, rangeOfPrefix, type KeyRange } from "../records/record-key.js";
+import { rangeOfPrefix, type KeyRange } from "../records/record-key.js";
 import { attachmentsOf } from "../tables/attachments.js";
 import { sweepRange } from "../tables/range-sweep.js";
 import type { TableDefinition } from "../tables/table-definition.js";
@@ -74,16 +74,4 @@ export async function untilArrived(
     gte = first;
     await pause(ARRIVAL_POLL_MS);
   }
-}
-
-/** Some keys of a range as every write acknowledged before has left it (X9): at most `limit`, fewer only at the end. */
-export async function readKeys(
-  partitions: Partitions,
-  partition: PartitionId,
-  range: { readonly after: Uint8Array | undefined; readonly gte: Uint8Array; readonly lt: Uint8Array },
-  limit: number,
-): Promise<readonly Uint8Array[]> {
-  const gte = range.after === undefined ? range.gte : keyAfter(range.after);
-  const request = encodeReadRequest({ kind: "keys", gte, lt: range.lt, limit });
-  return decodeKeys(await partitions.read(partition, request, { consistency: "strong" }));
 }

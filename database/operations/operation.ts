@@ -1,8 +1,8 @@
 /** What every operation is, and what it works with. */
 import type { Need } from "../../access/need.js";
-import { ACCOUNT_ID } from "../../access/principal.js";
 import type { Clock } from "../../core/clock.js";
 import type { Partitions } from "../../replication/partitions.js";
+import type { DatabaseConfig } from "../database-config.js";
 import type { RequestContext } from "../database.js";
 import type { LocalReads } from "../replica/local-reads.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
@@ -11,21 +11,6 @@ import type { TableStatistics } from "../tables/table-statistics.js";
 import type { TableSweeper } from "../tables/table-sweeper.js";
 import type { Transactions } from "../transactions/transactions.js";
 import type { StructureShape } from "../validation/shape.js";
-
-export interface DatabaseConfig {
-  /** In ARNs. Default "us-east-1", which every client accepts. */
-  readonly region: string;
-  /** In ARNs: 12 digits. Default "000000000000". */
-  readonly accountId: string;
-  /** What DescribeEndpoints answers: the address under which clients reach the cluster. */
-  readonly endpoint: string;
-}
-
-export const DEFAULT_CONFIG: DatabaseConfig = {
-  region: "us-east-1",
-  accountId: ACCOUNT_ID,
-  endpoint: "localhost:8000",
-};
 
 /** What operations use of the catalog. */
 export type Tables = Pick<

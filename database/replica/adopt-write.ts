@@ -1,6 +1,6 @@
 /** A partition takes over from its proposer's catalog which attachments of a table it feeds, if that is newer (X1). */
 import type { Effect, Evaluation, WriteCommand } from "../../replication/machine.js";
-import { attachmentListOf } from "../attachments/attachment-list.js";
+import { attachmentListOf } from "./attachment-list.js";
 import type { AdoptCommand } from "../commands/attachment-commands.js";
 import { statisticsKey } from "../records/record-key.js";
 import { isClosedTable, readAttachmentList, withAttachmentList } from "../records/table-statistics-record.js";

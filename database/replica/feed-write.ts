@@ -6,7 +6,7 @@
 import { compareBytes, bytesToMapKey } from "../../core/bytes.js";
 import { comparePositions, decodePosition, encodePosition, POSITION_NONE } from "../../core/position.js";
 import type { Effect, Evaluation, WriteCommand } from "../../replication/machine.js";
-import { attachmentListOf } from "../attachments/attachment-list.js";
+import { attachmentListOf } from "./attachment-list.js";
 import type { FeedCommand, FedChange, FenceCommand } from "../commands/feed-command.js";
 import { fedKey, indexStatisticsKey, indexOfGlobalIndexKey } from "../records/attachment-key.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";

@@ -7,7 +7,7 @@ import { decodeItem } from "../../core/items/item-codec.js";
 import type { Position } from "../../core/position.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
-import { adoptedAttachments } from "../attachments/attachment-list.js";
+import { adoptedAttachments } from "./attachment-list.js";
 import { encodeFillResult, type FillCommand, type FillResult } from "../commands/attachment-commands.js";
 import { expiryKey, fillKey } from "../records/attachment-key.js";
 import { decodeFillProgress, encodeFillProgress } from "../records/fill-record.js";

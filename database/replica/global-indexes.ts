@@ -10,7 +10,7 @@ import type { IndexUnits } from "../commands/write-result.js";
 import { compositePartitionKey, globalIndexKey, outboxKey } from "../records/attachment-key.js";
 import type { ItemAddress } from "../records/record-key.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
-import { storedPartitionKey } from "../sealing/partition-key.js";
+import { storedPartitionKey } from "../tables/partition-key.js";
 import type { GlobalIndex } from "../tables/attachments.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { PARTITION_KEY_BYTES_MAX, SORT_KEY_BYTES_MAX } from "../tables/table-key.js";

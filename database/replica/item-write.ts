@@ -9,7 +9,7 @@ import { CoveyError, type ErrorCode, validationError } from "../../core/errors.j
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX, itemSize } from "../../core/items/item-size.js";
 import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
-import { adoptedAttachments, type AdoptedAttachments } from "../attachments/attachment-list.js";
+import { adoptedAttachments, type AdoptedAttachments } from "./attachment-list.js";
 import { bindTrusted, NO_CLAUSES, type BoundClauses } from "../commands/clauses.js";
 import type { ExpireCommand } from "../commands/expire-command.js";
 import type { ItemWriteCommand } from "../commands/item-command.js";

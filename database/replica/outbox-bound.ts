@@ -5,7 +5,7 @@
 import { CoveyError } from "../../core/errors.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect } from "../../replication/machine.js";
-import type { DatabaseConfig } from "../operations/operation.js";
+import type { DatabaseConfig } from "../database-config.js";
 import {
   indexOfGlobalIndexKey,
   rowKeyOfOutboxKey,

@@ -7,10 +7,10 @@ import { CoveyError, validationError } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
 import { RecordKind } from "../../core/record-kind.js";
 import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
-import { readKeys } from "../attachments/partition-steps.js";
 import { decodeResealResult } from "../commands/reseal-command.js";
 import { encodeCommand } from "../commands/write-command.js";
 import { rangeOfKind } from "../records/record-key.js";
+import { readKeys } from "../tables/read-keys.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 

@@ -21,7 +21,7 @@ import {
   rowsPrefix,
   type KeyRange,
 } from "../records/record-key.js";
-import { storedPartitionKey } from "../sealing/partition-key.js";
+import { storedPartitionKey } from "./partition-key.js";
 import { isGlobalIndex, type TableDefinition, type TableIndex } from "./table-definition.js";
 import {
   collectionOf,

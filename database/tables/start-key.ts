@@ -13,7 +13,7 @@ import {
   partsOfPartitionKey,
 } from "../records/attachment-key.js";
 import { addressOfItemKey, addressOfLocalIndexKey, itemKey, localIndexKey } from "../records/record-key.js";
-import { plainPartitionKey, storedPartitionKey } from "../sealing/partition-key.js";
+import { plainPartitionKey, storedPartitionKey } from "./partition-key.js";
 import type { GlobalIndex } from "./attachments.js";
 import { addressOfKey, keyItemOf, PARTITION_KEY_BYTES_MAX, SORT_KEY_BYTES_MAX } from "./table-key.js";
 import {

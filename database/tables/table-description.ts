@@ -1,7 +1,7 @@
 /** A table as CreateTable, DescribeTable, UpdateTable and DeleteTable answer it. */
 import type { Figures } from "../records/table-statistics-record.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
-import type { DatabaseConfig } from "../operations/operation.js";
+import type { DatabaseConfig } from "../database-config.js";
 import { attachmentsOf, latestStream, type GlobalIndex, type TableStream } from "./attachments.js";
 import type { TableStatus } from "./table-catalog.js";
 import type { OnDemandThroughput, Throughput } from "./index-settings.js";

@@ -15,7 +15,7 @@ import { CoveyError, validationError } from "../../core/errors.js";
 import { decodeKeyValue, encodeKeyValue } from "../../core/items/key-encoding.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import type { Collection, ItemAddress } from "../records/record-key.js";
-import { plainPartitionKey, storedPartitionKey } from "../sealing/partition-key.js";
+import { plainPartitionKey, storedPartitionKey } from "./partition-key.js";
 import type { TableDefinition } from "./table-definition.js";
 import { UnfitItemError } from "./unfit-item.js";
 

@@ -12,7 +12,7 @@ const AGREED = "replication/agreed-time.ts";
 
 const BOUND = "database/replica/outbox-bound.ts";
 const KEEPER = "database/attachments/keeper.ts";
-const LIST = "database/attachments/attachment-list.ts";
+const LIST = "database/replica/attachment-list.ts";
 const MENDER = "database/attachments/mender.ts";
 const PIPELINE = "replication/partition/write-pipeline.ts";
 const POSITIONS = "replication/partition/positions.ts";

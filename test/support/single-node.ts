@@ -19,7 +19,7 @@ import {
 } from "../../database/records/attachment-key.js";
 import { CoveyError } from "../../core/errors.js";
 import { SeededRandom } from "../../core/random.js";
-import { attachmentListOf } from "../../database/attachments/attachment-list.js";
+import { attachmentListOf } from "../../database/replica/attachment-list.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import { statisticsKey } from "../../database/records/record-key.js";
 import { withAttachmentList } from "../../database/records/table-statistics-record.js";
@@ -27,7 +27,7 @@ import { createDatabase } from "../../database/create-database.js";
 import type { Database, RequestContext } from "../../database/database.js";
 import { FeedDriver } from "../../database/feed/feed-driver.js";
 import { createMachine } from "../../database/machine.js";
-import type { DatabaseConfig } from "../../database/operations/operation.js";
+import type { DatabaseConfig } from "../../database/database-config.js";
 import { mayBeCached } from "../../database/tables/cache-tag.js";
 import { TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";

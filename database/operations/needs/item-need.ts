@@ -13,8 +13,6 @@ import type { ReturnConsumedCapacity } from "../../answers/capacity.js";
 import type { Path, UpdateValue } from "../../expressions/expressions.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { bindRequestClauses, type ExpressionMembers } from "../../validation/request-clauses.js";
-import type { PageMembers } from "../items/page-members.js";
-import type { WriteRequest } from "../items/write-members.js";
 import type { OperationNeed } from "../operation.js";
 import { needOn, type Action, type Target } from "./table-need.js";
 
@@ -37,6 +35,16 @@ export interface ItemUse {
   readonly select?: string | undefined;
   readonly returns?: ConditionValue;
   readonly isFullScan?: ((table: TableDefinition) => boolean) | undefined;
+}
+
+interface WriteMembers extends ExpressionMembers {
+  readonly ReturnValues?: string;
+  readonly ReturnValuesOnConditionCheckFailure?: string;
+}
+
+interface SelectMembers extends ExpressionMembers {
+  readonly IndexName?: string;
+  readonly Select?: string;
 }
 
 export function itemNeed(
@@ -76,7 +84,7 @@ export function reading(request: ExpressionMembers, keys: readonly unknown[]): I
 }
 
 /** Writes or checks these items, or the items with these keys. */
-export function writing(request: Partial<WriteRequest>, items: readonly unknown[]): ItemUse {
+export function writing(request: WriteMembers, items: readonly unknown[]): ItemUse {
   return {
     partitionKeys: (table) => partitionKeysOf(table, items),
     attributes: () => attributesOf(request, items),
@@ -85,7 +93,7 @@ export function writing(request: Partial<WriteRequest>, items: readonly unknown[
 }
 
 /** Of Query and Scan. */
-export function paging(request: PageMembers, partitionKeys?: ItemUse["partitionKeys"]): ItemUse {
+export function paging(request: SelectMembers, partitionKeys?: ItemUse["partitionKeys"]): ItemUse {
   return {
     partitionKeys,
     attributes: () => attributesOf(request, [request.KeyConditions]),

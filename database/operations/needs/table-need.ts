@@ -14,7 +14,7 @@ import {
 import { streamLabel, tableArn } from "../../tables/table-description.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import type { OperationNeed, Services } from "../operation.js";
-import { partsOfStreamArn } from "../streams/stream-lookup.js";
+import { partsOfStreamArn } from "../resource-arn.js";
 
 export type Action = `dynamodb:${string}`;
 

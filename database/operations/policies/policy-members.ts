@@ -14,7 +14,7 @@ import type { Shape } from "../../validation/shape.js";
 import { needOn, streamNeed, targetOf } from "../needs/table-need.js";
 import type { OperationNeed, Services } from "../operation.js";
 import { notFound, streamOfArn } from "../streams/stream-lookup.js";
-import { tableNameOfArn } from "../tables/resource-arn.js";
+import { tableNameOfArn } from "../resource-arn.js";
 
 export const RESOURCE_ARN: Shape = { kind: "string", required: true, lengthMin: 1, lengthMax: 1283 };
 export const REVISION_ID: Shape = { kind: "string", lengthMin: 1, lengthMax: 255 };

@@ -15,7 +15,7 @@ import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import { isUnprocessed, partOfOperation, PARTITIONS_AT_ONCE } from "../items/batch-members.js";
-import { statementNeeds } from "../needs/statement-need.js";
+import { statementNeeds } from "./statement-need.js";
 import type { Operation, Services } from "../operation.js";
 import { selectItem, type SelectRequest } from "./select.js";
 import { inPartiqlWords } from "./statement-error.js";

@@ -4,7 +4,7 @@ import { parseStatement } from "../../partiql/parser.js";
 import type { ParsedStatement, SelectStatement } from "../../partiql/statement.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
-import { statementNeeds } from "../needs/statement-need.js";
+import { statementNeeds } from "./statement-need.js";
 import type { Operation } from "../operation.js";
 import { select } from "./select.js";
 import { inPartiqlWords } from "./statement-error.js";

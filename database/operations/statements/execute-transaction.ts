@@ -14,7 +14,7 @@ import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
-import { statementNeeds } from "../needs/statement-need.js";
+import { statementNeeds } from "./statement-need.js";
 import type { Operation, Services } from "../operation.js";
 import { canceled, NO_REASON, placeOrCancel, type CancellationReason } from "../transactions/cancellation.js";
 import { transactGetItems } from "../transactions/transact-get-items.js";

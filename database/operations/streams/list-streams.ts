@@ -4,7 +4,8 @@ import { streamLabel } from "../../tables/table-description.js";
 import { structure } from "../../validation/shape.js";
 import { onAllTables } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
-import { partsOfStreamArn, streamsOf } from "./stream-lookup.js";
+import { partsOfStreamArn } from "../resource-arn.js";
+import { streamsOf } from "./stream-lookup.js";
 
 interface ListStreamsRequest {
   readonly TableName?: string;

@@ -8,7 +8,7 @@ import { jsonOfStored, sizeOfStored } from "../../records/stored-item.js";
 import { decodeStreamRecordHead } from "../../records/stream-record.js";
 import { openItem } from "../../sealing/sealed-item.js";
 import { keyItemOf } from "../../tables/table-key.js";
-import type { DatabaseConfig } from "../operation.js";
+import type { DatabaseConfig } from "../../database-config.js";
 import { sequenceNumberOf } from "./sequence-number.js";
 import type { FoundStream } from "./stream-lookup.js";
 

@@ -1,28 +1,18 @@
 /** From the ARNs and shard ids of requests to a table's stream and its partitions. */
-import { CoveyError, validationError } from "../../../core/errors.js";
+import { CoveyError } from "../../../core/errors.js";
 import { attachmentsOf, type TableStream } from "../../tables/attachments.js";
 import { streamArn } from "../../tables/table-description.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import type { Shape } from "../../validation/shape.js";
 import type { Services } from "../operation.js";
+import { partsOfStreamArn } from "../resource-arn.js";
 
 export const SHARD_ID: Shape = { kind: "string", lengthMin: 28, lengthMax: 65 };
-const STREAM_ARN = /^arn:[^:]+:dynamodb:[^:]+:[^:]+:table\/([a-zA-Z0-9_.-]{3,255})\/stream\/([^/]+)$/;
 
 export interface FoundStream {
   readonly table: TableDefinition;
   readonly stream: TableStream;
   readonly arn: string;
-}
-
-/** Throws ValidationException for what is no stream's ARN. */
-export function partsOfStreamArn(arn: string | undefined): {
-  readonly tableName: string;
-  readonly label: string;
-} {
-  const [, tableName, label] = STREAM_ARN.exec(arn ?? "") ?? [];
-  if (tableName === undefined || label === undefined) throw validationError("Invalid StreamArn");
-  return { tableName, label };
 }
 
 /** Newest first. */

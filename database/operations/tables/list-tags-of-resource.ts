@@ -3,7 +3,7 @@ import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { needOn, targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
-import { tableNameOfArn, tableOfArn } from "./resource-arn.js";
+import { tableNameOfArn, tableOfArn } from "../resource-arn.js";
 
 interface ListTagsOfResourceRequest {
   readonly ResourceArn?: string;

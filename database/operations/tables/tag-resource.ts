@@ -5,7 +5,7 @@ import { structure } from "../../validation/shape.js";
 import { checkTagCount, checkTags, type TagInput } from "../../validation/tags.js";
 import { needOn, tagMap, targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
-import { tableNameOfArn, tableOfArn } from "./resource-arn.js";
+import { tableNameOfArn, tableOfArn } from "../resource-arn.js";
 
 interface TagResourceRequest {
   readonly ResourceArn?: string;

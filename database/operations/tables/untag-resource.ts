@@ -5,7 +5,7 @@ import { structure } from "../../validation/shape.js";
 import { checkTagKey } from "../../validation/tags.js";
 import { needOn, targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
-import { tableNameOfArn, tableOfArn } from "./resource-arn.js";
+import { tableNameOfArn, tableOfArn } from "../resource-arn.js";
 
 interface UntagResourceRequest {
   readonly ResourceArn?: string;

@@ -4,7 +4,7 @@ import { RecordKind } from "../../../core/record-kind.js";
 import { encodeReadRequest } from "../../../database/commands/read-request.js";
 import { decodeKeys } from "../../../database/commands/read-result.js";
 import { addressOfGlobalIndexKey, rangeOfAttachment } from "../../../database/records/attachment-key.js";
-import { plainPartitionKey } from "../../../database/sealing/partition-key.js";
+import { plainPartitionKey } from "../../../database/tables/partition-key.js";
 import { attachmentsOf, FIRST_ATTACHMENT, type GlobalIndex } from "../../../database/tables/attachments.js";
 import type { TableDefinition } from "../../../database/tables/table-definition.js";
 import { InvariantViolation } from "../../checkers/violation.js";

@@ -1,9 +1,10 @@
-/** The ARN that the tag operations take: the service has its own errors for what is no table's. */
-import { CoveyError, validationError } from "../../../core/errors.js";
-import type { CatalogEntry } from "../../tables/table-catalog.js";
-import type { Operation, Services } from "../operation.js";
+/** The ARNs of tables and streams in requests, with DynamoDB's errors for invalid ones. */
+import { CoveyError, validationError } from "../../core/errors.js";
+import type { CatalogEntry } from "../tables/table-catalog.js";
+import type { Operation, Services } from "./operation.js";
 
 const TABLE_ARN = /^arn:aws[a-z-]*:dynamodb:([a-z0-9-]+):(\d{12}):table\/([a-zA-Z0-9_.-]{3,255})$/;
+const STREAM_ARN = /^arn:[^:]+:dynamodb:[^:]+:[^:]+:table\/([a-zA-Z0-9_.-]{3,255})\/stream\/([^/]+)$/;
 
 /** The ARN, and the name of its table. Throws ValidationException, or AccessDeniedException for another account's. */
 export function tableNameOfArn(
@@ -36,4 +37,14 @@ export function tableOfArn(name: string, arn: string, services: Services): Catal
     "ResourceNotFoundException",
     `Requested resource not found: ResourcArn: ${arn} not found`,
   );
+}
+
+/** Throws ValidationException unless it is the ARN of a stream. */
+export function partsOfStreamArn(arn: string | undefined): {
+  readonly tableName: string;
+  readonly label: string;
+} {
+  const [, tableName, label] = STREAM_ARN.exec(arn ?? "") ?? [];
+  if (tableName === undefined || label === undefined) throw validationError("Invalid StreamArn");
+  return { tableName, label };
 }

@@ -12,8 +12,8 @@ import type {
 import { writeActionOf } from "../../partiql/write-action.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import type { OperationNeed, Services } from "../operation.js";
-import { checkedSelect } from "../statements/select.js";
-import { canonicalParameters } from "../statements/statement-members.js";
+import { checkedSelect } from "./select.js";
+import { canonicalParameters } from "./statement-members.js";
 import {
   itemNeed,
   returnsOf,
@@ -22,8 +22,8 @@ import {
   type Envelope,
   type ItemUse,
   type PartitionKeys,
-} from "./item-need.js";
-import { targetOf, type Action, type Target } from "./table-need.js";
+} from "../needs/item-need.js";
+import { targetOf, type Action, type Target } from "../needs/table-need.js";
 
 interface StatementRequest {
   readonly Statement: string;

@@ -1,6 +1,6 @@
 /** Partition keys of tables and global indexes as they appear in storage keys (E3). Throws as TableKeyring does. */
 import { tokenOf } from "../../core/token.js";
-import type { TableDefinition } from "../tables/table-definition.js";
+import type { TableDefinition } from "./table-definition.js";
 
 /** The bits of a token that name one of at most 1,024 partitions. Clients compute them too. */
 const PARTITION_BITS = 0xffc00000;
