@@ -1,5 +1,5 @@
-// How the folders of ARCHITECTURE.md hang together: imports point down only, never in a circle, and some packages have
-// one home. Type-only imports count. Files and exports that the product does not use are found by knip.json.
+// The structure of ARCHITECTURE.md: imports point down only, neither files nor folders form a cycle, and some packages
+// have one home. Type-only imports count. knip.json finds files and exports that the product does not use.
 
 /** What each folder may import, besides itself. */
 const below = {
@@ -30,6 +30,28 @@ const below = {
   cli: ["core", "client", "access"],
 };
 
+/** Folders below `node` that are given a clock and randomness. */
+export const injected = ["core", "gossip", "ring", "replication", "cluster", "access", "database"];
+
+/** Folders of pure code. eslint.config.js restricts what they contain, and this file what they import. */
+export const pure = [
+  "ring",
+  "gossip/swim",
+  "gossip/wire",
+  "replication/consensus",
+  "cluster/changes",
+  "cli/autoscale/rules",
+];
+
+/** What pure folders may import besides each other. */
+const pureImports = [
+  "^core/(ballot|byte-writer|errors|ids|json-document|node-key|random|token)[.]ts$",
+  "^replication/machine[.]ts$",
+  "^node_modules/(hashring|zod)/",
+  // For ciphers and hashes. eslint.config.js forbids its randomness.
+  "^crypto$",
+];
+
 /** Packages with one home. */
 const packageHomes = {
   "@grpc/grpc-js": ["node", "client"],
@@ -54,12 +76,31 @@ export default {
       from: { pathNot: "^test/simulator/(cluster|node|store-questions)[.]ts$" },
       to: { circular: true },
     },
+    {
+      name: "no-cycles-between-folders",
+      severity: "error",
+      scope: "folder",
+      from: { path: `^(${Object.keys(below).join("|")})(/|$)` },
+      to: { circular: true },
+    },
     ...Object.entries(below).map(([folder, allowed]) => ({
       name: `${folder}-may-use-${allowed.join("-") || "nothing-else"}`,
       severity: "error",
       from: { path: inside(folder) },
       to: { dependencyTypes: ["local"], pathNot: inside(folder, ...allowed) },
     })),
+    {
+      name: "pure-code-imports-only-pure-code",
+      severity: "error",
+      from: { path: inside(...pure) },
+      to: { pathNot: [inside(...pure), ...pureImports] },
+    },
+    {
+      name: "clock-and-randomness-are-injected",
+      severity: "error",
+      from: { path: inside(...injected) },
+      to: { path: "^core/system[.]ts$" },
+    },
     ...Object.entries(packageHomes).map(([name, homes]) => ({
       name: `only-${homes.join("-and-")}-may-use-${name}`,
       severity: "error",
@@ -72,6 +113,5 @@ export default {
     tsPreCompilationDeps: true,
     doNotFollow: { path: inside("node_modules", "proto/generated") },
     exclude: { path: inside("dist") },
-    skipAnalysisNotInRules: true,
   },
 };

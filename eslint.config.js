@@ -1,16 +1,8 @@
 // One rule set for the whole repository. It also holds a structural rule of ARCHITECTURE.md: time, timers, sockets and
 // randomness reach the layers below node as arguments. Which folder may import which is in .dependency-cruiser.js.
 import tseslint from "typescript-eslint";
+import { injected, pure } from "./.dependency-cruiser.js";
 
-/** Folders of pure code. */
-const pure = [
-  "ring",
-  "gossip/swim",
-  "gossip/wire",
-  "replication/consensus",
-  "cluster/changes",
-  "cli/autoscale/rules",
-];
 /** The only files of the layers below `node`, other than storage, that use sockets or files. */
 const worldly = [
   "gossip/resolver.ts",
@@ -22,29 +14,35 @@ const worldly = [
 const noWorld = [
   {
     selector:
-      "ImportDeclaration[source.value='node:net'] > .specifiers:not([imported.name=/^(isIP|BlockList)/])",
+      "ImportDeclaration[source.value=/^(node:)?net$/] > .specifiers:not([imported.name=/^(isIP|BlockList)/])",
     message: "Sockets belong to node.",
   },
   {
-    selector: "NewExpression[callee.name='Date'][arguments.length=0]",
+    selector: "NewExpression[callee.name='Date'][arguments.length=0], CallExpression[callee.name='Date']",
     message: "Use the Clock that this part is given.",
   },
   {
-    selector: "ImportDeclaration[source.value=/^node:(dgram|http|http2|fs|child_process|timers|os|dns)/]",
+    selector:
+      "ImportDeclaration[source.value=/^(node:)?(dgram|http|tls|fs|child_process|process|perf_hooks|timers|os|dns)/]",
     message: "Sockets, files and processes belong to node and storage.",
   },
+  { selector: "ImportExpression", message: "Import statically, so that lint can check it." },
 ];
 const noWaiting = [
   { selector: ":function[async=true]", message: "This folder is pure: nothing waits." },
   { selector: "AwaitExpression", message: "This folder is pure: nothing waits." },
   { selector: "Identifier[name='Promise']", message: "This folder is pure: nothing waits." },
   {
-    selector: "ImportDeclaration[source.value=/core.clock/]",
-    message: "This folder is pure: take the time as an argument.",
+    selector:
+      "ImportDeclaration[source.value=/^(node:)?crypto$/] > .specifiers:not([imported.name=/^create(Cipheriv|Decipheriv|Hash)$/])",
+    message: "This folder is pure: take randomness as an argument.",
   },
 ];
 
-const impure = ["setTimeout", "setInterval", "setImmediate", "queueMicrotask", "performance", "fetch"];
+const impure = [
+  ...["setTimeout", "setInterval", "setImmediate", "queueMicrotask", "performance", "AbortSignal"],
+  ...["fetch", "crypto", "process", "global", "globalThis"],
+];
 
 export default tseslint.config(
   { ignores: ["node_modules", "dist", "proto/generated/*.js"] },
@@ -60,27 +58,17 @@ export default tseslint.config(
   },
   {
     // Time, timers and randomness come in as arguments; core/system.ts is where the machine's own enter.
-    files: [
-      "core",
-      "gossip",
-      "ring",
-      "replication",
-      "cluster",
-      "access",
-      "database",
-      "cli/autoscale/rules",
-    ].map((folder) => `${folder}/**/*.ts`),
+    files: [...injected, ...pure].map((folder) => `${folder}/**/*.ts`),
     ignores: ["core/system.ts", ...worldly],
     rules: {
       "no-restricted-globals": [
         "error",
-        ...impure.map((name) => ({ name, message: "Use the Clock that this part is given." })),
+        ...impure.map((name) => ({ name, message: "Use the Clock or Random that this part is given." })),
       ],
       "no-restricted-properties": [
         "error",
         { object: "Date", property: "now", message: "Use the Clock that this part is given." },
         { object: "Math", property: "random", message: "Use the Random that this part is given." },
-        { object: "process", property: "hrtime", message: "Use the Clock that this part is given." },
       ],
       "no-restricted-syntax": ["error", ...noWorld],
     },

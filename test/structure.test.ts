@@ -1,0 +1,100 @@
+/**
+ * Goal: lint really enforces the structure in CONTRIBUTING.md. Method: each rule gets code that breaks it. `npm run lint`
+ * shows that the product itself passes.
+ */
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { ESLint } from "eslint";
+import { beforeAll, describe, expect, it } from "vitest";
+
+const root = join(import.meta.dirname, "..");
+
+describe("a pure folder", () => {
+  const eslint = new ESLint({ cwd: root });
+
+  async function brokenRules(code: string): Promise<(string | null)[]> {
+    const [result] = await eslint.lintText(code, { filePath: "replication/consensus/new/file.ts" });
+    return result!.messages.map(({ ruleId }) => ruleId);
+  }
+
+  it("may compute", async () => {
+    const code = 'import { createHash } from "node:crypto"; export const x = createHash("md5");';
+    expect(await brokenRules(code)).toEqual([]);
+  });
+
+  it.each([
+    "Date.now()",
+    "Date()",
+    "new Date()",
+    "Math.random()",
+    "performance.now()",
+    "crypto.randomUUID()",
+    "setTimeout(String)",
+    "globalThis.setTimeout(String)",
+    "process.nextTick(String)",
+    "AbortSignal.timeout(1)",
+    "Promise.resolve()",
+    "async () => 1",
+    'import("node:fs")',
+    'randomInt(9); import { randomInt } from "node:crypto"',
+    'all.randomInt(9); import * as all from "crypto"',
+    'readFileSync(0); import { readFileSync } from "fs"',
+  ])("may not use %s", async (code) => {
+    expect(await brokenRules(`export const x = ${code};`)).toEqual([
+      expect.stringMatching(/^no-restricted-/),
+    ]);
+  });
+});
+
+describe("imports", () => {
+  /** What each file of a small repository imports. */
+  const FILES: Record<string, readonly string[]> = {
+    "core/ids": [],
+    "core/pause": [],
+    "core/system": [],
+    "storage/first": ["./second"],
+    "storage/second": ["./first"],
+    "storage/upward": ["../database/left/a"],
+    "database/left/a": ["../right/b"],
+    "database/left/b": [],
+    "database/right/a": ["../left/b"],
+    "database/right/b": [],
+    "database/clocked": ["../core/system"],
+    "ring/pure": ["../core/ids"],
+    "ring/waiting": ["../core/pause"],
+  };
+  let violations: string[];
+
+  beforeAll(() => {
+    const cwd = mkdtempSync(join(tmpdir(), "covey-structure-"));
+    writeFileSync(join(cwd, "tsconfig.json"), "{}");
+    for (const [file, imports] of Object.entries(FILES)) {
+      mkdirSync(dirname(join(cwd, file)), { recursive: true });
+      const lines = imports.map((path, i) => `import type { T as T${i} } from "${path}.js";`);
+      writeFileSync(join(cwd, `${file}.ts`), [...lines, "export type T = 1;"].join("\n"));
+    }
+    const args = ["--config", join(root, ".dependency-cruiser.js"), "--output-type", "json", "."];
+    const { stdout } = spawnSync(join(root, "node_modules/.bin/depcruise"), args, { cwd, encoding: "utf8" });
+    const { summary } = JSON.parse(stdout) as {
+      summary: { violations: { from: string; rule: { name: string } }[] };
+    };
+    violations = summary.violations.map(({ from, rule }) => `${from}: ${rule.name}`);
+    return () => rmSync(cwd, { recursive: true });
+  });
+
+  it.each([
+    ["form a cycle of files, even of types", "storage/first.ts: no-cycles"],
+    ["form a cycle of folders", "database/left: no-cycles-between-folders"],
+    ["point up", "storage/upward.ts: storage-may-use-core"],
+    ["reach for the system's clock", "database/clocked.ts: clock-and-randomness-are-injected"],
+    ["lead from pure code to other code", "ring/waiting.ts: pure-code-imports-only-pure-code"],
+  ])("may not %s", (_what, violation) => {
+    expect(violations).toContain(violation);
+  });
+
+  it("may lead from pure code to pure code", () => {
+    expect(violations.filter((violation) => violation.startsWith("ring/pure"))).toEqual([]);
+  });
+});
