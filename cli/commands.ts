@@ -25,12 +25,12 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
 
   addSecretCommands(program, surroundings, report);
 
-  add("drain", "prepare a node for its stop: other nodes take over as proposers, and it is not ready")
-    .option("--timeout <duration>", "how long to wait for that", parseDuration, 60_000)
+  add("drain", "prepare a node to stop: other nodes take over as proposers, and it reports not ready")
+    .option("--timeout <duration>", "how long to wait for the handover", parseDuration, 60_000)
     .option("--linger <duration>", "wait at least this long, for load balancers to notice", parseDuration, 0)
     .action((options: DrainOptions) => report(drain(options, surroundings)));
 
-  add("status", "show the members of the cluster, its partitions and what moves")
+  add("status", "show the members of the cluster, its partitions and the moves in progress")
     .option("--json", "print JSON")
     .action((options: { admin: string; json?: true }) => report(showStatus(options, surroundings)));
 
@@ -56,8 +56,8 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
     report(changeMembers({ change: "rebalance" }, options, surroundings)),
   );
 
-  add("undrain", "let a drained node that was not stopped take part again").action(
-    (options: { admin: string }) => report(undrain(options, surroundings)),
+  add("undrain", "return a drained node to service").action((options: { admin: string }) =>
+    report(undrain(options, surroundings)),
   );
 
   addIdentityCommands(program, surroundings, report);

@@ -69,7 +69,10 @@ export function withConnectionOptions(command: Command): Command {
       "--cluster-secret-file <file>",
       "act as administrator (COVEY_CLUSTER_SECRET_FILE); default: sign with AWS_ACCESS_KEY_ID",
     )
-    .option("--ca-file <file>", 'use TLS and trust these authorities, as from "covey ca" (COVEY_CA_FILE)');
+    .option(
+      "--ca-file <file>",
+      'use TLS and trust these authorities, as printed by "covey ca" (COVEY_CA_FILE)',
+    );
 }
 
 /** The flag, or else the variables that a node would read. */

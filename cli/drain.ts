@@ -33,5 +33,5 @@ export async function undrain(
   { print }: Surroundings,
 ): Promise<void> {
   await new AdminClient(admin, Connection.of(options)).undrain();
-  print("the node takes part again\n");
+  print("the node is back in service\n");
 }

@@ -36,7 +36,7 @@ async function reseal(table: string, options: KeysOptions, { print }: Surroundin
   while (step.next !== undefined) {
     step = await admin.reseal(table, step.next);
     if (step.keyId !== keyId)
-      throw new CommandError("the key was rotated meanwhile: reseal again", EXIT_FAILED);
+      throw new CommandError("the key was rotated during the reseal: reseal again", EXIT_FAILED);
     resealed += step.resealed;
     unreadable += step.unreadable;
   }

@@ -35,7 +35,7 @@ export async function changeMembers(
   const leaving = change.change === "decommission" ? member : undefined;
   const isAgreed = options.yes === true;
   let sinceEpoch: number | undefined = epoch;
-  if (leaving?.state === "leaving") surroundings.print(`${leaving.name} is leaving already\n`);
+  if (leaving?.state === "leaving") surroundings.print(`${leaving.name} is already leaving\n`);
   else sinceEpoch = await commitPlan(cluster, change, { members, isAgreed }, surroundings);
   if (sinceEpoch === undefined) return;
   const hasEnded = (topology: TopologyView): boolean =>
@@ -100,10 +100,10 @@ async function untilEnded(
     const nowMs = clock.monotonicMs();
     if (nowMs - startedMs > timeoutMs)
       throw new CommandError(
-        `not done after ${formatDuration(timeoutMs)}; the moves go on, and covey status shows them`,
+        `not done after ${formatDuration(timeoutMs)}; the moves continue, and covey status shows them`,
         EXIT_TIMEOUT,
       );
-    const text = topology === undefined ? "no node responds" : describeMoves(topology.progress);
+    const text = topology === undefined ? "no node is responding" : describeMoves(topology.progress);
     if (text !== reported.text && nowMs - reported.atMs >= REPORT_MS) {
       print(`${text}\n`);
       reported = { text, atMs: nowMs };

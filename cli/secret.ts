@@ -53,11 +53,7 @@ export function addSecretCommands(
       .description(description)
       .option("--admin <host:port>", "admin port of any node", adminAddress)
       .action((options: ClusterOptions) => report(run(options, surroundings)));
-  add(
-    "status",
-    "show the fingerprints of each node's secrets; fails unless all nodes have the same",
-    showSecrets,
-  );
+  add("status", "show the fingerprints of each node's secrets; fails if they differ", showSecrets);
   add("rewrap", "encrypt all stored keys with the first secret, so that the others can be dropped", rewrap);
 }
 
@@ -118,7 +114,7 @@ async function agreedFingerprints(
     agreed ??= view.fingerprints;
     if (view.fingerprints.join() !== agreed.join())
       throw new CommandError(
-        `${name} has secrets with the fingerprints [${view.fingerprints.join(" ")}], not [${agreed.join(" ")}]: if that lasts, check its secret file and its log`,
+        `${name} has secrets with the fingerprints [${view.fingerprints.join(" ")}], not [${agreed.join(" ")}]: if this persists, check its secret file and its log`,
       );
   }
   return agreed!;

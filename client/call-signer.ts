@@ -22,7 +22,7 @@ export async function signCall(
   try {
     const credentials = await new Promise<Credentials>((resolve, reject) => {
       cancel = clock.after(PROVIDER_TIMEOUT_MS, () =>
-        reject(new Error("the provider did not answer in time")),
+        reject(new Error("the provider did not respond in time")),
       );
       Promise.resolve(typeof source === "function" ? source() : source).then(resolve, reject);
     });

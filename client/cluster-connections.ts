@@ -108,7 +108,7 @@ export class ClusterConnections {
   /** What a request fails with that finds nobody to tell it of the cluster. */
   unanswered(cause?: unknown): CoveyError {
     const asked = this.#options.endpoints.join(", ");
-    return new CoveyError("ServiceUnavailable", `no node answers at ${asked}`, { cause });
+    return new CoveyError("ServiceUnavailable", `no node responds at ${asked}`, { cause });
   }
 
   close(): void {

@@ -17,7 +17,7 @@ export class Folder implements ObjectStore {
       await makeDirectories(path);
     } catch (cause) {
       const { code } = cause as NodeJS.ErrnoException;
-      throw new StartError("directory-unwritable", `cannot make the folder ${path} (${code})`, { cause });
+      throw new StartError("directory-unwritable", `cannot create the folder ${path} (${code})`, { cause });
     }
     return new Folder(path, makeDirectories);
   }

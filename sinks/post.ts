@@ -19,9 +19,12 @@ export function isUnavailable(status: number): boolean {
 export function checkedUrl(url: string): string {
   const parsed = URL.canParse(url) ? new URL(url) : undefined;
   if (parsed?.protocol !== "http:" && parsed?.protocol !== "https:")
-    throw new StartError("configuration", `${url} is no URL that begins with http:// or https://`);
+    throw new StartError("configuration", `${url} is not an http:// or https:// URL`);
   if (parsed.username !== "" || parsed.password !== "")
-    throw new StartError("configuration", "the URL has a password: set COVEY_SINK_AUTHORIZATION instead");
+    throw new StartError(
+      "configuration",
+      "the URL contains a password: set COVEY_SINK_AUTHORIZATION instead",
+    );
   return url;
 }
 
@@ -67,7 +70,7 @@ export async function replyTo(
     const { message, cause } = error as Error & { cause?: NodeJS.ErrnoException };
     // Of several addresses that were tried, there is a code and no message.
     const reason = cause === undefined ? message : cause.message || cause.code;
-    throw new Error(`${url} does not respond: ${reason}`, { cause: error });
+    throw new Error(`${url} did not respond: ${reason}`, { cause: error });
   }
 }
 

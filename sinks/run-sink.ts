@@ -34,7 +34,7 @@ export async function runSink({ endpoints, tls, credentials, ...options }: RunOp
     client.close();
     if (error instanceof CoveyError) {
       const isMissing = error.code === "ResourceNotFoundException";
-      const message = isMissing ? `there is no table ${options.tableName}` : error.message;
+      const message = isMissing ? `table ${options.tableName} does not exist` : error.message;
       throw new StartError("configuration", message, { cause: error });
     }
     throw error;

@@ -80,7 +80,7 @@ export class SearchIndex implements Sink {
     if (status >= 300) throw new Error(`${this.#url} returned status ${status}: ${short(text)}`);
     const outcomes = outcomesOf(text);
     if (outcomes?.length !== actions.length)
-      throw new Error(`${this.#url} does not answer like a search index: ${short(text)}`);
+      throw new Error(`${this.#url} did not respond like a search index: ${short(text)}`);
     return outcomes.flatMap(({ status: outcome, error }, i) => {
       // An index that has a newer version has all that it needs.
       if (error === undefined || outcome === CONFLICT) return [];

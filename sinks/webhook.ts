@@ -105,7 +105,7 @@ export class Webhook implements Sink {
         signal.throwIfAborted();
         if (events.length > 1 && (isSearching || this.#stuck.isStuck(record))) return await sendHalves(true);
         if (events.length > 1 || !this.#stuck.isHopeless(record)) throw error;
-        this.#settled.set(record, `given up: ${(error as Error).message}`);
+        this.#settled.set(record, `gave up: ${(error as Error).message}`);
         return;
       }
       const { status, text } = reply;

@@ -137,7 +137,7 @@ export class AdminClient {
     if (response.status < 300) {
       const reply = schema.safeParse(answer);
       if (reply.success) return reply.data;
-      const what = `${this.address}${path} replied something unexpected`;
+      const what = `${this.address}${path} returned an unexpected response`;
       throw new AdminError(`${what}: ${z.prettifyError(reply.error)}`);
     }
     const failure = failureSchema.safeParse(answer);

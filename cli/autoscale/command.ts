@@ -40,18 +40,23 @@ export function addAutoscaleCommand(
   run: (running: Promise<void>) => Promise<void>,
 ): void {
   withConnectionOptions(program.command("autoscale"))
-    .description("add and remove nodes of a Kubernetes StatefulSet by their load, until stopped")
-    .requiredOption("--admin <host:port,…>", "admin port of some nodes, or of their service (required)")
-    .requiredOption("--max <nodes>", "highest number of nodes (required)", wholeNumber)
-    .option("--min <nodes>", "lowest number of nodes; never below the number of replicas", wholeNumber, 3)
+    .description("scale a Kubernetes StatefulSet of nodes with the load; runs until stopped")
+    .requiredOption("--admin <host:port,…>", "admin address of the nodes or their service (required)")
+    .requiredOption("--max <nodes>", "maximum number of nodes (required)", wholeNumber)
+    .option("--min <nodes>", "minimum number of nodes; never below the number of replicas", wholeNumber, 3)
     .option("--statefulset <name>", "name of the StatefulSet", "covey")
-    .option("--namespace <name>", "its namespace; default: that of this pod")
-    .option("--target-cpu <percent>", "add a node when CPU use is higher on average", percentage, 60)
-    .option("--target-disk <percent>", "add a node when a disk is fuller", percentage, 70)
+    .option("--namespace <name>", "its namespace; default: this pod's namespace")
+    .option("--target-cpu <percent>", "add a node when average CPU use exceeds this", percentage, 60)
+    .option("--target-disk <percent>", "add a node when disk use exceeds this", percentage, 70)
     .option("--up-after <duration>", "time over which CPU use is averaged", parseDuration, 60_000)
-    .option("--down-after <duration>", "time of low load before a node is removed", parseDuration, 900_000)
-    .option("--interval <duration>", "time between two looks at the cluster", parseDuration, 10_000)
-    .option("--api-server <url>", "such as that of kubectl proxy; default: as for any pod")
+    .option(
+      "--down-after <duration>",
+      "how long load must stay low before a node is removed",
+      parseDuration,
+      900_000,
+    )
+    .option("--interval <duration>", "time between checks of the cluster", parseDuration, 10_000)
+    .option("--api-server <url>", "Kubernetes API server, such as kubectl proxy; default: the in-cluster one")
     .option("--dry-run", "log what would be done, and change nothing")
     .action((options: AutoscaleOptions) => run(autoscale(options, surroundings)));
 }
@@ -61,7 +66,7 @@ async function autoscale(options: AutoscaleOptions, { clock, createLog }: Surrou
   if (max < min) throw new CommandError("--max must not be below --min");
   if (interval < INTERVAL_MS_MIN) throw new CommandError("--interval must be at least 1s");
   if (upAfter < interval || downAfter < upAfter)
-    throw new CommandError("--interval, --up-after and --down-after must not get shorter in this order");
+    throw new CommandError("--up-after must be at least --interval, and --down-after at least --up-after");
   const connection = Connection.of(options);
   // A wrong file ends the command now; later it fails one look at a time.
   await connection.settings();

@@ -107,7 +107,7 @@ function newestOf(readings: Iterable<Reading>): AdminClient | undefined {
 function problemOf(nodeId: string, { members }: NodeStatus, load: NodeLoad | undefined): string {
   const { state = "dead" } = members.find((member) => member.nodeId === nodeId) ?? {};
   if (state !== "alive") return state;
-  if (load === undefined) return "its admin port does not reply";
+  if (load === undefined) return "its admin port is not responding";
   if (load.waitingFor !== "") return load.waitingFor;
   return load.replicasWithoutVote > 0 ? `${load.replicasWithoutVote} of its replicas have no vote` : "";
 }

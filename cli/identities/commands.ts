@@ -95,7 +95,7 @@ function addRoleCommands(add: Add, surroundings: Surroundings): void {
     .option("--session-name <name>", "names the session in the audit log", "covey")
     .option("--duration <duration>", "how long they are valid, at least 15m (default: 1h)", parseDuration)
     .option("--policy <file>", "a session policy, which narrows the role's permissions")
-    .option("--external-id <id>", "the id that the trust policy asks for");
+    .option("--external-id <id>", "the external id that the trust policy requires");
   add(
     "revoke-sessions <name>",
     "deny everything to the sessions issued so far",
@@ -103,7 +103,7 @@ function addRoleCommands(add: Add, surroundings: Surroundings): void {
       revokeSessions(iam, name, surroundings.clock.wallMs() + margin),
   ).option(
     "--margin <duration>",
-    "and to those issued this much later, because clocks differ",
+    "also revoke sessions issued up to this much later, to allow for clock skew",
     parseDuration,
     REVOCATION_MARGIN_MS,
   );

@@ -36,7 +36,7 @@ async function create(objects: Objects, { mounted, protect }: ClusterSecretOptio
     throw new CommandError(`the Secret ${SECRET} exists, but its key ${KEY} has not appeared as ${mounted}`);
   if (await objects.has("ConfigMap", AUTHORITIES))
     throw new CommandError(
-      `the Secret ${SECRET} was deleted, and a new one would not open the data: restore it, or delete the volumes and the ConfigMap ${AUTHORITIES}`,
+      `the Secret ${SECRET} was deleted, and a new one could not decrypt the data: restore it, or delete the volumes and the ConfigMap ${AUTHORITIES}`,
     );
   const secret = new ClusterSecret();
   await objects.createSecret(SECRET, { [KEY]: secret.toLine() }, protect ? [FINALIZER] : []);

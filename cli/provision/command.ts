@@ -34,13 +34,16 @@ export function addProvisionCommands(
 ): void {
   const parent = program
     .command("provision")
-    .description("create the Secrets of a cluster in Kubernetes; tries until it succeeds");
+    .description("create the Secrets of a cluster in Kubernetes; retries until it succeeds");
   const add = (name: string, description: string): Command =>
     parent
       .command(name)
       .description(description)
-      .option("--namespace <name>", "default: that of this pod")
-      .option("--api-server <url>", "such as that of kubectl proxy; default: as for any pod");
+      .option("--namespace <name>", "default: this pod's namespace")
+      .option(
+        "--api-server <url>",
+        "Kubernetes API server, such as kubectl proxy; default: the in-cluster one",
+      );
   const run = (options: KubernetesOptions, attempt: Attempt): Promise<void> =>
     report(untilDone(attempt, options, surroundings));
 

@@ -4,7 +4,8 @@ import { CommandError } from "../../cli/surroundings.js";
 
 /** Throws CommandError when nobody is there to answer. */
 export async function confirm(question: string): Promise<boolean> {
-  if (!process.stdin.isTTY) throw new CommandError("there is no terminal to ask on: use --yes");
+  if (!process.stdin.isTTY)
+    throw new CommandError("cannot ask for confirmation without a terminal: use --yes");
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   try {
     return /^y(es)?$/i.test((await terminal.question(`${question} [y/N] `)).trim());

@@ -8,7 +8,8 @@ import type { Logger } from "../logging.js";
 import { figuresOf } from "../metrics/figures.js";
 
 const MINUTE_MS = 60_000;
-const LOST = "changes were deleted after 24 hours without being delivered, going on with the oldest";
+const LOST =
+  "changes were deleted after 24 hours without being delivered, continuing with the oldest remaining change";
 
 export class SinkReport {
   readonly #clock: Clock;
@@ -56,7 +57,7 @@ export class SinkReport {
 
 function whatFailed(error: unknown): string {
   if (!(error instanceof CoveyError)) return "delivery failed, trying again";
-  return error.code === "TrimmedDataAccessException" ? LOST : "the cluster failed, trying again";
+  return error.code === "TrimmedDataAccessException" ? LOST : "cluster request failed, trying again";
 }
 
 /** Serves `/metrics` until it is closed. Rejects with StartError. */

@@ -45,20 +45,22 @@ interface SinkOptions extends ConnectionOptions {
 type CreateSink = (source: SinkSource, clock: Clock) => Sink | Promise<Sink>;
 
 export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv = process.env): void {
-  const sink = program.command("sink").description("deliver the changes of a table elsewhere, by its stream");
+  const sink = program
+    .command("sink")
+    .description("deliver the changes in a table's stream to another system");
   const authorization = environment["COVEY_SINK_AUTHORIZATION"];
 
-  subcommand(sink, "webhook <url>", "POST changes to a URL, as events of DynamoDB triggers")
-    .option("--batch <records>", "records in one request", count, 100)
+  subcommand(sink, "webhook <url>", "POST changes to a URL as DynamoDB trigger events")
+    .option("--batch <records>", "records per request", count, 100)
     .option(
       "--give-up-after <minutes>",
-      "give up a change on which the receiver has failed for so long while it accepted others",
+      "give up on a change after the receiver has failed on it for this long while accepting others",
       count,
       15,
     )
     .addHelpText(
       "after",
-      "\nCOVEY_SINK_SECRET signs requests (Standard Webhooks); COVEY_SINK_AUTHORIZATION is sent as header.",
+      "\nCOVEY_SINK_SECRET signs requests (Standard Webhooks); COVEY_SINK_AUTHORIZATION is sent as a header.",
     )
     .action((url: string, options: SinkOptions & { batch: number; giveUpAfter: number }) => {
       const secret = environment["COVEY_SINK_SECRET"];
@@ -67,18 +69,18 @@ export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv 
       return run("webhook", options, (source, clock) => new Webhook({ ...source, ...more, clock }));
     });
 
-  subcommand(sink, "search <url>", "keep an index of Elasticsearch or OpenSearch in step with the table")
+  subcommand(sink, "search <url>", "keep an Elasticsearch or OpenSearch index in sync with the table")
     .requiredOption("--index <name>", "the index (required)")
-    .addHelpText("after", "\nCOVEY_SINK_AUTHORIZATION is sent as header.")
+    .addHelpText("after", "\nCOVEY_SINK_AUTHORIZATION is sent as a header.")
     .action((url: string, options: SinkOptions & { index: string }) => {
       const { index } = options;
       return run("search", options, (source) => new SearchIndex({ ...source, url, index, authorization }));
     });
 
   subcommand(sink, "files <folder>", "write gzipped JSON lines to a folder, or to s3://bucket/prefix")
-    .option("--wait <seconds>", "how long changes wait for others", count, 60)
-    .option("--s3-endpoint <url>", "of a store other than Amazon's")
-    .addHelpText("after", "\nCredentials and region of a bucket come from the usual AWS_* variables.")
+    .option("--wait <seconds>", "how long to collect changes before writing a file", count, 60)
+    .option("--s3-endpoint <url>", "endpoint of an S3-compatible store other than Amazon's")
+    .addHelpText("after", "\nThe bucket's credentials and region come from the usual AWS_* variables.")
     .action((folder: string, options: SinkOptions & { wait: number; s3Endpoint?: string }) => {
       const waitMs = options.wait * 1_000;
       const createStore = () => storeOf(folder, options.s3Endpoint, environment);
@@ -93,20 +95,16 @@ function subcommand(parent: Command, usage: string, description: string): Comman
     .description(description)
     .requiredOption("--table <name>", "the table, which needs a stream (required)")
     .addOption(
-      new Option("--nodes <addresses>", "gRPC addresses of some nodes, with commas").default(
+      new Option("--nodes <addresses>", "comma-separated gRPC addresses of some nodes").default(
         "127.0.0.1:7000",
       ),
     )
-    .option("--name <name>", "workers of one name share the work; also the beginning of their tables' names")
     .option(
-      "--from-latest",
-      "begin with changes that are yet to come, not with the oldest of the last 24 hours",
+      "--name <name>",
+      "workers with the same name share the work; also the prefix of their tables' names",
     )
-    .option(
-      "--metrics-port <number>",
-      "serve figures for Prometheus on this port, under /metrics",
-      portNumber,
-    )
+    .option("--from-latest", "start with new changes instead of the oldest of the last 24 hours")
+    .option("--metrics-port <number>", "serve Prometheus metrics on this port, at /metrics", portNumber)
     .option("--metrics-host <host>", "host on which the metrics port listens", "127.0.0.1");
 }
 

@@ -41,7 +41,7 @@ function decommission(): Promise<void> {
 
 it("ends when the node has left, whatever else moves", async () => {
   const ended = decommission();
-  await expect.poll(() => output).toContain("node-4 is leaving already");
+  await expect.poll(() => output).toContain("node-4 is already leaving");
   await node.set("node-1", topology(8, "gone", true));
   await ended;
   expect(output).toMatch(/\ndone\n$/);
@@ -49,7 +49,7 @@ it("ends when the node has left, whatever else moves", async () => {
 
 it("ends when somebody cancels the decommission", async () => {
   const ended = decommission();
-  await expect.poll(() => output).toContain("node-4 is leaving already");
+  await expect.poll(() => output).toContain("node-4 is already leaving");
   await node.set("node-1", topology(8, "active"));
   await expect(ended).rejects.toThrow("the decommission of node-4 was canceled");
 });

@@ -298,7 +298,7 @@ describe("CoveyClient", () => {
   it("rejects, with the outcome none, when nobody can be reached", async () => {
     const client = connect({ endpoints: ["127.0.0.1:1"], requestTimeoutMs: 300, attemptTimeoutMs: 100 });
     const error = await client.putItem(chat("x")).catch((thrown: unknown) => thrown);
-    const message = "no node answers at 127.0.0.1:1";
+    const message = "no node responds at 127.0.0.1:1";
     expect(error).toMatchObject({ code: "ServiceUnavailable", outcome: "none", message });
   });
 

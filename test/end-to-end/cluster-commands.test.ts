@@ -76,7 +76,7 @@ it("shows the members, and decommissions one, also when that one is asked", asyn
   const unconfirmed = await covey(3, "decommission", "node-4");
   expect([unconfirmed.exitCode, unconfirmed.errors]).toEqual([
     1,
-    "covey: there is no terminal to ask on: use --yes\n",
+    "covey: cannot ask for confirmation without a terminal: use --yes\n",
   ]);
   const { exitCode, output, errors } = await covey(3, "decommission", "node-4", "--yes");
   expect([exitCode, errors]).toEqual([0, ""]);

@@ -41,7 +41,7 @@ describe("JSON lines in a folder", () => {
 
 it("a folder that cannot be made is reported at once", async () => {
   await expect(Folder.open("/proc/x/y", makeDirectories)).rejects.toThrow(
-    "cannot make the folder /proc/x/y (ENOENT)",
+    "cannot create the folder /proc/x/y (ENOENT)",
   );
 });
 

@@ -158,7 +158,7 @@ describe("a webhook", () => {
       expect(await tryFor(hook, 5, sendOther)).toBeUndefined();
       // Those behind it wait, and those before it are not repeated.
       expect(accepted.filter((id) => id.startsWith("a"))).toEqual(["a-0", "a-1", "a-2"]);
-      const reason = `given up: ${receiver.url} returned status 500: oops`;
+      const reason = `gave up: ${receiver.url} returned status 500: oops`;
       expect(await tryFor(hook, 3, sendOther)).toEqual([{ record: records[3], reason }]);
       expect(accepted.filter((id) => id.startsWith("a"))).toEqual(
         records.map(({ eventID }) => eventID).filter((id) => id !== "a-3"),

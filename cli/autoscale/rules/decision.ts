@@ -76,7 +76,11 @@ export function decide(cluster: Cluster, pods: Pods, load: Load, limits: Limits)
  */
 export function decideWithoutCluster({ replicas }: Pick<Pods, "replicas">, expect: number): Decision {
   if (replicas > 0 && replicas < expect)
-    return { kind: "setReplicas", replicas: expect, reason: "so many nodes found the cluster" };
+    return {
+      kind: "setReplicas",
+      replicas: expect,
+      reason: "this many nodes are needed to form the cluster",
+    };
   return { kind: "wait", reason: "there is no cluster yet" };
 }
 
@@ -133,7 +137,7 @@ function obstacle(cluster: Cluster, pods: Pods, limits: Limits): Decision | unde
   if (strangers.length > 0) return wait(`${strangers.join(", ")} is not a pod of the StatefulSet`);
   if (withoutMajority > 0) return wait(`${withoutMajority} partitions have no majority`);
   const ill = members.find(({ problem }) => problem !== "");
-  if (ill !== undefined) return wait(`${ill.name} is not well: ${ill.problem}`);
+  if (ill !== undefined) return wait(`${ill.name} is unhealthy: ${ill.problem}`);
   if (pods.isRollingOut)
     return unstarted(cluster, pods, limits) ?? wait("the StatefulSet is rolling out a new revision");
   if (isMoving) return wait("partitions are moving");
@@ -153,7 +157,7 @@ function unstarted(cluster: Cluster, pods: Pods, limits: Limits): Decision | und
   return {
     kind: "setReplicas",
     replicas: pods.replicas - 1,
-    reason: `the rollout would wait for the node of ordinal ${last}, which has not joined`,
+    reason: `the rollout would wait for the node with ordinal ${last}, which has not joined`,
   };
 }
 
@@ -174,9 +178,9 @@ function starting(cluster: Cluster, pods: Pods, load: Load, limits: Limits): Dec
       return {
         kind: "setReplicas",
         replicas: pods.replicas - 1,
-        reason: "the new node is not needed any more",
+        reason: "the new node is no longer needed",
       };
-    return { kind: "wait", reason: `the node of ordinal ${ordinal} has not joined` };
+    return { kind: "wait", reason: `the node with ordinal ${ordinal} has not joined` };
   }
   return undefined;
 }
@@ -200,9 +204,9 @@ function resize(cluster: Cluster, { replicas }: Pods, load: Load, limits: Limits
   if (pressure !== undefined)
     return replicas < most
       ? add(pressure)
-      : { kind: "rest", reason: `${pressure}, but there are ${most} nodes already` };
+      : { kind: "rest", reason: `${pressure}, but there are already ${most} nodes` };
   if (replicas > least && isLow(load, limits, growth))
-    return remove(`CPU was at most ${percent(load.cpuPeak!)}: one node less is enough`);
+    return remove(`CPU was at most ${percent(load.cpuPeak!)}: one node can be removed`);
   const cpu = load.cpu === undefined ? "not known yet" : percent(load.cpu);
   return { kind: "rest", reason: `CPU is ${cpu}, the target ${percent(limits.cpu)}` };
 }

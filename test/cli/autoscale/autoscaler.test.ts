@@ -62,7 +62,10 @@ it("starts the pods that found a cluster", async () => {
   api.scale(1);
   await nodes.set("covey-0", { epoch: 0, members: [] });
   await autoscaler().look();
-  expect([api.replicas, log]).toEqual([3, ["replicas 1 to 3: so many nodes found the cluster"]]);
+  expect([api.replicas, log]).toEqual([
+    3,
+    ["replicas 1 to 3: this many nodes are needed to form the cluster"],
+  ]);
 });
 
 it("leaves pods alone that somebody has stopped", async () => {
@@ -100,7 +103,7 @@ it("does not take a pod that somebody adds for the one that it has removed", asy
   expect(api.replicas).toBe(3);
   api.scale(4);
   await controller.look();
-  expect([api.replicas, log.at(-1)]).toEqual([4, "waiting: the node of ordinal 3 has not joined"]);
+  expect([api.replicas, log.at(-1)]).toEqual([4, "waiting: the node with ordinal 3 has not joined"]);
 });
 
 it("changes nothing when somebody else has just done so", async () => {

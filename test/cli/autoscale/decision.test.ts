@@ -68,7 +68,7 @@ it("stops no pod while it may have been told an old topology by a node that is c
 it("tells a node that has left from one that has yet to join", () => {
   expect(decide(clusterOf(3), podsOf(4), HIGH, LIMITS)).toEqual({
     kind: "wait",
-    reason: "the node of ordinal 3 has not joined",
+    reason: "the node with ordinal 3 has not joined",
   });
   // Load has gone down for a long time while the new pod could not start.
   expect(decide(clusterOf(3), podsOf(4), LOW, LIMITS)).toMatchObject({ kind: "setReplicas", replicas: 3 });

@@ -125,7 +125,7 @@ it("lets commands in with the secret, or with an access key and what `covey ca` 
     expect(covey(status, { COVEY_CLUSTER_SECRET_FILE: nodes.secretFile })).resolves.toContain("node-3"),
     expect(covey(status, { ...key, AWS_CA_BUNDLE: caFile })).resolves.toContain("node-3"),
     // Only a node that has let the sink in says this.
-    expect(covey([...sink, "--ca-file", caFile], key)).rejects.toThrow("there is no table missing"),
+    expect(covey([...sink, "--ca-file", caFile], key)).rejects.toThrow("table missing does not exist"),
     expect(covey(status)).rejects.toThrow("This port uses TLS"),
   ]);
 });

@@ -62,7 +62,7 @@ describe("the log of a sink", () => {
     report.onError(new Error("refused 4"));
     expect(lines).toMatchObject([
       { msg: "delivery failed, trying again", reason: "refused 1", failures: 1 },
-      { msg: "the cluster failed, trying again", reason: "away", failures: 1 },
+      { msg: "cluster request failed, trying again", reason: "away", failures: 1 },
       { msg: expect.stringMatching("^changes were deleted after 24 hours"), level: "error" },
       { msg: "delivery failed, trying again", reason: "refused 4", failures: 3 },
     ]);
