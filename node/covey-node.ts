@@ -468,7 +468,7 @@ class CoveyNode implements RunningNode {
    */
   #crash(error: unknown): void {
     if (this.#stopping) {
-      this.#logger.error({ err: error }, "unhandled error during stop");
+      this.#logger.error({ err: error }, "unhandled error during shutdown");
       return;
     }
     const isDisk = !(error instanceof StorageError) && isDiskFailure(error);

@@ -88,7 +88,7 @@ export async function runNodeProcess(options: NodeProcessOptions): Promise<void>
     });
   } catch (error) {
     if (!(error instanceof StartError)) {
-      endOnFailure(options, error, "unhandled error during start");
+      endOnFailure(options, error, "unhandled error during startup");
       return;
     }
     host.stderr.write(`covey: ${error.message}\n`);
@@ -120,7 +120,7 @@ async function stopNode(
     logger.info("stopped");
     host.exit(exitCode);
   } catch (error) {
-    endOnFailure(options, error, "unhandled error during stop");
+    endOnFailure(options, error, "unhandled error during shutdown");
   } finally {
     cancel();
   }

@@ -21,7 +21,7 @@ export function storageProblem(error: unknown): StartError | undefined {
           : "directory-unusable";
   const remedy =
     error instanceof StoreCorruptError
-      ? "; keep this data directory and start the node with an empty one, which the other nodes fill; a cluster of one node needs a backup"
+      ? "; keep this data directory and start the node with an empty one, which the other nodes refill; a cluster of one node must be restored from a backup"
       : "";
   return new StartError(problem, `${error.message}${remedy}`, { cause: error });
 }

@@ -60,11 +60,14 @@ const documentSchema = z.object({
       recoveredAt: epochSchema.optional(),
     }).refine(({ phase, next = [] }) => (phase === "stable") === (next.length === 0), {
       path: ["next"],
-      error: "present exactly when the partition moves",
+      error: "must be present if and only if the partition is moving",
     }),
     1,
     TOPOLOGY_LIMITS.partitions,
-  ).refine(({ length }) => Number.isInteger(Math.log2(length)), "their number is not a power of two"),
+  ).refine(
+    ({ length }) => Number.isInteger(Math.log2(length)),
+    "the number of partitions is not a power of two",
+  ),
 });
 
 export function encodeTopology(topology: Topology): Uint8Array {

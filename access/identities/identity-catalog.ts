@@ -58,13 +58,13 @@ export class IdentityCatalog {
   /** Commits what `decide` returns, and resolves to it. `decide` may be called again, and may throw. Throws CoveyError. */
   async change<T extends Change>(decide: (account: Account) => T): Promise<T> {
     await this.#group.refresh();
-    if (this.#waiting >= WAITING_MAX) throw throttled("changes of identities");
+    if (this.#waiting >= WAITING_MAX) throw throttled("identity changes");
     this.#waiting++;
     const failures = this.#failures;
     const commit = (): Promise<T> => {
       if (this.#failures === failures) return this.#commit(decide);
       // Each would wait for its own timeout, and the last could take effect long after its caller gave up.
-      throw new CoveyError("ServiceUnavailable", "the system group did not answer an earlier change");
+      throw new CoveyError("ServiceUnavailable", "the system group did not reply to an earlier change");
     };
     const turn = this.#lastTurn.then(commit).finally(() => this.#waiting--);
     this.#lastTurn = Promise.allSettled([turn]);
@@ -87,7 +87,7 @@ export class IdentityCatalog {
         throw error;
       }
     }
-    throw new CoveyError("ThrottlingException", "too many changes of identities at once");
+    throw new CoveyError("ThrottlingException", "too many concurrent identity changes");
   }
 
   #recordChange({ put, remove }: Change): SystemChange | undefined {

@@ -31,8 +31,8 @@ function outputOf(command: string): Promise<string> {
   return new Promise((resolve, reject) => {
     exec(command, { timeout: COMMAND_TIMEOUT_MS, killSignal: "SIGKILL" }, (error, stdout) => {
       if (error === null) resolve(stdout);
-      else if (error.killed === true) reject(new Error(`it did not end within ${COMMAND_TIMEOUT_MS} ms`));
-      else reject(new Error(`it ended with ${error.signal ?? `exit code ${error.code}`}`));
+      else if (error.killed === true) reject(new Error(`it did not finish within ${COMMAND_TIMEOUT_MS} ms`));
+      else reject(new Error(`it exited with ${error.signal ?? `exit code ${error.code}`}`));
     });
   });
 }

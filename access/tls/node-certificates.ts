@@ -62,10 +62,10 @@ export class NodeCertificates {
   /** Why the certificate does not identify that node now, in words that name it; undefined if it does. */
   problemWith(certificate: X509Certificate, expected: ExpectedNode): string | undefined {
     const name = describeCertificate(certificate);
-    if (!this.#isTrusted(certificate)) return `${name} is not from an authority of this cluster`;
+    if (!this.#isTrusted(certificate)) return `${name} was not issued by an authority of this cluster`;
     if (this.#options.clock.wallMs() > Date.parse(certificate.validTo)) return `${name} has expired`;
     const [, nodeId, storeId] = NODE_URI.exec(certificate.subjectAltName ?? "") ?? [];
-    if (nodeId === undefined) return `${name} names no node`;
+    if (nodeId === undefined) return `${name} does not name a node`;
     if (nodeId !== (expected.nodeId ?? nodeId)) return `${name} is not for node ${expected.nodeId}`;
     if (storeId !== (expected.storeId ?? storeId)) return `${name} is not for store ${expected.storeId}`;
     return undefined;

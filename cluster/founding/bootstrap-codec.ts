@@ -13,7 +13,7 @@ const REASON_CHARACTERS_MAX = 4_096;
 
 const ballot = z
   .object({ round: z.int().min(0), nodeId: text(0, TOPOLOGY_LIMITS.text), boot: z.int().min(0) })
-  .refine(({ round, nodeId }) => round === 0 || nodeId !== "", "a ballot names its node")
+  .refine(({ round, nodeId }) => round === 0 || nodeId !== "", "a ballot must name its node")
   .transform((value): Ballot => (value.round === 0 ? BALLOT_NONE : value));
 
 const partitionCount = z

@@ -204,7 +204,7 @@ export class Recovery {
     if (this.#promisedTo !== id) return "another recovery started or the node restarted in the meantime";
     if (topology.epoch <= driver.newestEpoch) return `it already has epoch ${driver.newestEpoch}`;
     await driver.take(topology);
-    return driver.topology.epoch === topology.epoch ? "" : "a newer topology came first";
+    return driver.topology.epoch === topology.epoch ? "" : "a newer topology arrived first";
   }
 
   /** Resolves when the recovered system group has recorded the document; throws what kept it from that. */

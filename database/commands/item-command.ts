@@ -88,7 +88,7 @@ export function decodeItemCommand(bytes: Uint8Array): ItemWriteCommand {
     case Code.delete:
       return { kind: "delete", key, returns, failsWithItem, clauses };
     default:
-      throw new MalformedRecordError(`no write of an item has the code ${code}`);
+      throw new MalformedRecordError(`unknown item write code ${code}`);
   }
 }
 

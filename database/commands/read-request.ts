@@ -182,7 +182,7 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
     case Code.attachment:
       return { kind: "attachment", tableId: reader.uint32(), attachmentId: reader.varint() };
     default:
-      throw new MalformedRecordError(`no read request has the code ${code}`);
+      throw new MalformedRecordError(`unknown read request code ${code}`);
   }
 }
 

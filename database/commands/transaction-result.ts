@@ -102,7 +102,7 @@ export function decodeTransactionResult(bytes: Uint8Array): TransactionResult {
     case "fenced":
       return { kind, fence: bytes.length > 1 ? decodeFence(bytes.subarray(1)) : undefined };
     case undefined:
-      throw new MalformedRecordError(`no result of a transaction has the code ${bytes[0]}`);
+      throw new MalformedRecordError(`unknown transaction result code ${bytes[0]}`);
     default:
       return { kind };
   }

@@ -135,6 +135,6 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
     case TRANSACTION_CODE:
       return readTransaction(reader);
     default:
-      throw new MalformedRecordError(`no database command has the code ${code}`);
+      throw new MalformedRecordError(`unknown database command code ${code}`);
   }
 }

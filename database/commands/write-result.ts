@@ -96,7 +96,7 @@ export function decodeWriteResult(bytes: Uint8Array): WriteResult {
         ...detailsOf(reader.string()),
       };
     default:
-      throw new MalformedRecordError(`no write result has the code ${code}`);
+      throw new MalformedRecordError(`unknown write result code ${code}`);
   }
 }
 

@@ -121,7 +121,7 @@ class ConditionBinder {
       case "contains":
         return { kind: "contains", operand, part: second! };
       default:
-        throw new Error(`the parser let ${name} through as a condition`);
+        throw new Error(`the parser accepted ${name} as a condition`);
     }
   }
 

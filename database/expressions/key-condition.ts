@@ -214,6 +214,6 @@ function nameAmong(operands: readonly BoundOperand[]): string {
 
 /** What is not the attribute itself is a value, once `nameAmong` has passed. */
 function literal(operand: BoundOperand): AttributeValue {
-  if (operand.kind !== "value") throw new Error(`a key condition with a ${operand.kind} for a value`);
+  if (operand.kind !== "value") throw new Error(`expected a value in a key condition, not a ${operand.kind}`);
   return operand.value;
 }

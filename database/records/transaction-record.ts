@@ -153,7 +153,7 @@ export function decodeRecord(value: Uint8Array): TransactionRecord {
       attempt: reader.byte() === 0 ? undefined : readAttempt(reader),
       places: readPlaces(reader),
     };
-  if (kind !== PREPARED) throw new MalformedRecordError(`no transaction record has the kind ${kind}`);
+  if (kind !== PREPARED) throw new MalformedRecordError(`unknown transaction record kind ${kind}`);
   return {
     kind: "prepared",
     attempt: readAttempt(reader),

@@ -132,7 +132,7 @@ function nextAttachment({ lastId }: Attachments): number {
   if (lastId < LAST_ATTACHMENT) return lastId + 1;
   throw new CoveyError(
     "LimitExceededException",
-    "This table has had as many indexes, streams and expiry attributes as a table can have in its life",
+    "This table has reached its lifetime limit of indexes, streams and expiry attributes",
   );
 }
 

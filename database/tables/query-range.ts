@@ -154,7 +154,7 @@ function refuseLongSortKeys(attributes: readonly KeyAttribute[], conditions: rea
 /** Of a sort attribute before the last one named: keyConditionOf lets nothing else pass. */
 function equalTo(condition: SortCondition): AttributeValue {
   if (condition.operator !== "=")
-    throw new Error(`a key condition with ${condition.operator} before its end`);
+    throw new Error(`only the last sort attribute of a key condition can use ${condition.operator}`);
   return condition.value;
 }
 

@@ -289,7 +289,7 @@ export class TableCatalog implements TableLookup {
       const result = await once();
       if (result !== undefined) return result;
     }
-    throw new CoveyError("ThrottlingException", `too many changes of one table at once: ${name}`);
+    throw new CoveyError("ThrottlingException", `too many concurrent changes to one table: ${name}`);
   }
 
   #load(key: string): void {

@@ -46,7 +46,7 @@ export class ItemReader {
     let left = new Map<number, Lock | undefined>(keys.map((_, i) => [i, undefined]));
     for (let round = 0; left.size > 0; round++) {
       if (round === ROUNDS_MAX)
-        throw new CoveyError("ServiceUnavailable", "an item is held by one transaction after another");
+        throw new CoveyError("ServiceUnavailable", "successive transactions keep an item locked");
       const positions = [...left.keys()];
       const seen = await this.#look({ partition, clauses, keys: positions.map((i) => keys[i]!) }, options);
       const next = new Map<number, Lock | undefined>();

@@ -290,7 +290,7 @@ export class WriteTransaction {
       return await work;
     } catch (error) {
       if (!(error instanceof CoveyError)) throw error;
-      throw unknownOutcome(this.#decider, `the transaction could not be concluded in time: ${error.message}`);
+      throw unknownOutcome(this.#decider, `the transaction could not be completed in time: ${error.message}`);
     }
   }
 }

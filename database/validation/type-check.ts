@@ -43,7 +43,7 @@ function check(shape: Shape, value: unknown, place: Place, deep: boolean): void 
       requireString(value);
       return;
     case "integer":
-      throw new Error("an integer is always a member of a structure");
+      throw new Error("an integer must be a member of a structure");
     case "timestamp":
       if (typeof value === "string") throw serializationError("STRING_VALUE cannot be converted to Date");
       if (typeof value !== "number") throw notConvertible(value, "Date");

@@ -167,7 +167,7 @@ function readAddress(reader: PacketReader, gossipHost: string): string {
     case ADDRESS_OTHER:
       return reader.text(HOST_BYTES_MAX);
     default:
-      throw new MalformedRecordError("unknown form of address");
+      throw new MalformedRecordError("unknown address format");
   }
 }
 

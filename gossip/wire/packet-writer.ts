@@ -8,7 +8,7 @@ export const PACKED_ID = 0xff;
 export class PacketWriter extends ByteWriter {
   /** Printable ASCII of at most 254 bytes, after its length. */
   text(value: string): this {
-    if (value.length >= PACKED_ID) throw new RangeError(`a text of ${value.length} bytes`);
+    if (value.length >= PACKED_ID) throw new RangeError(`a string of ${value.length} bytes is too long`);
     return this.byte(value.length).raw(Buffer.from(value, "latin1"));
   }
 

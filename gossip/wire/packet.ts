@@ -145,7 +145,8 @@ function readPacket(reader: PacketReader): Packet {
   const name = reader.text(TEXT_BYTES_MAX);
   const message = readMessage(reader);
   const claims = readClaims(reader);
-  if (nodeId === "" || !reader.atEnd) throw new MalformedRecordError("no sender, or more than a packet");
+  if (nodeId === "" || !reader.atEnd)
+    throw new MalformedRecordError("packet has no sender or has trailing bytes");
   return { sender: { nodeId, name, clusterId }, message, claims };
 }
 

@@ -17,7 +17,7 @@ import { registerGossipMetrics } from "../metrics/gossip-metrics.js";
 import type { NodeContext } from "./node-context.js";
 
 const SECRET_PROBLEMS: Readonly<Record<string, string>> = {
-  unknownKey: ": its sender has another cluster secret",
+  unknownKey: ": its sender has a different cluster secret",
   plain: ": its sender has no cluster secret",
   sealed: ": its sender has a cluster secret, and this node has none",
 };

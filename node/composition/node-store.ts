@@ -175,7 +175,7 @@ export class NodeStore {
     if (this.#missing.length > 0) return directory.distrust(reason);
     this.#cancel();
     await removeSetAside(directory.storePath);
-    logger.info("all replicas rebuilt, store has its vote again");
+    logger.info("all replicas rebuilt, store can vote again");
   }
 
   /** Replicas that have no vote yet. */

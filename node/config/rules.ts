@@ -65,7 +65,7 @@ function sharedPorts(config: NodeConfig): string[] {
     const port = config[name];
     const other = seen.get(port);
     if (port !== 0 && other !== undefined)
-      problems.push(`${name} and ${other} must differ, both are ${port}`);
+      problems.push(`${name} and ${other} must differ, but both are ${port}`);
     seen.set(port, name);
   }
   return problems;

@@ -14,12 +14,12 @@ export const securitySettings = {
     expected: "a shell command",
     summary: "Command that prints what `clusterSecretFile` would contain, for use with a vault or KMS",
     defaultText: "none",
-    cost: "The node runs it at its start and then once a minute.",
+    cost: "The node runs it at startup and then once a minute.",
   }),
   insecure: toggle(false, {
     summary:
       "Whether the node may listen beyond loopback without a cluster secret, TLS or verified signatures",
-    cost: "Anyone who reaches a port can then read and change all data, and the cluster.",
+    cost: "Anyone who reaches a port can then read and change all data, and reconfigure the cluster.",
   }),
 
   administrator: toggle(true, {
@@ -39,7 +39,7 @@ export const securitySettings = {
   tlsCertFile: optionalFile({
     summary: "PEM file with your own certificate for clients, followed by its chain",
     defaultText: "none: clients get the certificate that the node issues itself",
-    cost: "The node reads it again every 2 seconds. Between nodes, their own certificates are used in any case.",
+    cost: "The node reads it again every 2 seconds. Nodes always use their own certificates with each other.",
   }),
   tlsKeyFile: optionalFile({
     summary: "PEM file with the private key of `tlsCertFile`, without a passphrase",
@@ -53,10 +53,10 @@ export const securitySettings = {
     expected: '"verify" or "warn" or "any" or "none"',
     summary: "How requests are authenticated",
     defaultText: "`verify` if a port is beyond loopback and `insecure` is not set, otherwise `any`",
-    cost: "`verify`: signatures are verified and policies enforced. `warn`: what `verify` would refuse is counted and logged, but served. `any`: requests to the DynamoDB endpoint need a signature, but it is not verified. `none`: they need none, which helps with tools such as curl.",
+    cost: "`verify`: signatures are verified and policies enforced. `warn`: requests that `verify` would refuse are counted and logged, but served. `any`: requests to the DynamoDB endpoint need a signature, but it is not verified. `none`: they need none, which helps with tools such as curl.",
   }),
   auditLogFile: optionalFile({
-    summary: "File that gets a JSON line for each refusal and each change of tables, identities or topology",
+    summary: "File that gets a JSON line for each refusal and each change to tables, identities or topology",
     defaultText: "none",
     cost: "Each node records the requests that it received. Rotate the file by renaming it.",
   }),
@@ -64,7 +64,7 @@ export const securitySettings = {
   encryptAtRest: toggle(true, {
     summary:
       "Whether tables that are created through this node are encrypted on disk, if there is a cluster secret",
-    cost: "Give all nodes the same value. A table stays as it was created. Encryption costs a few µs for each item that is read or written.",
+    cost: "Give all nodes the same value. Existing tables are not affected. Encryption costs a few µs for each item that is read or written.",
   }),
 
   gossipSeal: toggle(true, {

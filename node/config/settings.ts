@@ -94,7 +94,7 @@ export const settings = z.strictObject({
       expected: "a power of two from 1 to 1024",
       summary: "Number of partitions of a new cluster; cannot be changed later",
       defaultText: "128, or 8 if `expect` is 1",
-      cost: "More partitions spread load and recovery more evenly over many nodes, but cost memory and open files on each node, and each stream has as many shards. Plan for ten per node of the largest size that the cluster will reach: set it for a cluster that begins with one node and is to grow, because no more nodes than partitions can share the work.",
+      cost: "More partitions spread load and recovery more evenly over many nodes, but cost memory and open files on each node, and each stream has one shard per partition. Plan for ten per node at the cluster's largest size. Set it if the cluster starts with one node and will grow, because the work cannot be spread over more nodes than there are partitions.",
     },
   ),
   replicationFactor: optionalCount({
@@ -114,7 +114,7 @@ export const settings = z.strictObject({
 
   whenRemoved: choice(["exit", "wait"], "exit", {
     summary: "What the node does when it has been decommissioned",
-    cost: "`wait`: it waits to be stopped, and can join again when it is started the next time, with an empty data directory. Use it where every process that exits is started again, as in Kubernetes.",
+    cost: "`wait`: it waits to be stopped, and can join again at its next start, with an empty data directory. Use it where every process that exits is restarted, as in Kubernetes.",
   }),
 
   advertiseHost: optionalHost({
@@ -122,11 +122,11 @@ export const settings = z.strictObject({
     defaultText: "`gossipHost`, which must then be a single address, not `0.0.0.0` or `::`",
   }),
   gossipHost: host("127.0.0.1", { summary: "Host on which gossip listens, over UDP and TCP" }),
-  gossipPort: port(7946, { summary: "Port of gossip between nodes" }),
+  gossipPort: port(7946, { summary: "Port for gossip between nodes" }),
   grpcHost: host("127.0.0.1", {
     summary: "Host on which gRPC listens for other nodes and Covey's own clients",
   }),
-  grpcPort: port(7000, { summary: "Port of gRPC" }),
+  grpcPort: port(7000, { summary: "Port for gRPC" }),
   httpHost: host("127.0.0.1", {
     summary: "Host on which the DynamoDB endpoint listens",
     cost: "If any port is beyond loopback, the node needs a cluster secret, uses TLS and verifies signatures.",
@@ -181,7 +181,7 @@ export const settings = z.strictObject({
   }),
   scrubBytesPerSecond: bytes(16 * MEBIBYTE, {
     range: [KIBIBYTE, 64 * GIBIBYTE],
-    summary: "Limit per second for reading from this node's disk to compare replicas",
+    summary: "Rate limit for reading this node's disk to compare replicas",
     cost: "A higher value takes more disk and CPU time from clients; with a lower value a comparison may not finish before the next is due.",
   }),
 
@@ -209,8 +209,8 @@ export const settings = z.strictObject({
   catchUpBytesPerSecond: bytes(64 * MEBIBYTE, {
     range: [MEBIBYTE, 64 * GIBIBYTE],
     summary:
-      "Limit per second for data sent to the replicas of a node that catches up, both missed entries and copies of partitions",
-    cost: "A higher value brings a node up to date sooner but slows down requests meanwhile.",
+      "Rate limit for data sent to the replicas of a node that is catching up, both missed entries and copies of partitions",
+    cost: "A higher value brings a node up to date sooner but slows down requests in the meantime.",
   }),
 
   requestTimeoutMs: milliseconds(10_000, {
@@ -242,16 +242,16 @@ export const settings = z.strictObject({
   httpConnectionsMax: count(10_000, {
     range: [1, 1_000_000],
     summary: "Maximum number of open connections to the DynamoDB endpoint",
-    cost: "At the limit, one that has not authenticated makes room; if there is none, new ones are closed at once. Each costs about 20 KB and an open file; if the open file limit is too low, the node allows fewer connections and logs how many.",
+    cost: "At the limit, an unauthenticated connection is closed to make room; if there is none, new ones are closed at once. Each costs about 20 KB and an open file; if the open file limit is too low, the node allows fewer connections and logs how many.",
   }),
   grpcConnectionsMax: count(4_000, {
     range: [1, 1_000_000],
     summary: "Maximum number of open connections to the gRPC port, including those of other nodes",
-    cost: "Those that have not authenticated give way first. One eighth is reserved for other nodes: when the rest is in use, each new connection closes the oldest one without a call, or is refused if there is none. A client needs one connection, another node at most two.",
+    cost: "Unauthenticated connections are closed first. One eighth is reserved for other nodes: when the rest is in use, each new connection closes the oldest one without a call, or is refused if there is none. A client needs one connection, another node at most two.",
   }),
   httpHeadersTimeoutMs: milliseconds(10_000, {
     range: [100, 300_000],
-    summary: "Time limit for receiving the head of a request",
+    summary: "Time limit for receiving the headers of a request",
   }),
   httpReceiveTimeoutMs: milliseconds(30_000, {
     range: [100, 3_600_000],

@@ -42,7 +42,7 @@ export function enumeration({ values, valuesById }: Enum): Field<number> {
       if (!value) return undefined;
       const name = valuesById[value];
       if (name === undefined) {
-        throw new CoveyError("ValidationException", `${value} is not a value of ${prefix}*`);
+        throw new CoveyError("ValidationException", `${value} is not a valid value of ${prefix}*`);
       }
       return name.slice(prefix.length);
     },

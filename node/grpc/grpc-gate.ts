@@ -188,7 +188,8 @@ class GatedCall {
     if (pass.allowance?.isExhausted === true) throw allowanceExhausted();
     strangers.trust(connection, ownerOf(pass));
     const rule = RULES.get(this.#path);
-    if (rule === undefined) throw new CoveyError("AccessDeniedException", `nobody may call ${this.#path}`);
+    if (rule === undefined)
+      throw new CoveyError("AccessDeniedException", `calls to ${this.#path} are not allowed`);
     if (rule.action !== undefined) pass.authorize?.({ action: rule.action, resource: "*" });
     return pass;
   }

@@ -61,7 +61,7 @@ export class Child {
    * Returns what it was still waiting for when it was given up.
    */
   async untilReady(abort: AbortSignal): Promise<string> {
-    let waitingFor = "the admin port does not respond";
+    let waitingFor = "the admin port is not responding";
     while (this.#running && !abort.aborted) {
       const answer = await this.#probe();
       if (answer === "ready") return "";

@@ -103,7 +103,7 @@ export class LocalCluster {
     throw new StartError(
       "node-ended",
       reason === ""
-        ? `${child.plan.name} ended while starting (${how}); its log is ${child.log.path}`
+        ? `${child.plan.name} exited while starting (${how}); its log is ${child.log.path}`
         : `${child.plan.name} could not start: ${reason} (${how}; its log is ${child.log.path})`,
     );
   }
@@ -119,7 +119,7 @@ export class LocalCluster {
       return;
     }
     this.#output.line(
-      `${plan.name} ended (${how}${reason === "" ? "" : `: ${reason}`}). Its log is ${log.path}. Restart it with:`,
+      `${plan.name} exited (${how}${reason === "" ? "" : `: ${reason}`}). Its log is ${log.path}. Restart it with:`,
     );
     this.#output.line(`  ${[...this.#command, ...startArguments(plan, this.#plans)].join(" ")}`);
   }

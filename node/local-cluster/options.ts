@@ -43,7 +43,7 @@ export function createLauncherProgram(run: (options: LocalClusterOptions) => Pro
       wholeNumber(100, 3_600_000),
       120_000,
     )
-    .option("--secure", "use TLS, verify signatures and enforce policies, as beyond loopback")
+    .option("--secure", "use TLS, verify signatures and enforce policies, as nodes do beyond loopback")
     .option("--verbose", "print the nodes' logs", false)
     .allowExcessArguments(false)
     .configureOutput({

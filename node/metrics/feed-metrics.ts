@@ -10,29 +10,27 @@ export function registerFeedMetrics(
   const { feed } = parts;
   const gauge = figuresOf(registry, "gauge");
   const counter = figuresOf(registry, "counter");
-  gauge(
-    "covey_outbox_bytes",
-    "Bytes of changes that wait for global indexes, by the partition that they were made in.",
-    () => feed.figures().map(({ partition, bytes }) => ({ labels: { partition }, value: bytes })),
+  gauge("covey_outbox_bytes", "Bytes of changes waiting for global indexes, by source partition.", () =>
+    feed.figures().map(({ partition, bytes }) => ({ labels: { partition }, value: bytes })),
   );
   gauge(
     "covey_outbox_age_seconds",
-    "How long a partition has had changes for a global index that were not taken, the longest of all indexes.",
+    "How long a partition has waited for a global index to accept changes; the maximum over all indexes.",
     () => feed.figures().map(({ partition, ageMs }) => ({ labels: { partition }, value: ageMs / 1_000 })),
   );
   counter(
     "covey_outbox_rows_fed_total",
-    "Changes that this node has fed to global indexes.",
+    "Changes that this node has sent to global indexes.",
     () => feed.counters.rows,
   );
   counter(
     "covey_index_rows_wrong_total",
-    "Rows of global indexes that this node found to be missing or wrong, and put right.",
+    "Rows of global indexes that this node found to be missing or wrong, and repaired.",
     () => parts.indexFaults,
   );
   counter(
     "covey_outbox_runs_total",
-    "Messages in which this node has fed changes to global indexes.",
+    "Messages in which this node has sent changes to global indexes.",
     () => feed.counters.runs,
   );
 }

@@ -34,15 +34,11 @@ export function registerProposerMetrics(
     () => sum((replica) => (replica.isWaitingForBallot ? 1 : 0)),
   );
   const { elections } = replication;
-  counter("covey_elections_begun_total", "Elections begun by this node.", () => elections.begun);
-  counter(
-    "covey_elections_won_total",
-    "Elections after which this node was a partition's proposer.",
-    () => elections.won,
-  );
+  counter("covey_elections_begun_total", "Elections started by this node.", () => elections.begun);
+  counter("covey_elections_won_total", "Elections won by this node.", () => elections.won);
   counter(
     "covey_proposer_roles_lost_total",
-    "How often this node stopped being a partition's proposer, including planned hand-overs.",
+    "How often this node stopped being a partition's proposer, including planned handovers.",
     () => elections.lost,
   );
   gauge("covey_log_uncommitted_entries", "Log entries not known to be committed.", () =>

@@ -101,7 +101,7 @@ export function registerReplicationMetrics(
   );
   counter(
     "covey_hints_dropped_entries_total",
-    "Log entries dropped at the limit of hints before every replica had applied them: such a replica needs a transfer.",
+    "Log entries dropped at the hint limit before every replica had applied them: such a replica needs a transfer.",
     () => handoff.entriesDropped,
   );
   counter(

@@ -41,7 +41,7 @@ export class RequestMetrics {
 
   constructor(registry: Registry) {
     const histogram = figuresOf(registry, "histogram");
-    histogram(DURATION, "Time from the head of a request to its response.", () =>
+    histogram(DURATION, "Time from receiving a request's headers to its response.", () =>
       [...this.#recorders.values()].flatMap(({ protocol, operation, latency }) =>
         latency.samples(DURATION, { protocol, operation }),
       ),

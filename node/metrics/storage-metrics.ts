@@ -34,7 +34,7 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
   );
   gauge(
     "covey_disk_silent_seconds",
-    "How long the disk has not responded; normally near 0.",
+    "How long the disk has been unresponsive; normally near 0.",
     () => silentMs() / 1_000,
   );
   gauge("covey_disk_size_bytes", "Size of the file system that holds the data directory.", async () => {
@@ -50,11 +50,7 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
 
   const counter = figuresOf(registry, "counter");
   const ofCache = (figure: keyof CacheFigures) => (): number => store.cacheFigures?.[figure] ?? 0;
-  counter(
-    "covey_cache_hits_total",
-    "Reads of a row or a range that the row cache answered.",
-    ofCache("hits"),
-  );
+  counter("covey_cache_hits_total", "Reads of a row or a range served from the row cache.", ofCache("hits"));
   counter(
     "covey_cache_misses_total",
     "Reads of a cacheable row or range that went to the store.",
@@ -103,7 +99,7 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
   );
   ofStore(
     "covey_store_flushes_running",
-    "Writes of memory to table files in progress.",
+    "Flushes from memory to table files in progress.",
     (figures) => figures.runningFlushes,
   );
   ofStore(

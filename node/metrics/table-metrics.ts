@@ -46,7 +46,7 @@ export class TableMetrics implements TableMeter {
     const counter = figuresOf(registry, "counter");
     histogram(
       DURATION,
-      "Time that requests took, by table and operation, without receiving and sending.",
+      "Duration of requests, by table and operation, excluding receiving and sending.",
       () =>
         this.#samples(({ operations }, table) =>
           [...operations].flatMap(([operation, { latency }]) =>
@@ -76,8 +76,10 @@ export class TableMetrics implements TableMeter {
       "Write capacity units consumed by requests to this node, indexes included.",
       units("writtenUnits"),
     );
-    histogram(STREAM_AGE, "Age of the newest record in each page that readers of a table's stream got.", () =>
-      this.#samples(({ streamAge }, table) => streamAge.samples(STREAM_AGE, { table })),
+    histogram(
+      STREAM_AGE,
+      "Age of the newest record in each page returned to readers of a table's stream.",
+      () => this.#samples(({ streamAge }, table) => streamAge.samples(STREAM_AGE, { table })),
     );
   }
 

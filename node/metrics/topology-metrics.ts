@@ -23,7 +23,7 @@ export function registerTopologyMetrics(registry: Registry, driver: TopologyDriv
   );
   gauge(
     "covey_topology_groups_at_risk",
-    "Partitions, including the system group, that would lose their majority with one more node.",
+    "Partitions, including the system group, that would lose their majority if one more node failed.",
     () => driver.atRisk().length,
   );
   gauge(

@@ -192,7 +192,7 @@ export class PeerTransport implements Transport {
   #setPeer(peer: PeerAddress): void {
     const before = this.#links.get(peer.nodeId);
     if (before?.moveTo(peer)) return;
-    before?.release("released", "the peer has another store");
+    before?.release("released", "the peer has a different store");
     const link = new PeerLink(peer, this.#context, this.#listener);
     this.#links.set(peer.nodeId, link);
     link.start();

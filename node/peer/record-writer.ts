@@ -117,7 +117,7 @@ export class RecordWriter implements FieldIo {
 
   list<T>(field: number, schema: Schema<T>, value: readonly T[]): readonly T[] {
     // A receiver would refuse the whole stream.
-    if (value.length > ELEMENTS_MAX) throw new RangeError(`a message of ${value.length} elements`);
+    if (value.length > ELEMENTS_MAX) throw new RangeError(`a list of ${value.length} elements is too long`);
     const out = this.#out;
     for (const element of value) {
       const room = this.#elementRoom;

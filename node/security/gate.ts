@@ -203,7 +203,7 @@ export class Gate {
   }
 
   #anonymousPass(request: GateRequest): Pass {
-    if (this.#isEnforcing) throw new Error("a request was admitted without a check of its head");
+    if (this.#isEnforcing) throw new Error("a request was admitted before its headers were checked");
     const sourceIp = addressOf(request.connection);
     return { renew: () => true, record: (change) => this.#record(request, change, { sourceIp }) };
   }

@@ -23,7 +23,8 @@ export class Pending<T extends object> {
 
   /** Throws unless `id` is greater than every one since nothing waited. */
   add(id: number, value: T): void {
-    if (id <= (this.#ids.at(-1) ?? -Infinity)) throw new Error(`id ${id} does not ascend`);
+    if (id <= (this.#ids.at(-1) ?? -Infinity))
+      throw new Error(`id ${id} is not greater than the previous id`);
     this.#ids.push(id);
     this.#values.push(value);
     this.#size++;

@@ -120,7 +120,7 @@ export class Forwarding {
       forward.operation === "read" && transport.waitingBytes(from) > READ_WAITING_BYTES_MAX;
     const answer: Settle = (result) => {
       const sent: AttemptResult = isCrowded()
-        ? { kind: "refused", error: throttled("waiting replies on this node") }
+        ? { kind: "refused", error: throttled("queued replies on this node") }
         : result;
       transport.send(from, replyOf(forward, sent, replicaOf(partition)?.consensus.proposer));
     };

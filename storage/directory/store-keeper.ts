@@ -45,8 +45,8 @@ export interface StoreKeeper extends StoreStart {
 }
 
 const REASONS: Readonly<Record<Exclude<StoreFinding, "sound">, string>> = {
-  missing: "the store was missing and is replaced by an empty one",
-  foreign: "the store belonged to another node and is replaced by an empty one",
+  missing: "the store was missing and has been replaced by an empty one",
+  foreign: "the store belonged to another node and has been replaced by an empty one",
   older: "the store is an older copy",
 };
 

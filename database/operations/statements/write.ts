@@ -67,7 +67,7 @@ async function answerOf(
 ): Promise<Uint8Array> {
   if ("Update" in action) return await updateItem.run({ ...action.Update, ...more }, context, services);
   if ("Delete" in action) return await deleteItem.run({ ...action.Delete, ...more }, context, services);
-  if ("ConditionCheck" in action) throw new Error("a condition check is no write");
+  if ("ConditionCheck" in action) throw new Error("a condition check is not a write");
   try {
     return await putItem.run({ ...action.Put, ...more }, context, services);
   } catch (error) {

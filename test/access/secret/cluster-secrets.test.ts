@@ -36,7 +36,7 @@ describe("cluster secrets", () => {
     const clusterSecretCommand = `echo ${OLD.toLine()}`;
     expect(await readSecrets({ clusterSecretCommand })).toMatchObject([{ fingerprint: OLD.fingerprint }]);
     await expect(readSecrets({ clusterSecretCommand: `${clusterSecretCommand} exit 3` })).rejects.toThrow(
-      /^clusterSecretCommand cannot be used: it ended with exit code 3$/,
+      /^clusterSecretCommand cannot be used: it exited with exit code 3$/,
     );
   });
 

@@ -90,5 +90,7 @@ it("refuses a certificate whose issuer only has the authority's name", () => {
     { name: authorityOf(secrets.first).name, privateKey },
     { fromMs: 0, untilMs: Date.now() + DAY_MS },
   );
-  expect(certificatesOf("b", secrets).problemWith(forged, {})).toMatch(/CN=forged.* not from an authority/);
+  expect(certificatesOf("b", secrets).problemWith(forged, {})).toMatch(
+    /CN=forged.* not issued by an authority/,
+  );
 });

@@ -198,9 +198,9 @@ describe("the bytes of", () => {
   });
 
   it("nothing are refused", () => {
-    expect(() => decodeCommand(Uint8Array.of(99))).toThrow("no database command");
-    expect(() => decodeReadRequest(Uint8Array.of(99))).toThrow("no read request");
-    expect(() => decodeWriteResult(Uint8Array.of(99))).toThrow("no write result");
+    expect(() => decodeCommand(Uint8Array.of(99))).toThrow("unknown database command");
+    expect(() => decodeReadRequest(Uint8Array.of(99))).toThrow("unknown read request");
+    expect(() => decodeWriteResult(Uint8Array.of(99))).toThrow("unknown write result");
     expect(() => decodeCommand(Uint8Array.of(1, 200))).toThrow();
   });
 });

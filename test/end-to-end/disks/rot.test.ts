@@ -53,7 +53,7 @@ describe("a flipped bit", () => {
     const said = nodes().log(victim).slice(before);
     expect(said).toContain("the store lacks writes that were synced");
     await until("it is trusted again", () =>
-      nodes().log(victim).slice(before).includes("store has its vote again"),
+      nodes().log(victim).slice(before).includes("store can vote again"),
     );
     await expectHealed(victim);
     await expectTrusted(victim);

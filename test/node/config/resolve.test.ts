@@ -146,7 +146,7 @@ describe("what is wrong is said in one line", () => {
       /^httpHeadersTimeoutMs = 40000 must not exceed httpReceiveTimeoutMs = 30000$/,
     ],
     [{ memoryBytesMax: "20480" }, /^memoryBytesMax = 20480 must be at least 10 times requestBytesMax/],
-    [{ httpPort: "7000" }, /^httpPort and grpcPort must differ, both are 7000$/],
+    [{ httpPort: "7000" }, /^httpPort and grpcPort must differ, but both are 7000$/],
   ])("%j breaks a rule between settings", (flags, message) => {
     expect(() => resolve(flags)).toThrow(message);
   });

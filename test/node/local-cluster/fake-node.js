@@ -20,7 +20,7 @@ if (is("fails")) {
 }
 if (is("breaks")) {
   process.stdout.write(
-    `${JSON.stringify({ level: "fatal", msg: "unhandled error during start", err: { message: "broken" } })}\n`,
+    `${JSON.stringify({ level: "fatal", msg: "unhandled error during startup", err: { message: "broken" } })}\n`,
   );
   process.exit(70);
 }

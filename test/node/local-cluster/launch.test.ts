@@ -157,7 +157,7 @@ describe("a node that ends", () => {
 
   it("by a bug while starting is quoted from its log", async () => {
     await expect(run(await options(), "breaks", "node-1").exitCode).rejects.toThrow(
-      /^node-1 could not start: unhandled error during start: broken \(exit code 70; /,
+      /^node-1 could not start: unhandled error during startup: broken \(exit code 70; /,
     );
   });
 
@@ -167,7 +167,7 @@ describe("a node that ends", () => {
     await host.shown(/^covey ready/);
     const answer = fetch(`http://127.0.0.1:${opts.adminPort + 1}/die`);
     await expect(answer).rejects.toThrow();
-    await host.shown(/^node-2 ended \(exit code 3\)\. /);
+    await host.shown(/^node-2 exited \(exit code 3\)\. /);
     expect(await host.shown(/^ {2}.* start .*--name node-2/)).toContain(`--http-port ${opts.httpPort + 1}`);
     expect((await fetch(`http://127.0.0.1:${opts.adminPort}/readyz`)).status).toBe(200);
     host.pressCtrlC();
@@ -180,7 +180,7 @@ describe("a node that ends", () => {
     await host.shown(/^covey ready/);
     process.kill(pids(opts)[0]!, "SIGKILL");
     expect(await exitCode).toBe(1);
-    expect(host.lines.join("\n")).toContain("node-1 ended (signal SIGKILL)");
+    expect(host.lines.join("\n")).toContain("node-1 exited (signal SIGKILL)");
   });
 });
 

@@ -126,7 +126,7 @@ it("does not let a thief of the old secret stay by showing the real node's new c
   );
   expect(thief.offer(certificatesOf("a", secrets).current.certificate.raw)).toBe(false);
   expect(thief.offer(Buffer.from("no certificate"))).toBe(false);
-  expect(thief.problem({ nodeId: "a" })).toMatch(/not from an authority/);
+  expect(thief.problem({ nodeId: "a" })).toMatch(/not issued by an authority/);
 });
 
 it("links nodes that show clients an RSA certificate of the operator", async () => {

@@ -44,8 +44,8 @@ it("holds and gives back what a plain map would, in order", () => {
 it("takes no id that is not greater than those before, but any once nothing waits", () => {
   const pending = new Pending<{ readonly name: string }>();
   pending.add(5, { name: "five" });
-  expect(() => pending.add(5, { name: "again" })).toThrow("id 5 does not ascend");
-  expect(() => pending.add(4, { name: "four" })).toThrow("id 4 does not ascend");
+  expect(() => pending.add(5, { name: "again" })).toThrow("id 5 is not greater than the previous id");
+  expect(() => pending.add(4, { name: "four" })).toThrow("id 4 is not greater than the previous id");
   pending.take(5);
   pending.add(4, { name: "four" });
   expect(pending.find(5)).toBeUndefined();
