@@ -41,15 +41,17 @@ export class ControlMessages {
     this.#receivers = new Map(Object.entries(receivers));
   }
 
-  /** Ignores topics that this version does not know. */
+  /** A topic that this version does not know counts as unreadable. */
   receive(from: NodeId, { topic, bytes }: ControlMessage): void {
     try {
       if (bytes.length > STRANGER_BYTES_MAX && !this.#isMember(from))
         throw new FormatError("", `${bytes.length} bytes from a node outside the cluster`);
-      this.#receivers.get(topic)?.(from, bytes);
+      const receiver = this.#receivers.get(topic);
+      if (receiver === undefined) throw new FormatError("", "unknown topic");
+      receiver(from, bytes);
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
-      if (this.#reports.pass(`${topic} ${from}`, this.#clock.monotonicMs()))
+      if (this.#reports.pass(`${this.#receivers.has(topic) ? topic : ""} ${from}`, this.#clock.monotonicMs()))
         this.#logger.warn(
           { err: error, peer: from, topic, bytes: bytes.length },
           "unreadable control message ignored",

@@ -66,7 +66,17 @@ it("are refused when they cannot be read, with one line for each sender, topic a
   expect(lines).toHaveLength(9);
 });
 
-it("of an unknown topic are ignored, and a receiver's own fault is not hidden", () => {
+it("of unknown topics are reported, in one line for each sender and interval", () => {
+  const lines: string[] = [];
+  const logger = pino({ level: "warn" }, { write: (line) => lines.push(line) });
+  const messages = new ControlMessages({ clock: new SteppedClock(), logger, isMember: () => true }, {});
+  for (const topic of ["toString", "backup"]) messages.receive("a", control(topic, "null"));
+  expect(lines.map((line) => JSON.parse(line) as unknown)).toMatchObject([
+    { peer: "a", topic: "toString", err: { message: "unknown topic" } },
+  ]);
+});
+
+it("do not hide a receiver's own fault", () => {
   const fault = new Error("a bug");
   const messages = new ControlMessages(
     { clock: new SystemClock(), logger: pino({ level: "silent" }), isMember: () => true },
@@ -76,7 +86,6 @@ it("of an unknown topic are ignored, and a receiver's own fault is not hidden", 
       },
     },
   );
-  messages.receive("a", control("toString", "null"));
   expect(() => messages.receive("a", control("topology", "null"))).toThrow(fault);
 });
 
