@@ -7,6 +7,7 @@
 import { CoveyError, throttled } from "../../core/errors.js";
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
 import { Account } from "./account.js";
+import { decodeEntity, encodeEntity } from "./entity-record.js";
 import type { Entity } from "./entity.js";
 
 const ENTITY_PREFIX = "identity/";
@@ -94,7 +95,7 @@ export class IdentityCatalog {
     const entity = put ?? remove;
     if (entity === undefined) return undefined;
     const key = ENTITY_PREFIX + entity.id;
-    const value = put && Buffer.from(JSON.stringify(put));
+    const value = put && encodeEntity(put);
     const bytes = value?.length ?? 0;
     if (bytes > ENTITY_BYTES_MAX) throw tooLarge(`${entity.name} with its policies`, ENTITY_BYTES_MAX);
     if (this.#totalBytes - this.#bytesOf(key) + bytes > TOTAL_BYTES_MAX)
@@ -115,11 +116,7 @@ export class IdentityCatalog {
     this.#account = undefined;
     this.#totalBytes += (value?.length ?? 0) - this.#bytesOf(key);
     if (value === undefined) this.#entries.delete(key);
-    else
-      this.#entries.set(key, {
-        entity: JSON.parse(Buffer.from(value).toString()) as Entity,
-        bytes: value.length,
-      });
+    else this.#entries.set(key, { entity: decodeEntity({ key, value }), bytes: value.length });
   }
 }
 

@@ -16,12 +16,8 @@ import {
   type SystemGroup,
 } from "../../replication/system-group/system-group.js";
 import { attachmentsOf, skipAttachments } from "./attachments.js";
-import {
-  decodeTableDefinition,
-  encodeTableDefinition,
-  type NewTable,
-  type TableDefinition,
-} from "./table-definition.js";
+import type { TableDefinition, TableProperties } from "./table-definition.js";
+import { decodeTable, encodeTable } from "./table-record.js";
 
 const TABLE_PREFIX = "table/";
 /** Counts the table ids. */
@@ -65,13 +61,13 @@ export interface TableLookup {
 export function skipLostNumbers(group: Pick<SystemGroup, "get" | "list">): SystemChange[] {
   const lastId = group.get(TABLE_ID_KEY);
   const tables = group.list(TABLE_PREFIX).map(({ key, version, value }) => {
-    const table = decodeTableDefinition(value);
+    const table = decodeTable({ key, value });
     const revision = table.revision + REVISIONS_SKIPPED;
     const attachments = { ...skipAttachments(attachmentsOf(table)), revision };
     return {
       key,
       expectedVersion: version,
-      value: encodeTableDefinition({ ...table, revision, attachments }),
+      value: encodeTable({ ...table, revision, attachments }),
     };
   });
   const value = encodeCount(countOf(lastId?.value) + TABLE_IDS_SKIPPED);
@@ -193,11 +189,11 @@ export class TableCatalog implements TableLookup {
   }
 
   /** Adds a table under a new id. It may have been deleted again by the time this resolves. */
-  async create(table: NewTable): Promise<void> {
+  async create(table: TableProperties): Promise<void> {
     const { name } = table;
     const { secrets, newKey } = this.#sealing ?? {};
     const keys = newKey && { keyring: TableKeyring.create({ table, secrets }, newKey) };
-    const value = encodeTableDefinition({ ...this.#withoutRepair(table), ...keys });
+    const value = encodeTable({ ...this.#withoutRepair(table), ...keys });
     await this.#attempt(name, async () => {
       if (this.#byName.has(name)) {
         throw new CoveyError("ResourceInUseException", `Table already exists: ${name}`);
@@ -222,7 +218,7 @@ export class TableCatalog implements TableLookup {
       const changed = entry.table.attachments === undefined ? this.#withoutRepair(table) : table;
       const next = { ...changed, revision: entry.table.revision + 1 };
       const version = await this.#group.compareAndSet([
-        { key: TABLE_PREFIX + name, expectedVersion: entry.version, value: encodeTableDefinition(next) },
+        { key: TABLE_PREFIX + name, expectedVersion: entry.version, value: encodeTable(next) },
       ]);
       return version === undefined ? undefined : { table: next, version };
     });
@@ -246,7 +242,7 @@ export class TableCatalog implements TableLookup {
       const revision = table.revision + 1;
       const keyring = change(table.keyring, revision);
       if (keyring === table.keyring) return version;
-      const value = encodeTableDefinition({ ...table, keyring, revision });
+      const value = encodeTable({ ...table, keyring, revision });
       return await this.#group.compareAndSet([{ key: TABLE_PREFIX + name, expectedVersion: version, value }]);
     });
   }
@@ -263,7 +259,7 @@ export class TableCatalog implements TableLookup {
   }
 
   /** A table that gets its first attachments: no recovery before that can have lost anything of them. */
-  #withoutRepair<T extends NewTable>(table: T): T {
+  #withoutRepair<T extends TableProperties>(table: T): T {
     const repaired = this.#lastRecovery();
     if (table.attachments === undefined || repaired === 0) return table;
     return { ...table, attachments: { ...table.attachments, repaired } };
@@ -312,7 +308,7 @@ export class TableCatalog implements TableLookup {
       this.#byId.delete(known.table.id);
     }
     if (record === undefined) return;
-    const { keyring, ...plain } = decodeTableDefinition(record.value);
+    const { keyring, ...plain } = decodeTable(record);
     const owner = {
       table: plain,
       secrets: this.#sealing?.secrets,

@@ -1,15 +1,8 @@
-/**
- * What the catalog knows of a table: the record of the system group under `table/<name>`, as JSON, the
- * first time with the table's id in front of it. Everything else that
- * DescribeTable shows (status, counts, ARNs) is derived.
- */
-import type { StoredKeys, TableKeyring } from "../../access/sealing/table-keyring.js";
-import { NUMBER_BYTES } from "../../replication/system-group/system-group.js";
+/** What the catalog knows of a table. Everything else that DescribeTable shows (status, counts, ARNs) is derived. */
+import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import type { Attachments, GlobalIndex } from "./attachments.js";
 import type { KeyAttribute, KeySchema } from "../expressions/expressions.js";
 import type { OnDemandThroughput, ProjectionType, Throughput } from "./index-settings.js";
-
-const OPENING_BRACE = "{".charCodeAt(0);
 
 export type BillingMode = "PROVISIONED" | "PAY_PER_REQUEST";
 
@@ -91,7 +84,7 @@ export function indexKeys(index: TableIndex): readonly KeyAttribute[] {
 }
 
 /** The attributes that some key of the table uses: those of indexes that are gone stay in the record. */
-export function usedAttributes(table: NewTable): readonly KeyAttribute[] {
+export function usedAttributes(table: TableProperties): readonly KeyAttribute[] {
   const indexes: readonly TableIndex[] = [...table.localIndexes, ...(table.attachments?.globalIndexes ?? [])];
   const used = new Set([...keyNames(table.key), ...indexes.flatMap(indexKeys).map(({ name }) => name)]);
   return table.attributes.filter(({ name }) => used.has(name));
@@ -115,19 +108,5 @@ export function localIndexNamed(table: TableDefinition, name: string): LocalInde
   return table.localIndexes.find((index) => index.name === name);
 }
 
-/** A table that has no id yet: the system group puts a new one in front of its first record. */
-export type NewTable = Omit<TableDefinition, "id">;
-
-/** A definition as its JSON has it. */
-export type StoredTable = Omit<TableDefinition, "keyring"> & { readonly keyring?: StoredKeys };
-
-export function encodeTableDefinition(table: TableDefinition | NewTable | StoredTable): Uint8Array {
-  return Buffer.from(JSON.stringify(table), "utf8");
-}
-
-export function decodeTableDefinition(bytes: Uint8Array): StoredTable {
-  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  if (buffer[0] === OPENING_BRACE) return JSON.parse(buffer.toString("utf8")) as StoredTable;
-  const table = JSON.parse(buffer.toString("utf8", NUMBER_BYTES)) as Omit<StoredTable, "id">;
-  return { ...table, id: buffer.readUIntBE(0, NUMBER_BYTES) };
-}
+/** A definition without the id, which the system group assigns when it creates the table. */
+export type TableProperties = Omit<TableDefinition, "id">;

@@ -5,7 +5,12 @@ import type { DatabaseConfig } from "../database-config.js";
 import { attachmentsOf, latestStream, type GlobalIndex, type TableStream } from "./attachments.js";
 import type { TableStatus } from "./table-catalog.js";
 import type { OnDemandThroughput, Throughput } from "./index-settings.js";
-import { usedAttributes, type LocalIndex, type NewTable, type TableIndex } from "./table-definition.js";
+import {
+  usedAttributes,
+  type LocalIndex,
+  type TableProperties,
+  type TableIndex,
+} from "./table-definition.js";
 
 /** The warm throughput of a table on demand that has never had more. */
 const ON_DEMAND_READ_UNITS = 12_000;
@@ -27,7 +32,7 @@ export function streamArn(config: DatabaseConfig, tableName: string, stream: Tab
 /** `figures`: by the number of an index, the table's under 0; what has none yet is shown as empty. */
 export function describeTable(
   config: DatabaseConfig,
-  table: NewTable,
+  table: TableProperties,
   status: TableStatus,
   figures: ReadonlyMap<number, Figures> = new Map(),
 ): object {
@@ -69,8 +74,8 @@ export function describeTable(
 
 /** While a change of its throughput is on its way to all members, a table or index has what it had. */
 function shownThroughput(
-  table: NewTable,
-  { replacedThroughput: replaced, throughput }: Pick<NewTable, "replacedThroughput" | "throughput">,
+  table: TableProperties,
+  { replacedThroughput: replaced, throughput }: Pick<TableProperties, "replacedThroughput" | "throughput">,
   status: TableStatus,
 ): Throughput {
   return status === "UPDATING" && replaced?.atRevision === table.revision ? replaced : throughput;
@@ -87,7 +92,7 @@ function describeOnDemandThroughput(throughput: OnDemandThroughput | undefined):
 }
 
 /** What a table can take at once: at least what is provisioned, and on demand what every new table can. */
-function describeWarmThroughput({ billingMode }: NewTable, throughput: Throughput): object {
+function describeWarmThroughput({ billingMode }: TableProperties, throughput: Throughput): object {
   const isOnDemand = billingMode === "PAY_PER_REQUEST";
   return {
     ReadUnitsPerSecond: isOnDemand ? ON_DEMAND_READ_UNITS : throughput.readUnits,
@@ -111,7 +116,7 @@ function describeThroughput(throughput: Throughput): object {
 }
 
 /** Only tables that are, or once were, on demand say how they are billed. */
-function describeBilling(table: NewTable): object {
+function describeBilling(table: TableProperties): object {
   if (table.onDemandSinceMs === undefined) return {};
   return {
     BillingModeSummary: {
@@ -122,7 +127,7 @@ function describeBilling(table: NewTable): object {
 }
 
 /** A disabled stream is still the latest. */
-function describeStream(config: DatabaseConfig, table: NewTable): object {
+function describeStream(config: DatabaseConfig, table: TableProperties): object {
   const stream = latestStream(table);
   if (stream === undefined) return {};
   return {
@@ -136,7 +141,7 @@ function describeStream(config: DatabaseConfig, table: NewTable): object {
 
 /** What the description of an index needs to know of its table. */
 interface IndexSurroundings {
-  readonly table: NewTable;
+  readonly table: TableProperties;
   readonly status: TableStatus;
   /** Of the table. */
   readonly arn: string;
@@ -193,7 +198,7 @@ function describeFigures(
 }
 
 /** Of the table itself. */
-export function tableKeySchema({ key }: NewTable): readonly object[] {
+export function tableKeySchema({ key }: TableProperties): readonly object[] {
   return keySchema([key.partition], key.sort === undefined ? [] : [key.sort]);
 }
 

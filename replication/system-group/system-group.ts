@@ -2,6 +2,8 @@
  * The small replicated map that holds the topology and the table catalog: one more log, run by the same code as the
  * partitions (R29). Every node follows it and keeps a whole copy in memory.
  */
+import type { z } from "zod";
+import { FormatError, parseDocument } from "../../core/json-document.js";
 
 export interface SystemRecord {
   readonly key: string;
@@ -33,6 +35,18 @@ export function countOf(value: Uint8Array | undefined): number {
 
 export function encodeCount(count: number): Uint8Array {
   return Buffer.from(String(count), "latin1");
+}
+
+/** The JSON of a record. Throws FormatError, which names the record. The size of a log entry bounds its length. */
+export function parseRecord<T>(schema: z.ZodType<T>, { key, value }: Pick<SystemRecord, "key" | "value">): T {
+  try {
+    return parseDocument(schema, value, Infinity);
+  } catch (cause) {
+    throw new FormatError(
+      "",
+      `the system group's record ${key} is malformed: ${(cause as FormatError).message}`,
+    );
+  }
 }
 
 export interface SystemGroup {

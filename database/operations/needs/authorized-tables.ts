@@ -5,7 +5,7 @@
  */
 import type { Authorize } from "../../../access/need.js";
 import type { CatalogEntry, TableStatus } from "../../tables/table-catalog.js";
-import type { NewTable, TableDefinition } from "../../tables/table-definition.js";
+import type { TableProperties, TableDefinition } from "../../tables/table-definition.js";
 import type { OperationNeed, Tables } from "../operation.js";
 
 export class AuthorizedTables implements Tables {
@@ -63,7 +63,7 @@ export class AuthorizedTables implements Tables {
     return this.#tables.refresh();
   }
 
-  create(table: NewTable): Promise<void> {
+  create(table: TableProperties): Promise<void> {
     return this.#checked().create(table);
   }
 

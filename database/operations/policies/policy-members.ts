@@ -4,7 +4,7 @@ import { CoveyError } from "../../../core/errors.js";
 import { attachmentsOf } from "../../tables/attachments.js";
 import {
   TABLE_POLICY,
-  type NewTable,
+  type TableProperties,
   type ResourcePolicy,
   type TableDefinition,
 } from "../../tables/table-definition.js";
@@ -62,7 +62,7 @@ export function checkPolicy(json: string): void {
 /** Its revision looks like DynamoDB's, a time, but does not depend on the clock to differ from earlier ones. */
 export function newPolicy(
   json: string,
-  { createdAtMs, revision }: Pick<NewTable, "createdAtMs" | "revision">,
+  { createdAtMs, revision }: Pick<TableProperties, "createdAtMs" | "revision">,
 ): ResourcePolicy {
   return { json, revisionId: String(createdAtMs + revision) };
 }

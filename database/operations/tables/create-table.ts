@@ -2,7 +2,12 @@ import { CoveyError, validationError } from "../../../core/errors.js";
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import { firstAttachments, type Attachments } from "../../tables/attachments.js";
 import { describeTable, tableArn } from "../../tables/table-description.js";
-import { TABLE_POLICY, type BillingMode, type NewTable, type Tag } from "../../tables/table-definition.js";
+import {
+  TABLE_POLICY,
+  type BillingMode,
+  type TableProperties,
+  type Tag,
+} from "../../tables/table-definition.js";
 import { checkBilling } from "../../validation/billing.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
@@ -96,7 +101,7 @@ function definitionOf(
     readonly tags: readonly Tag[];
     readonly services: Services;
   },
-): NewTable {
+): TableProperties {
   const { services, mode, keys } = made;
   const createdAtMs = services.clock.wallMs();
   const throughput = request.ProvisionedThroughput;

@@ -4,7 +4,7 @@ import { encodeKeyValue } from "../../../core/items/key-encoding.js";
 import { partitionOfToken, tokenOf } from "../../../core/token.js";
 import { nextInteger, type Random } from "../../../core/random.js";
 import { FIRST_ATTACHMENT, type GlobalIndex } from "../../../database/tables/attachments.js";
-import type { NewTable } from "../../../database/tables/table-definition.js";
+import type { TableProperties } from "../../../database/tables/table-definition.js";
 import { EPOCH_MS } from "../world/clock.js";
 import type { World } from "../world/world.js";
 
@@ -39,7 +39,7 @@ export const INDEX_KINDS: readonly IndexKind[] = [
 ];
 
 /** It has two global indexes, a stream and an expiry attribute from the beginning on. */
-export function newTable(): NewTable {
+export function newTable(): TableProperties {
   const id = FIRST_ATTACHMENT;
   return {
     name: THINGS,

@@ -1,0 +1,93 @@
+/**
+ * A table's definition as a record of the system group: JSON. In its first version, the id is a number in front of the JSON.
+ * Unknown members are kept, so that a node that rewrites a record does not drop what a newer release has added.
+ */
+import { z } from "zod";
+import type { StoredKeys } from "../../access/sealing/table-keyring.js";
+import { NUMBER_BYTES, parseRecord, type SystemRecord } from "../../replication/system-group/system-group.js";
+import type { TableDefinition, TableProperties } from "./table-definition.js";
+
+/** A definition as its JSON has it. */
+export type StoredTable = Omit<TableDefinition, "keyring"> & { readonly keyring?: StoredKeys };
+
+const OPENING_BRACE = "{".charCodeAt(0);
+
+const optionalNumber = z.number().exactOptional();
+const attribute = z.looseObject({ name: z.string(), type: z.enum(["S", "N", "B"]) });
+const state = z.enum(["filling", "active", "closing"]);
+const units = z.looseObject({ readUnits: z.number(), writeUnits: z.number() });
+const throughput = units.extend({ increasedAtMs: optionalNumber, decreasedAtMs: optionalNumber });
+const capacity = {
+  throughput,
+  replacedThroughput: throughput.extend({ atRevision: z.number() }).exactOptional(),
+  onDemandThroughput: units.exactOptional(),
+};
+const index = z.looseObject({
+  id: z.number(),
+  name: z.string(),
+  projection: z.enum(["ALL", "KEYS_ONLY", "INCLUDE"]),
+  included: z.array(z.string()),
+});
+
+const attachments = z.looseObject({
+  revision: z.number(),
+  lastId: z.number(),
+  adopted: optionalNumber,
+  repaired: optionalNumber,
+  repairedAtMs: optionalNumber,
+  globalIndexes: z.array(
+    index.extend({
+      state,
+      backfilling: z.boolean().exactOptional(),
+      partition: z.array(attribute),
+      sort: z.array(attribute),
+      ...capacity,
+    }),
+  ),
+  streams: z.array(
+    z.looseObject({
+      id: z.number(),
+      view: z.enum(["KEYS_ONLY", "NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES"]),
+      createdAtMs: z.number(),
+      disabledAtMs: optionalNumber,
+      changedBy: optionalNumber,
+    }),
+  ),
+  expiry: z.looseObject({ id: z.number(), state, attribute: z.string() }).exactOptional(),
+});
+
+const propertiesSchema = z.looseObject({
+  name: z.string(),
+  uuid: z.string(),
+  createdAtMs: z.number(),
+  revision: z.number(),
+  deletedAtMs: optionalNumber,
+  key: z.looseObject({ partition: attribute, sort: attribute.exactOptional() }),
+  attributes: z.array(attribute),
+  localIndexes: z.array(index.extend({ sort: attribute })),
+  attachments: attachments.exactOptional(),
+  billingMode: z.enum(["PROVISIONED", "PAY_PER_REQUEST"]),
+  onDemandSinceMs: optionalNumber,
+  ...capacity,
+  tableClass: z.string().exactOptional(),
+  deletionProtection: z.boolean(),
+  keyring: z.looseObject({ current: z.number(), wrapped: z.record(z.string(), z.string()) }).exactOptional(),
+  showsEncryption: z.boolean().exactOptional(),
+  tags: z.array(z.looseObject({ Key: z.string(), Value: z.string() })),
+  policies: z.record(z.string(), z.looseObject({ json: z.string(), revisionId: z.string() })).exactOptional(),
+});
+const tableSchema = propertiesSchema.extend({ id: z.number() });
+
+/** Throws FormatError for a record that `decodeTable` would refuse: once committed, it would stop every node. */
+export function encodeTable(table: TableProperties | StoredTable): Uint8Array {
+  const value = Buffer.from(JSON.stringify(table), "utf8");
+  parseRecord(propertiesSchema, { key: table.name, value });
+  return value;
+}
+
+/** Throws FormatError. */
+export function decodeTable({ key, value }: Pick<SystemRecord, "key" | "value">): StoredTable {
+  if (value[0] === OPENING_BRACE) return parseRecord(tableSchema, { key, value });
+  const properties = parseRecord(propertiesSchema, { key, value: value.subarray(NUMBER_BYTES) });
+  return { ...properties, id: Buffer.from(value.subarray(0, NUMBER_BYTES)).readUIntBE(0, NUMBER_BYTES) };
+}
