@@ -29,7 +29,7 @@ import {
 import { adoptWrite } from "./replica/adopt-write.js";
 import { feedWrite, fenceWrite } from "./replica/feed-write.js";
 import { fillWrite } from "./replica/fill-write.js";
-import { lookAtItems, readItems, readTransactionRow } from "./replica/item-read.js";
+import { lookAtItems, readStoredItems, readTransactionRow } from "./replica/item-read.js";
 import { evaluateItemWrite, keysOfItemWrite, refusal } from "./replica/item-write.js";
 import { readPage } from "./replica/page-read.js";
 import { retainWrite } from "./replica/retain-write.js";
@@ -105,7 +105,7 @@ class DatabaseMachine implements PartitionMachine {
     const request = decodeReadRequest(bytes);
     switch (request.kind) {
       case "get":
-        return await readItems(request, view, this.#tables);
+        return await readStoredItems(request, view, this.#tables);
       case "page":
         return encodePage(await readPage(request, view, this.#tables));
       case "statistics":

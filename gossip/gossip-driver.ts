@@ -18,7 +18,7 @@ import {
   type MemberRecord,
   type MemberStatus,
 } from "./wire/member.js";
-import type { Effect, Source } from "./swim/effects.js";
+import type { SwimEffect, Source } from "./swim/effects.js";
 import { advertisedHost, systemResolve, type Resolve } from "./resolver.js";
 import { parseSeeds, SeedSchedule } from "./swim/seed-schedule.js";
 import { Sockets } from "./sockets.js";
@@ -202,7 +202,7 @@ export class GossipDriver {
     );
   }
 
-  #carryOut(effects: readonly Effect[]): Uint8Array | undefined {
+  #carryOut(effects: readonly SwimEffect[]): Uint8Array | undefined {
     let reply: Uint8Array | undefined;
     for (const effect of effects) {
       switch (effect.kind) {
@@ -231,7 +231,7 @@ export class GossipDriver {
     return this.#options.keyring?.seal(bytes) ?? bytes;
   }
 
-  #exchange(effect: Extract<Effect, { kind: "exchange" }>): void {
+  #exchange(effect: Extract<SwimEffect, { kind: "exchange" }>): void {
     const { to, bytes, timeoutMs } = effect;
     const exchange = this.#sockets.exchange(to, this.#seal(bytes), timeoutMs).then((answer) => {
       this.#exchanges.delete(exchange);

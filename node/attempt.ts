@@ -2,7 +2,7 @@
 import { refusalOfRetry, type CoveyError } from "../core/errors.js";
 import type { OperationId } from "../core/ids.js";
 
-export interface Attempt {
+export interface RequestAttempt {
   /** `undefined`: none that this node knows. */
   readonly operation: string | undefined;
   /** The same over all attempts at one operation. */
@@ -23,7 +23,7 @@ const WRITES: ReadonlySet<string> = new Set([
   "ExecuteTransaction",
 ]);
 
-export function isWrite({ operation, operationId }: Attempt): boolean {
+export function isWrite({ operation, operationId }: RequestAttempt): boolean {
   return operationId !== undefined && operation !== undefined && WRITES.has(operation);
 }
 
@@ -31,6 +31,6 @@ export function isWrite({ operation, operationId }: Attempt): boolean {
  * What the client is told about an attempt that failed with `error`. A limit of this node may refuse the retry of a write
  * whose first attempt is still under way: then the outcome is unknown.
  */
-export function errorOfAttempt(attempt: Attempt, error: CoveyError): CoveyError {
+export function errorOfAttempt(attempt: RequestAttempt, error: CoveyError): CoveyError {
   return attempt.retry && isWrite(attempt) ? refusalOfRetry(error) : error;
 }

@@ -25,7 +25,7 @@ import { Drain, DRAINING } from "./composition/drain.js";
 import { GatedDatabase } from "./composition/gated-database.js";
 import { Membership } from "./composition/membership.js";
 import { startGossip } from "./composition/node-gossip.js";
-import { createContext, type NodeContext } from "./composition/node-context.js";
+import { createContext, type ProcessContext } from "./composition/process-context.js";
 import { NodeStore } from "./composition/node-store.js";
 import { NodeStatus } from "./composition/node-status.js";
 import { openDirectory } from "./composition/open-directory.js";
@@ -72,7 +72,7 @@ const NAME_TAKEN_MS = 60_000;
 class CoveyNode implements RunningNode {
   readonly refused: Promise<StartError>;
   #refuse: (why: StartError) => void = () => undefined;
-  readonly #context: NodeContext;
+  readonly #context: ProcessContext;
   readonly #config: NodeConfig;
   readonly #logger: Logger;
   readonly #directory: DataDirectory;
@@ -111,7 +111,7 @@ class CoveyNode implements RunningNode {
   #endedBecause = "";
   #stopping = false;
 
-  constructor(context: NodeContext, storeFilesMax: number) {
+  constructor(context: ProcessContext, storeFilesMax: number) {
     const { config, directory, clock, random, logger } = context;
     this.refused = new Promise((resolve) => (this.#refuse = resolve));
     this.#context = context;

@@ -3,7 +3,7 @@ import { IamApi } from "../access/iam/iam-api.js";
 import type { Database } from "../database/database.js";
 import { createAdminServer } from "./admin/admin-server.js";
 import type { Drain } from "./composition/drain.js";
-import type { NodeContext } from "./composition/node-context.js";
+import type { ProcessContext } from "./composition/process-context.js";
 import { NodeLoad } from "./composition/node-load.js";
 import type { NodeStatus } from "./composition/node-status.js";
 import type { Participant } from "./composition/participant.js";
@@ -26,7 +26,7 @@ import { gateInterceptor } from "./grpc/grpc-gate.js";
 import { openGate } from "./composition/open-gate.js";
 import type { TopologyAdmin } from "../cluster/topology/topology-admin.js";
 
-export interface EndpointsOptions extends NodeContext {
+export interface EndpointsOptions extends ProcessContext {
   readonly metrics: Metrics;
   readonly memory: MemoryAccount;
   readonly database: Pick<Database, "operations" | "execute">;

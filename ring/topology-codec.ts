@@ -7,11 +7,11 @@
 import { z } from "zod";
 import type { NodeId } from "../core/ids.js";
 import { FormatError, list, parseDocument, row, text } from "../core/json-document.js";
-import { TOPOLOGY_LIMITS, type MemberState, type MovePhase, type Topology } from "./topology.js";
+import { TOPOLOGY_LIMITS, type OwnershipState, type MovePhase, type Topology } from "./topology.js";
 
 const VERSION = 1;
 const BYTES_MAX = 16 * 1024 * 1024;
-const STATES: readonly MemberState[] = ["joining", "active", "leaving"];
+const STATES: readonly OwnershipState[] = ["joining", "active", "leaving"];
 const PHASES: readonly MovePhase[] = ["stable", "learners", "joint"];
 
 /** What the document shares with the messages about it. */

@@ -10,7 +10,7 @@ import type { ClusterId, Epoch, NodeId, PartitionId, StoreId } from "../core/ids
 import { place } from "./placement.js";
 
 /** `joining`: takes its first partitions; `leaving`: gives its last ones away and is dropped when it holds none. */
-export type MemberState = "joining" | "active" | "leaving";
+export type OwnershipState = "joining" | "active" | "leaving";
 
 /** A node as its operator and its data directory describe it. */
 export interface MemberDescription {
@@ -25,7 +25,7 @@ export interface MemberDescription {
 }
 
 export interface TopologyMember extends MemberDescription {
-  readonly state: MemberState;
+  readonly state: OwnershipState;
   /** The leaving member whose place, and perhaps name, this one takes (R32). */
   readonly replaces?: NodeId | undefined;
 }

@@ -21,14 +21,14 @@ export interface Call {
   readonly authorize: (resource: string, need?: Partial<Need>) => void;
 }
 
-export interface Outcome extends Change {
+export interface ActionResult extends Change {
   readonly result?: XmlMembers;
   /** Of credentials that the action has issued, for the audit log. */
   readonly issuedKeyId?: string;
 }
 
 /** Has no effects, so it can run again when its change loses to another. Throws IamError or CoveyError. */
-export type Action = (call: Call) => Outcome;
+export type Action = (call: Call) => ActionResult;
 /** By name. Those that begin with Get or List change nothing. */
 export type Actions = Readonly<Record<string, Action>>;
 

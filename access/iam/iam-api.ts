@@ -6,7 +6,7 @@ import type { Identities } from "../identities/identities.js";
 import { ADMINISTRATOR } from "../identities/principals.js";
 import type { Authorize } from "../need.js";
 import { ACCOUNT_ID, type Caller } from "../principal.js";
-import type { Call, Outcome } from "./action.js";
+import type { Call, ActionResult } from "./action.js";
 import { ACTIONS } from "./actions/index.js";
 import { IamError } from "./iam-error.js";
 import { Parameters } from "./parameters.js";
@@ -89,7 +89,7 @@ export class IamApi {
     }
   }
 
-  async #run(name: string, parameters: Parameters, { caller, authorize }: IamRequest): Promise<Outcome> {
+  async #run(name: string, parameters: Parameters, { caller, authorize }: IamRequest): Promise<ActionResult> {
     const principal = caller?.principal ?? ADMINISTRATOR;
     // As at AWS, no policy can deny it: the refusal would tell the same.
     if (name === "GetCallerIdentity")
@@ -99,7 +99,7 @@ export class IamApi {
       throw new IamError("InvalidAction", `Covey does not support the action ${quoted(name)}.`);
 
     const { catalog, secrets } = this.#identities;
-    const decide = (account: Account): Outcome => {
+    const decide = (account: Account): ActionResult => {
       let isAuthorized = false;
       const outcome = action({
         parameters,

@@ -74,11 +74,11 @@ export function arnOf({ kind, path, name }: Pick<Entity, "kind" | "path" | "name
 const BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
 /** `length` includes the prefix. */
-export function newId(prefix: string, length: number): string {
+export function newIamId(prefix: string, length: number): string {
   return prefix + Array.from(randomBytes(length - prefix.length), (byte) => BASE32[byte % 32]).join("");
 }
 
 /** AKIA: of a user. ASIA: of a session. */
 export function newCredentials(prefix: "AKIA" | "ASIA"): { accessKeyId: string; secretAccessKey: string } {
-  return { accessKeyId: newId(prefix, 20), secretAccessKey: randomBytes(30).toString("base64") };
+  return { accessKeyId: newIamId(prefix, 20), secretAccessKey: randomBytes(30).toString("base64") };
 }

@@ -2,7 +2,7 @@
 import { ACCOUNT_ID, type Principal } from "../principal.js";
 import type { Account } from "./account.js";
 import { arnOf, type PolicyHolder, type User } from "./entity.js";
-import type { Session } from "./session-token.js";
+import type { RoleSession } from "./session-token.js";
 
 export const ADMINISTRATOR: Principal = {
   kind: "administrator",
@@ -28,7 +28,7 @@ export function userPrincipal(account: Account, user: User): Principal | undefin
 }
 
 /** A session has the policies that its role has now, not those at its start. */
-export function sessionPrincipal(account: Account, session: Session): Principal | undefined {
+export function sessionPrincipal(account: Account, session: RoleSession): Principal | undefined {
   const role = account.byId("Role", session.roleId);
   if (role === undefined) return undefined;
   const policies = documentsOf(account, role);

@@ -1,7 +1,7 @@
 /** Temporary credentials. The token holds the whole session, so any node can verify it and nothing is stored (I4). */
 import type { ClusterSecrets } from "../secret/cluster-secrets.js";
 
-export interface Session {
+export interface RoleSession {
   readonly secretAccessKey: string;
   /** Not its name: a role that is deleted and created again does not revive sessions. */
   readonly roleId: string;
@@ -14,7 +14,7 @@ export interface Session {
   readonly policyIds: readonly string[];
 }
 
-export function sealSession(secrets: ClusterSecrets, accessKeyId: string, session: Session): string {
+export function sealSession(secrets: ClusterSecrets, accessKeyId: string, session: RoleSession): string {
   return secrets.seal("session", Buffer.from(JSON.stringify(session)), accessKeyId).toString("base64");
 }
 
@@ -23,10 +23,10 @@ export function openSession(
   secrets: ClusterSecrets,
   accessKeyId: string,
   token: string,
-): Session | undefined {
+): RoleSession | undefined {
   const sealed = Buffer.from(token, "base64");
   // Node's decoder skips what is not base64.
   if (sealed.toString("base64") !== token) return undefined;
   const plain = secrets.open("session", sealed, accessKeyId);
-  return plain && (JSON.parse(plain.toString()) as Session);
+  return plain && (JSON.parse(plain.toString()) as RoleSession);
 }

@@ -26,7 +26,7 @@ export interface SignedHead {
   readonly services: readonly string[];
 }
 
-export interface Claim {
+export interface SignatureClaim {
   readonly signer: CachedSigner;
   readonly signature: string;
   readonly date: string;
@@ -60,7 +60,7 @@ export class Verifier {
   #last: { readonly date: string; readonly epochMs: number } | undefined;
 
   /** Checks all that needs neither key nor body. `nowMs` is wall time. Throws CoveyError. */
-  claimOf(head: SignedHead, nowMs: number): Claim {
+  claimOf(head: SignedHead, nowMs: number): SignatureClaim {
     const claim = this.#read(head);
     const { signer, date, lifeMs } = claim;
     signedValue(head, signer, "x-amz-target");
@@ -76,7 +76,7 @@ export class Verifier {
   }
 
   /** `body` is as sent: a payload hash in a header, or `UNSIGNED-PAYLOAD`, does not replace it (A1). Throws InvalidSignatureException. */
-  verify(head: SignedHead, body: Uint8Array, claim: Claim, secretAccessKey: string): void {
+  verify(head: SignedHead, body: Uint8Array, claim: SignatureClaim, secretAccessKey: string): void {
     const { signer } = claim;
     const bodyHash = hash("sha256", body);
     let canonical = canonicalRequest(head, signer, bodyHash, false);
@@ -98,7 +98,7 @@ export class Verifier {
     return this.#lastSigner;
   }
 
-  #read(head: SignedHead): Claim {
+  #read(head: SignedHead): SignatureClaim {
     const { rawHeaders, url } = head;
     const authorization = headerValue(rawHeaders, "authorization");
     const known = authorization && this.#knownSigner(authorization.slice(0, -SIGNATURE_LENGTH));
@@ -131,12 +131,17 @@ function canonicalRequest(head: SignedHead, signer: Signer, bodyHash: string, ha
   return `${text}\n\n${signer.signedHeaders}\n${bodyHash}`;
 }
 
-function claimInHeaders(head: SignedHead, signer: CachedSigner, signature: string, date: string): Claim {
+function claimInHeaders(
+  head: SignedHead,
+  signer: CachedSigner,
+  signature: string,
+  date: string,
+): SignatureClaim {
   const sessionToken = signedValue(head, signer, "x-amz-security-token");
   return { signer, signature, date, sessionToken, lifeMs: SKEW_MS };
 }
 
-function claimInQuery(head: SignedHead): Claim {
+function claimInQuery(head: SignedHead): SignatureClaim {
   const query = new URLSearchParams(head.url.slice(head.url.indexOf("?") + 1));
   const get = (name: string): string => query.get(`X-Amz-${name}`) ?? "";
   const signer = signerOf(get("Algorithm"), get("Credential"), get("SignedHeaders"));

@@ -1,6 +1,6 @@
 /** What the gate costs a request: signature, key lookup and pass, without policies. `node dist/bench/parts/signatures.js` */
 import type { AccessKey } from "../../access/principal.js";
-import type { Claim } from "../../access/signatures/verifier.js";
+import type { SignatureClaim } from "../../access/signatures/verifier.js";
 import { signRequest } from "../../core/signature.js";
 import { SystemClock } from "../../core/system.js";
 import { readHead, type RequestHead } from "../../node/http/fast-path/request-head.js";
@@ -46,6 +46,6 @@ for (const bodyBytes of [60, 400, 4_096]) {
   report(`read the head and pass the gate, body of ${bodyBytes} B`, () => {
     const rawHeaders = (readHead(head) as RequestHead).headers.raw;
     const request = { method: "POST", url: "/", rawHeaders, services, connection, name: "PutItem" };
-    return gate.admit(request, gate.check(request) as Claim, body);
+    return gate.admit(request, gate.check(request) as SignatureClaim, body);
   });
 }

@@ -69,14 +69,14 @@ export function readFeed(reader: ByteReader): FeedCommand {
   return { kind: "feed", source, upTo, changes };
 }
 
-export function encodeFence({ positions }: FenceCommand): Uint8Array {
+export function encodeFenceCommand({ positions }: FenceCommand): Uint8Array {
   const writer = new ByteWriter(8 + 16 * positions.length).byte(FENCE_CODE).varint(positions.length);
   for (const { source, position } of positions) writer.varint(source).raw(encodePosition(position));
   return writer.finish();
 }
 
 /** Reads what follows the code. */
-export function readFence(reader: ByteReader): FenceCommand {
+export function readFenceCommand(reader: ByteReader): FenceCommand {
   const positions = Array.from({ length: reader.varint() }, () => ({
     source: reader.varint(),
     position: decodePosition(reader.raw(POSITION_BYTES)),

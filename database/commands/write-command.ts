@@ -27,11 +27,11 @@ import { encodeReseal, readReseal, RESEAL_CODE, type ResealCommand } from "./res
 import { encodeRetain, readRetain, RETAIN_CODE, type RetainCommand } from "./retain-command.js";
 import {
   encodeFeed,
-  encodeFence,
+  encodeFenceCommand,
   FEED_CODE,
   FENCE_CODE,
   readFeed,
-  readFence,
+  readFenceCommand,
   type FeedCommand,
   type FenceCommand,
 } from "./feed-command.js";
@@ -94,7 +94,7 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
     case "feed":
       return encodeFeed(command);
     case "fence":
-      return encodeFence(command);
+      return encodeFenceCommand(command);
     case "adopt":
       return encodeAdopt(command);
     case "fill":
@@ -125,7 +125,7 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
     case FEED_CODE:
       return readFeed(reader);
     case FENCE_CODE:
-      return readFence(reader);
+      return readFenceCommand(reader);
     case ADOPT_CODE:
       return readAdopt(reader);
     case FILL_CODE:

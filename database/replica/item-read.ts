@@ -23,7 +23,7 @@ import { distinctKeys } from "./draft.js";
 
 const NO_BYTES = new Uint8Array(0);
 
-export async function readItems(
+export async function readStoredItems(
   request: GetRequest,
   view: PartitionView,
   tables: TableLookup,

@@ -17,7 +17,7 @@ import {
 } from "../wire/packet.js";
 
 /** Bytes are plain packets; the driver seals them. Effects are carried out in order; none needs to be durable first. */
-export type Effect =
+export type SwimEffect =
   | { readonly kind: "datagram"; readonly to: Address; readonly bytes: Uint8Array }
   /** Over TCP: send one packet, receive one, give it to `receive`. Failing silently is fine: the core has its deadlines. */
   | {
@@ -55,7 +55,7 @@ const ROOM_BYTES = DATAGRAM_BYTES_MAX - SEAL_BYTES;
 export class Effects {
   readonly #news: Dissemination;
   readonly #retransmitMultiplier: number;
-  #effects: Effect[] = [];
+  #effects: SwimEffect[] = [];
   #header: Uint8Array = new Uint8Array(0);
   #memberCount = 1;
 
@@ -113,7 +113,7 @@ export class Effects {
   }
 
   /** Hands over everything gathered since the last call. */
-  drain(): Effect[] {
+  drain(): SwimEffect[] {
     const effects = this.#effects;
     if (effects.length > 0) this.#effects = [];
     return effects;

@@ -27,7 +27,7 @@ import {
   type Member,
   type MemberRecord,
 } from "../wire/member.js";
-import { Effects, type Asked, type Asker, type Effect, type Source } from "./effects.js";
+import { Effects, type Asked, type Asker, type SwimEffect, type Source } from "./effects.js";
 import { decodePacket, type Message, type Packet, type Sender } from "../wire/packet.js";
 import { Prober } from "./prober.js";
 import { ProbeOrder } from "./probe-order.js";
@@ -125,7 +125,7 @@ export class Swim {
   }
 
   /** Does what is due. */
-  tick(nowMs: number): Effect[] {
+  tick(nowMs: number): SwimEffect[] {
     this.#noticeStall(nowMs);
     this.#relays.tick(nowMs);
     if (!this.#leaving) {
@@ -140,7 +140,7 @@ export class Swim {
   }
 
   /** Takes a packet that arrived, opened but not decoded. */
-  receive(bytes: Uint8Array, source: Source, nowMs: number): Effect[] {
+  receive(bytes: Uint8Array, source: Source, nowMs: number): SwimEffect[] {
     this.#noticeStall(nowMs);
     const decoded = decodePacket(bytes);
     if (decoded.kind === "refused") this.#refusePacket(decoded.reason, source, nowMs);
@@ -150,26 +150,26 @@ export class Swim {
   }
 
   /** Reports a packet that could not be read, here or before it came here. */
-  refusePacket(reason: string, from: Address, nowMs: number): Effect[] {
+  refusePacket(reason: string, from: Address, nowMs: number): SwimEffect[] {
     this.#refusePacket(reason, from, nowMs);
     return this.#finish(nowMs);
   }
 
   /** Begins a full exchange of state with whoever serves that address of a seed: how a node joins. */
-  sync(seed: Address, nowMs: number): Effect[] {
+  sync(seed: Address, nowMs: number): SwimEffect[] {
     this.#sync(addressOf(seed), nowMs);
     return this.#finish(nowMs);
   }
 
   /** Changes what this node says about itself. Throws a RangeError, and changes nothing, when it cannot travel. */
-  updateSelf(change: SelfChange, nowMs: number): Effect[] {
+  updateSelf(change: SelfChange, nowMs: number): SwimEffect[] {
     this.#identity.change(change);
     this.#selfChanged(nowMs);
     return this.#finish(nowMs);
   }
 
   /** Chooses a cluster. Members of any other one are dropped and from now on refused. */
-  setClusterId(clusterId: ClusterId, nowMs: number): Effect[] {
+  setClusterId(clusterId: ClusterId, nowMs: number): SwimEffect[] {
     this.#identity.change({ status: { clusterId } });
     this.#selfChanged(nowMs);
     for (const member of this.#roster.forgetForeign()) {
@@ -179,13 +179,13 @@ export class Swim {
   }
 
   /** Stores that may never take part again, all of them (R16): their members are dropped and from now on refused. */
-  setFencedStores(stores: ReadonlySet<StoreId>, nowMs: number): Effect[] {
+  setFencedStores(stores: ReadonlySet<StoreId>, nowMs: number): SwimEffect[] {
     for (const member of this.#roster.fence(stores)) if (isLive(member)) this.#refuseFenced(member, nowMs);
     return this.#finish(nowMs);
   }
 
   /** Tells everyone that this node goes on purpose. It probes nobody from now on, but still answers. */
-  leave(nowMs: number): Effect[] {
+  leave(nowMs: number): SwimEffect[] {
     this.#leaving = true;
     // The other process of this identity stays.
     if (this.#yielded) return this.#finish(nowMs);
@@ -199,7 +199,7 @@ export class Swim {
     return this.#prober.counts;
   }
 
-  #finish(nowMs: number): Effect[] {
+  #finish(nowMs: number): SwimEffect[] {
     // What is overdue already, such as gossip held back for lack of news, is no fault of the next wake-up.
     this.#expectedMs = Math.max(nowMs, this.wakeMs);
     return this.#effects.drain();

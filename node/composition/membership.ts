@@ -7,11 +7,11 @@ import { newId } from "../../core/system.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
 import { initialTopology, type MemberDescription, type Topology } from "../../ring/topology.js";
 import { Founding } from "../../cluster/founding/founding.js";
-import type { NodeContext } from "./node-context.js";
+import type { ProcessContext } from "./process-context.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
 import { Join } from "../../cluster/topology/join.js";
 
-export interface MembershipOptions extends NodeContext {
+export interface MembershipOptions extends ProcessContext {
   readonly transport: PeerTransport;
   readonly members: () => readonly Member[];
   /** The node has a cluster. Called again by whichever of founding and joining is slower. */

@@ -14,7 +14,7 @@ import type { Address } from "../../gossip/wire/member.js";
 import type { Ports } from "../endpoints.js";
 import { listenProblem } from "../listener.js";
 import { registerGossipMetrics } from "../metrics/gossip-metrics.js";
-import type { NodeContext } from "./node-context.js";
+import type { ProcessContext } from "./process-context.js";
 
 const SECRET_PROBLEMS: Readonly<Record<string, string>> = {
   unknownKey: ": its sender has a different cluster secret",
@@ -22,7 +22,7 @@ const SECRET_PROBLEMS: Readonly<Record<string, string>> = {
   sealed: ": its sender has a cluster secret, and this node has none",
 };
 
-export interface NodeGossipOptions extends NodeContext {
+export interface NodeGossipOptions extends ProcessContext {
   readonly ports: Ports;
   /** Where metrics go. */
   readonly registry: Registry;
@@ -125,7 +125,7 @@ function textOf({ host, port }: Address): string {
   return `${host}:${port}`;
 }
 
-function keyringOf({ config, secretKeeper }: NodeContext): Keyring | undefined {
+function keyringOf({ config, secretKeeper }: ProcessContext): Keyring | undefined {
   if (secretKeeper === undefined) return undefined;
   const { secrets } = secretKeeper;
   const keys = (): Uint8Array[] => secrets.all.map((secret) => secret.key("gossip"));

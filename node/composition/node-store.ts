@@ -18,7 +18,7 @@ import type { RocksStore } from "../../storage/rocks/rocks-store.js";
 import { admitStore } from "../../storage/directory/store-keeper.js";
 import type { StoreFigures } from "../../storage/rocks/store-figures.js";
 import type { Store } from "../../storage/store.js";
-import type { NodeContext } from "./node-context.js";
+import type { ProcessContext } from "./process-context.js";
 import { LatencyHistogram } from "../metrics/latency-histogram.js";
 import { StoreQuestions } from "../peer/store-questions.js";
 import { readStoredTopology } from "../../cluster/topology/topology-record.js";
@@ -27,7 +27,7 @@ const CHECK_MS = 1_000;
 /** How long a start waits for nodes that are there to say what they remember of the store. */
 const CONSULT_MS = 2_000;
 
-export interface NodeStoreOptions extends NodeContext {
+export interface NodeStoreOptions extends ProcessContext {
   /** See `openRocksStore`. */
   readonly openFilesMax: number;
   /** See `StoreMemoryOptions`. */

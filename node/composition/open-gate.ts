@@ -1,14 +1,14 @@
 /** Builds a node's gate, with its audit log and metrics. */
 import type { Registry } from "prom-client";
 import { AuditLog } from "../../access/audit-log.js";
-import type { NodeContext } from "./node-context.js";
+import type { ProcessContext } from "./process-context.js";
 import { figuresOf, type Sample } from "../metrics/figures.js";
 import { AuditFile } from "../security/audit-file.js";
 import { Gate, type Authentication } from "../security/gate.js";
 
 /** There is no gate if there is nothing to verify and nothing to record. Rejects with StartError. */
 export async function openGate(
-  { config, clock, logger, identities }: NodeContext,
+  { config, clock, logger, identities }: ProcessContext,
   registry: Registry,
 ): Promise<{ readonly gate: Gate | undefined; readonly close: () => Promise<void> }> {
   const { auth, auditLogFile } = config;

@@ -26,7 +26,7 @@ import { RingOrder } from "../../ring/stand-ins.js";
 import { lastRecoveryOf, type Topology } from "../../ring/topology.js";
 import type { CachedStore } from "../../storage/cache/cached-store.js";
 import type { NodeConfig } from "../config/settings.js";
-import type { NodeContext } from "./node-context.js";
+import type { ProcessContext } from "./process-context.js";
 import { StartupCatchUp } from "./startup-catch-up.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
 import { Recovery } from "../../cluster/topology/recovery.js";
@@ -36,7 +36,7 @@ import { configurationsOf } from "../../cluster/topology/topology-keeper.js";
 /** By then a node that starts has heard of every member that gossip knows. */
 const ACQUAINTANCE_MS = 10_000;
 
-export interface ParticipantOptions extends NodeContext {
+export interface ParticipantOptions extends ProcessContext {
   readonly transport: PeerTransport;
   readonly gossip: GossipDriver;
   readonly store: CachedStore;

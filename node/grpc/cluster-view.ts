@@ -17,7 +17,7 @@ export interface TopologyView {
   readonly epoch: Epoch;
   readonly nodes: readonly NodeView[];
   /** By partition number. */
-  readonly partitions: readonly PartitionView[];
+  readonly partitions: readonly PlacementView[];
 }
 
 export interface NodeView {
@@ -31,7 +31,7 @@ export interface NodeView {
   readonly state: "alive" | "suspect" | "dead" | "left";
 }
 
-export interface PartitionView {
+export interface PlacementView {
   /** In preference order. */
   readonly replicas: readonly NodeId[];
   readonly proposer: NodeId | undefined;

@@ -19,7 +19,7 @@ import type { Clock } from "../../core/clock.js";
 import { Strangers } from "../../core/connections/strangers.js";
 import { throttled } from "../../core/errors.js";
 import { OPERATION_ID_METADATA } from "../../proto/services.js";
-import { errorOfAttempt, type Attempt } from "../attempt.js";
+import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { allowanceOn } from "./grpc-gate.js";
 import { screenCalls } from "./call-screen.js";
@@ -125,7 +125,7 @@ function kindOf(path: string): StreamKind {
 }
 
 /** Of a unary call, which does not say whether it is a retry. The calls of a pipeline are in its messages. */
-function attemptOf(path: string, headers: IncomingHttpHeaders): Attempt {
+function attemptOf(path: string, headers: IncomingHttpHeaders): RequestAttempt {
   const operationId = headers[OPERATION_ID_METADATA];
   return {
     operation: path.slice(path.lastIndexOf("/") + 1),
@@ -136,7 +136,7 @@ function attemptOf(path: string, headers: IncomingHttpHeaders): Attempt {
 
 interface WatchedCall {
   readonly kind: StreamKind;
-  readonly attempt: Attempt;
+  readonly attempt: RequestAttempt;
   /** Who has authenticated its connection. Known once data is read, which is after the gate. */
   readonly owner: () => string | undefined;
 }
@@ -144,7 +144,7 @@ interface WatchedCall {
 class WatchedStream {
   readonly #owner: WatchedCall["owner"];
   readonly #stream: ServerHttp2Stream;
-  readonly #attempt: Attempt;
+  readonly #attempt: RequestAttempt;
   readonly #kind: StreamKind;
   readonly #options: IntakeOptions;
   readonly #remote: string;
@@ -241,7 +241,7 @@ export function remoteOf(session: Http2Session | undefined): string {
 }
 
 /** Ends a call as a handler would that throws a ThrottlingException. What still comes is thrown away. */
-function refuse(stream: ServerHttp2Stream, attempt: Attempt, what: string): void {
+function refuse(stream: ServerHttp2Stream, attempt: RequestAttempt, what: string): void {
   if (stream.closed) return;
   const isAnswered = stream.headersSent;
   if (!isAnswered) {

@@ -9,7 +9,7 @@ import { OPERATION_ID_LENGTH_MAX } from "../../core/ids.js";
 import type { Database } from "../../database/database.js";
 import type { TracePart } from "../../core/request-trace.js";
 import type { Session } from "../../replication/partitions.js";
-import { errorOfAttempt, type Attempt } from "../attempt.js";
+import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import type { Logger } from "../logging.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
@@ -29,7 +29,7 @@ export interface OperationRunnerOptions {
   readonly requestsInFlightMax: number;
 }
 
-export interface OperationRequest<Answer> extends Attempt {
+export interface OperationRequest<Answer> extends RequestAttempt {
   readonly operation: string;
   /** Makes the DynamoDB JSON, parsed; may throw CoveyError. */
   readonly input: () => unknown;

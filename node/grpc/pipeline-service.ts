@@ -10,7 +10,7 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
 import type { covey } from "../../proto/generated/covey.js";
 import { FRAME_CALLS_MAX } from "../../proto/services.js";
-import { errorOfAttempt, type Attempt } from "../attempt.js";
+import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import { parseInput } from "../http/input.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
@@ -261,7 +261,7 @@ class PipelineStream {
   }
 }
 
-function attemptOf(call: Call): Attempt & { readonly operation: string } {
+function attemptOf(call: Call): RequestAttempt & { readonly operation: string } {
   return {
     operation: call.operation!,
     operationId: call.operationId || undefined,

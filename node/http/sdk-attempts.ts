@@ -8,13 +8,13 @@
 import { scopedId } from "../../access/signatures/client-scope.js";
 import { isPassing, type CoveyError } from "../../core/errors.js";
 import { OPERATION_ID_LENGTH_MAX, type OperationId } from "../../core/ids.js";
-import { errorOfAttempt, isWrite, type Attempt } from "../attempt.js";
+import { errorOfAttempt, isWrite, type RequestAttempt } from "../attempt.js";
 import type { RequestHeaders } from "./request-headers.js";
 
 /** Calls whose refusals are remembered: about 4 MB. SDKs come back within seconds. */
 const CALLS_MAX = 32_768;
 
-export interface SdkAttempt extends Attempt {
+export interface SdkAttempt extends RequestAttempt {
   /** From 1; `undefined` when the client does not say. */
   readonly number: number | undefined;
 }

@@ -1,11 +1,11 @@
 /** The topology and its moves in figures, read when they are scraped. */
 import type { Registry } from "prom-client";
-import type { MemberState } from "../../ring/topology.js";
+import type { OwnershipState } from "../../ring/topology.js";
 import type { MoveView } from "../../cluster/topology/move-progress.js";
 import type { TopologyDriver } from "../../cluster/topology/topology-driver.js";
 import { figuresOf } from "./figures.js";
 
-const STATES: readonly MemberState[] = ["joining", "active", "leaving"];
+const STATES: readonly OwnershipState[] = ["joining", "active", "leaving"];
 const PHASES: readonly MoveView["phase"][] = ["waiting", "learners", "joint"];
 
 export function registerTopologyMetrics(registry: Registry, driver: TopologyDriver): void {

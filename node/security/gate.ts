@@ -9,7 +9,7 @@ import type { AccessKey, AccessKeys, Caller } from "../../access/principal.js";
 import { scopeOf } from "../../access/signatures/client-scope.js";
 import { FailureCounts } from "../../access/signatures/failure-counts.js";
 import { identitiesUnavailable, SharedRefresh } from "../../access/signatures/shared-refresh.js";
-import { SKEW_MS, Verifier, type Claim, type SignedHead } from "../../access/signatures/verifier.js";
+import { SKEW_MS, Verifier, type SignatureClaim, type SignedHead } from "../../access/signatures/verifier.js";
 import type { Clock } from "../../core/clock.js";
 import type { ConnectionEnds } from "../../core/connections/strangers.js";
 import { CoveyError, isPassing, type ErrorCode } from "../../core/errors.js";
@@ -78,10 +78,10 @@ export class Gate {
   }
 
   /** Judges the head; the result is for `admit`. Waits only for an unknown key (A7). Throws or rejects with CoveyError. */
-  check(request: GateRequest): Claim | undefined | Promise<Claim | undefined> {
+  check(request: GateRequest): SignatureClaim | undefined | Promise<SignatureClaim | undefined> {
     const { authentication, keys, clock } = this.#options;
     if (authentication === "any" || authentication === "none") return undefined;
-    let claim: Claim | undefined;
+    let claim: SignatureClaim | undefined;
     try {
       claim = this.#verifier.claimOf(request, clock.wallMs());
       if (this.#find(claim) !== undefined) return claim;
@@ -96,7 +96,7 @@ export class Gate {
   }
 
   /** `body` is as sent. Throws CoveyError. */
-  admit(request: GateRequest, claim: Claim | undefined, body: Uint8Array): Pass {
+  admit(request: GateRequest, claim: SignatureClaim | undefined, body: Uint8Array): Pass {
     if (claim === undefined) return this.#anonymousPass(request);
     try {
       const key = this.#find(claim);
@@ -121,7 +121,7 @@ export class Gate {
     return this.#flooding.has(connection);
   }
 
-  async #checkAfterRefresh(request: GateRequest, claim: Claim): Promise<Claim> {
+  async #checkAfterRefresh(request: GateRequest, claim: SignatureClaim): Promise<SignatureClaim> {
     try {
       await this.#refresh.next();
       if (this.#find(claim) === undefined) throw unrecognized();
@@ -131,7 +131,7 @@ export class Gate {
     return claim;
   }
 
-  #find({ signer, sessionToken }: Claim): AccessKey | undefined {
+  #find({ signer, sessionToken }: SignatureClaim): AccessKey | undefined {
     return this.#options.keys?.find(signer.accessKeyId, sessionToken);
   }
 
@@ -144,7 +144,7 @@ export class Gate {
     return expiresAtMs !== undefined && this.#options.clock.wallMs() >= expiresAtMs;
   }
 
-  #pass(request: GateRequest, claim: Claim, { principal }: AccessKey): Pass {
+  #pass(request: GateRequest, claim: SignatureClaim, { principal }: AccessKey): Pass {
     let caller: Caller = {
       principal,
       accessKeyId: claim.signer.accessKeyId,
@@ -229,7 +229,7 @@ export class Gate {
   }
 
   /** The error's message stays out of logs: some quote the signature. */
-  #refuseSignature(request: GateRequest, claim: Claim | undefined, error: unknown): void {
+  #refuseSignature(request: GateRequest, claim: SignatureClaim | undefined, error: unknown): void {
     if (!(error instanceof CoveyError)) throw error;
     const { connection, services, name, requestId } = request;
     const sourceIp = addressOf(connection);

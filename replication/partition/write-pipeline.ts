@@ -50,7 +50,7 @@ interface Proposed {
   readonly result: Uint8Array;
 }
 
-export interface PipelineOptions {
+export interface WritePipelineOptions {
   readonly partition: PartitionId;
   readonly consensus: Replica;
   readonly machine: PartitionMachine;
@@ -77,7 +77,7 @@ export interface PipelineOptions {
 
 export class WritePipeline {
   readonly traces: EntryTraces;
-  readonly #options: PipelineOptions;
+  readonly #options: WritePipelineOptions;
   readonly #overlay = new Overlay();
   /** Waiting for the ballot. */
   readonly #waiting: PendingRequest[] = [];
@@ -94,7 +94,7 @@ export class WritePipeline {
   #bytes = 0;
   #generation = 0;
 
-  constructor(options: PipelineOptions, visibleIndex: LogIndex) {
+  constructor(options: WritePipelineOptions, visibleIndex: LogIndex) {
     this.#options = options;
     this.traces = new EntryTraces(options.partition, options.continueTrace);
     this.#visibleIndex = visibleIndex;

@@ -11,8 +11,8 @@
 import { Ring } from "./ring.js";
 
 /** The address of an entry, in 32-bit words. Valid until the next `set`. */
-export type Entry = number;
-export const NO_ENTRY: Entry = 0;
+export type EntryAddress = number;
+export const NO_ENTRY: EntryAddress = 0;
 
 // An entry's header, in words. Its key and its value follow.
 const SIZE = 0;
@@ -95,7 +95,7 @@ export class Arena {
   }
 
   /** NO_ENTRY if there is none. It does not count as a use. */
-  find(name: Name): Entry {
+  find(name: Name): EntryAddress {
     const index = this.#index;
     const bucket = this.#bucketOf(name);
     for (let slot = bucket; slot < bucket + BUCKET_WORDS; slot += 2) {
@@ -107,21 +107,21 @@ export class Arena {
   }
 
   /** Makes the entry stay longer. */
-  use(entry: Entry): void {
+  use(entry: EntryAddress): void {
     if (this.#words[entry + USES]! < USES_MAX) this.#words[entry + USES]!++;
   }
 
-  stampOf(entry: Entry): number {
+  stampOf(entry: EntryAddress): number {
     return this.#floats[(entry + STAMP) >> 1]!;
   }
 
   /** Not a copy: valid until the next `set`. */
-  keyOf(entry: Entry): Uint8Array {
+  keyOf(entry: EntryAddress): Uint8Array {
     return new Uint8Array(this.#memory, (entry + HEADER) * 4, this.#words[entry + KEY_BYTES]);
   }
 
   /** Not a copy: valid until the next `set`. */
-  valueOf(entry: Entry): Uint8Array | undefined {
+  valueOf(entry: EntryAddress): Uint8Array | undefined {
     const length = this.#words[entry + VALUE_BYTES]!;
     if (length === NONE) return undefined;
     return new Uint8Array(this.#memory, (entry + HEADER) * 4 + this.#words[entry + KEY_BYTES]!, length);
@@ -147,7 +147,7 @@ export class Arena {
   }
 
   /** Does nothing for NO_ENTRY. The memory is reused when the entry's queue gets there. */
-  remove(entry: Entry): void {
+  remove(entry: EntryAddress): void {
     if (entry === NO_ENTRY) return;
     this.#index[this.#words[entry + SLOT]! + 1] = NO_ENTRY;
     this.#words[entry + SLOT] = NONE;
@@ -158,7 +158,7 @@ export class Arena {
     return (hash % this.#bucketCount) * BUCKET_WORDS;
   }
 
-  #isNamed(entry: Entry, { space, bytes, length }: Name): boolean {
+  #isNamed(entry: EntryAddress, { space, bytes, length }: Name): boolean {
     if (this.#words[entry + SPACE] !== space || this.#words[entry + KEY_BYTES] !== length) return false;
     const memory = this.#bytes;
     const at = (entry + HEADER) * 4;
@@ -166,7 +166,7 @@ export class Arena {
     return true;
   }
 
-  #resize(old: Entry, name: Name, size: number): Entry {
+  #resize(old: EntryAddress, name: Name, size: number): EntryAddress {
     const uses = this.#words[old + USES]!;
     this.remove(old);
     const entry = this.#add(name, size, this.#main.contains(old) ? this.#main : this.#small);
@@ -174,7 +174,7 @@ export class Arena {
     return entry;
   }
 
-  #add(name: Name, size: number, queue: Ring): Entry {
+  #add(name: Name, size: number, queue: Ring): EntryAddress {
     this.#requeuedWords = 0;
     this.#makeRoom(queue, size);
     const entry = queue.push(size);
@@ -219,7 +219,7 @@ export class Arena {
     }
   }
 
-  #leaveSmall(entry: Entry): void {
+  #leaveSmall(entry: EntryAddress): void {
     if (this.#words[entry + USES] === 0) {
       const hash = this.#index[this.#words[entry + SLOT]!]!;
       this.#ghosts[hash % this.#ghosts.length] = hash;
@@ -229,14 +229,14 @@ export class Arena {
     this.#moveToMain(entry);
   }
 
-  #leaveMain(entry: Entry): void {
+  #leaveMain(entry: EntryAddress): void {
     if (this.#words[entry + USES] === 0 || this.#requeuedWords > REQUEUED_WORDS_MAX)
       return this.#evict(entry);
     this.#requeuedWords += this.#words[entry + SIZE]!;
     this.#moveToMain(entry);
   }
 
-  #moveToMain(entry: Entry): void {
+  #moveToMain(entry: EntryAddress): void {
     const words = this.#words;
     const size = words[entry + SIZE]!;
     const moved = this.#main.push(size);
@@ -245,7 +245,7 @@ export class Arena {
     this.#index[words[moved + SLOT]! + 1] = moved;
   }
 
-  #evict(entry: Entry): void {
+  #evict(entry: EntryAddress): void {
     this.evictions++;
     this.remove(entry);
   }

@@ -6,7 +6,7 @@
  */
 import { compareBytes } from "../../core/bytes.js";
 import type { Family, Mutation, Range, Row } from "../store.js";
-import { Arena, Name, NO_ENTRY, type Entry } from "./arena.js";
+import { Arena, Name, NO_ENTRY, type EntryAddress } from "./arena.js";
 import { isInOneCollection, sharedLength, type KeyLayout } from "../../core/items/key-layout.js";
 import { KeyList, type Span } from "./key-list.js";
 
@@ -87,7 +87,7 @@ export class RowCache {
   /** As `Reader.getMany`. All or none, so that the values are of one moment. */
   getMany(family: Family, keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | typeof MISS {
     if (!this.#isOn) return MISS;
-    const entries: Entry[] = [];
+    const entries: EntryAddress[] = [];
     for (const key of keys) {
       if (!this.#isWanted(family, key)) return MISS;
       const entry = this.#current(family, new Name(rowSpace(family), key));
@@ -243,14 +243,14 @@ export class RowCache {
   }
 
   /** The entry as it will be when all writes are done. */
-  #latest(family: Family, name: Name): Entry {
+  #latest(family: Family, name: Name): EntryAddress {
     const entry = this.#arena.find(name);
     if (entry === NO_ENTRY) return NO_ENTRY;
     return this.#isClearedAfter(family, name, this.#arena.stampOf(entry)) ? NO_ENTRY : entry;
   }
 
   /** The entry for a read. While its write is under way, only the store knows whether it shows it (M1). */
-  #current(family: Family, name: Name): Entry {
+  #current(family: Family, name: Name): EntryAddress {
     const entry = this.#latest(family, name);
     if (entry === NO_ENTRY) return NO_ENTRY;
     this.#arena.use(entry);
@@ -277,7 +277,7 @@ export class RowCache {
     };
   }
 
-  #valueOf(entry: Entry): Uint8Array | undefined {
+  #valueOf(entry: EntryAddress): Uint8Array | undefined {
     const value = this.#arena.valueOf(entry);
     return value && this.#handOut(value);
   }

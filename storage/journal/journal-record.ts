@@ -29,7 +29,7 @@ export interface JournalRecord {
 }
 
 /** Encodes one record at a time into the same memory. */
-export class RecordWriter extends ByteWriter {
+export class JournalRecordWriter extends ByteWriter {
   readonly #salt: Uint8Array;
 
   /** `memory` is a whole number of blocks. */

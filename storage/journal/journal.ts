@@ -7,7 +7,7 @@
  * file always holds an intact record with that salt, because no record overwrites the one before it (J6).
  */
 import type { Mutation } from "../store.js";
-import { findRecords, RecordWriter, type JournalRecord } from "./journal-record.js";
+import { findRecords, JournalRecordWriter, type JournalRecord } from "./journal-record.js";
 
 /** Where records go. */
 export interface JournalMedium {
@@ -21,7 +21,7 @@ export interface JournalMedium {
 
 export class Journal {
   readonly #medium: JournalMedium;
-  readonly #writer: RecordWriter;
+  readonly #writer: JournalRecordWriter;
   /** Where the half in use begins, and how much of it is used. Bytes. */
   #start = 0;
   #used = 0;
@@ -33,7 +33,7 @@ export class Journal {
 
   constructor(medium: JournalMedium, salt: Uint8Array) {
     this.#medium = medium;
-    this.#writer = new RecordWriter(salt, medium.memory);
+    this.#writer = new JournalRecordWriter(salt, medium.memory);
   }
 
   /** True while the other half may not be overwritten. */

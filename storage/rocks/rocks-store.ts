@@ -20,7 +20,13 @@ import { backgroundErrorIn, trimInfoLog } from "./info-log.js";
 import { NativeWriter } from "./native-batches.js";
 import { RocksView } from "./rocks-view.js";
 import { readStoreFigures, type StoreFigures } from "./store-figures.js";
-import { openingNote, positionRecord, recover, type Recovery, type StorePosition } from "./store-position.js";
+import {
+  openingNote,
+  positionRecord,
+  recover,
+  type JournalRecovery,
+  type StorePosition,
+} from "./store-position.js";
 import type { SyncWatermark } from "./sync-watermark.js";
 import {
   mutationBytes,
@@ -95,7 +101,7 @@ export class RocksStore implements Store {
   readonly #readings = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
 
-  private constructor(parts: RocksStoreParts, view: RocksView, recovery: Recovery) {
+  private constructor(parts: RocksStoreParts, view: RocksView, recovery: JournalRecovery) {
     const { db, families, clock, journalFile, watermark } = parts;
     this.#parts = parts;
     this.partitionCount = families.length - 3;

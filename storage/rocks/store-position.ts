@@ -16,7 +16,7 @@ export interface StorePosition {
   readonly salt: Uint8Array | undefined;
 }
 
-export interface Recovery {
+export interface JournalRecovery {
   /** What RocksDB lacks, and its position once it has them. */
   readonly mutations: readonly Mutation[];
   readonly position: StorePosition;
@@ -37,7 +37,11 @@ export function openingNote(family: Family, salt: Uint8Array): Mutation {
 }
 
 /** Compares a database that has just been opened with its journal. Writes nothing. */
-export async function recover(database: Reader, family: Family, journal: JournalFile): Promise<Recovery> {
+export async function recover(
+  database: Reader,
+  family: Family,
+  journal: JournalFile,
+): Promise<JournalRecovery> {
   const stored = Buffer.from((await database.get(family, POSITION_KEY)) ?? new Uint8Array(SEQUENCE_BYTES));
   const sequence = Number(stored.readBigUInt64BE());
   const salt = stored.subarray(SEQUENCE_BYTES);

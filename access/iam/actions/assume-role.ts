@@ -2,8 +2,8 @@
 import { CoveyError } from "../../../core/errors.js";
 import { newCredentials, type Role } from "../../identities/entity.js";
 import { sessionNames } from "../../identities/principals.js";
-import { sealSession, type Session } from "../../identities/session-token.js";
-import type { Call, Outcome } from "../action.js";
+import { sealSession, type RoleSession } from "../../identities/session-token.js";
+import type { Call, ActionResult } from "../action.js";
 import { checkDocument } from "../documents.js";
 import { IamError } from "../iam-error.js";
 
@@ -17,12 +17,12 @@ const TRUSTS_NOBODY = JSON.stringify({
   Statement: { Effect: "Allow", Principal: { Service: "nobody.invalid" }, Action: "sts:AssumeRole" },
 });
 
-export function assumeRole(call: Call): Outcome {
+export function assumeRole(call: Call): ActionResult {
   const name = call.parameters.required("RoleSessionName");
   const role = trustingRole(call, name);
   const { accessKeyId, secretAccessKey } = newCredentials("ASIA");
   const issuedAtMs = timeOfIssue(call);
-  const session: Session = {
+  const session: RoleSession = {
     secretAccessKey,
     roleId: role.id,
     name,
@@ -77,7 +77,7 @@ function durationSeconds({ parameters, principal }: Call, role: Role): number {
   return seconds;
 }
 
-function sessionPolicies({ parameters, account }: Call): Pick<Session, "policy" | "policyIds"> {
+function sessionPolicies({ parameters, account }: Call): Pick<RoleSession, "policy" | "policyIds"> {
   const policy = parameters.optional("Policy");
   if (policy !== undefined) checkDocument(policy, "identity");
   const policyIds = parameters.members("PolicyArns", ".arn", MANAGED_POLICIES_MAX).map((name) => {

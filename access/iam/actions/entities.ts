@@ -1,14 +1,14 @@
 /** What users, groups, roles and managed policies have in common: how they are created, renamed, listed and deleted. */
 import {
   arnOf,
-  newId,
+  newIamId,
   type Entity,
   type EntityBase,
   type EntityOf,
   type Kind,
   type PolicyHolder,
 } from "../../identities/entity.js";
-import { authorized, target, type Call, type Outcome } from "../action.js";
+import { authorized, target, type Call, type ActionResult } from "../action.js";
 import { checkQuota, IamError } from "../iam-error.js";
 import { entityPage } from "../paging.js";
 import type { XmlMembers } from "../xml.js";
@@ -30,7 +30,7 @@ export function newEntity<K extends Kind>(call: Call, kind: K): EntityBase & { r
   const name = call.parameters.required(`${kind}Name`);
   const path = call.parameters.optional("Path") ?? "/";
   const tags = kind === "Group" ? [] : requestedTags(call, kind);
-  const entity = { kind, id: newId(idPrefix, ID_LENGTH), name, path, createdAtMs: call.nowMs, tags };
+  const entity = { kind, id: newIamId(idPrefix, ID_LENGTH), name, path, createdAtMs: call.nowMs, tags };
   call.authorize(arnOf(entity), tagNeed(tags));
   // Tags can grant access, so they need their own permission.
   if (tags.length > 0) call.authorize(arnOf(entity), { ...tagNeed(tags), action: `iam:Tag${kind}` });
@@ -40,7 +40,7 @@ export function newEntity<K extends Kind>(call: Call, kind: K): EntityBase & { r
 }
 
 /** Needs permission for both the old and the new ARN. */
-export function rename(call: Call, kind: "User" | "Group"): Outcome {
+export function rename(call: Call, kind: "User" | "Group"): ActionResult {
   const entity = target(call, kind);
   const name = call.parameters.optional(`New${kind}Name`) ?? entity.name;
   const path = call.parameters.optional("NewPath") ?? entity.path;
@@ -54,13 +54,13 @@ export function listEntities<K extends Kind>(
   kind: K,
   view: (entity: EntityOf<K>) => XmlMembers,
   all: readonly EntityOf<K>[] = call.account.all(kind),
-): Outcome {
+): ActionResult {
   call.authorize(arnOf({ kind, path: call.parameters.optional("PathPrefix") ?? "/", name: "" }));
   const [entities, paging] = entityPage(call, all);
   return { result: { [KINDS[kind].plural]: entities.map(view), ...paging } };
 }
 
-export function deleteHolder(holder: PolicyHolder): Outcome {
+export function deleteHolder(holder: PolicyHolder): ActionResult {
   refuseDeletion(holder.policyIds, "detach all policies");
   refuseDeletion(holder.inlinePolicies, "delete policies");
   return { remove: holder };

@@ -26,7 +26,7 @@ import {
   STATEMENT,
   tablesOfStatements,
 } from "./statement-members.js";
-import { isWrite, planWrite, runWrite, type PlannedWrite } from "./write.js";
+import { isWrite, planWrite, runWriteStatement, type PlannedWrite } from "./write.js";
 
 interface StatementRequest {
   readonly Statement: string;
@@ -180,7 +180,7 @@ async function run(
   const done = await outcomeOf(async () =>
     planned.kind === "read"
       ? await selectItem(planned.read, context, services)
-      : await runWrite(planned.write, capacity, context, services),
+      : await runWriteStatement(planned.write, capacity, context, services),
   );
   if (!(done instanceof CoveyError)) return { table, ...done };
   return planned.kind === "read" ? { error: done } : { table, error: done };

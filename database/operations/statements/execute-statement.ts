@@ -15,7 +15,7 @@ import {
   STATEMENT,
   tablesOfStatements,
 } from "./statement-members.js";
-import { isWrite, planWrite, runWrite } from "./write.js";
+import { isWrite, planWrite, runWriteStatement } from "./write.js";
 
 interface ExecuteStatementRequest {
   readonly Statement: string;
@@ -52,7 +52,12 @@ export const executeStatement: Operation<ExecuteStatementRequest> = {
       if (isWrite(parsed)) {
         const onFailure = request.ReturnValuesOnConditionCheckFailure;
         const planned = planWrite(parsed, { parameters, onFailure }, services);
-        const { item, capacity } = await runWrite(planned, ReturnConsumedCapacity, context, services);
+        const { item, capacity } = await runWriteStatement(
+          planned,
+          ReturnConsumedCapacity,
+          context,
+          services,
+        );
         return jsonAnswer({ Items: item === undefined ? [] : [item], ConsumedCapacity: capacity });
       }
       if (parsed.statement.kind === "exists") throw existsOutsideTransaction();

@@ -44,7 +44,7 @@ export function planWrite(
 }
 
 /** Throws CoveyError when it did not happen. */
-export async function runWrite(
+export async function runWriteStatement(
   { action, returns }: PlannedWrite,
   asked: ReturnConsumedCapacity,
   context: RequestContext,

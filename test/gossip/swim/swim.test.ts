@@ -6,7 +6,7 @@ import { encodeClaim, encodeRecord, type Claim } from "../../../gossip/wire/clai
 import { gossipConfig, type GossipConfig } from "../../../gossip/swim/gossip-config.js";
 import type { GossipEvent } from "../../../gossip/swim/gossip-event.js";
 import type { MemberRecord } from "../../../gossip/wire/member.js";
-import type { Effect, Source } from "../../../gossip/swim/effects.js";
+import type { SwimEffect, Source } from "../../../gossip/swim/effects.js";
 import {
   DATAGRAM_BYTES_MAX,
   decodePacket,
@@ -48,7 +48,7 @@ function hear(
   message: Message,
   claims: readonly Claim[] = [],
   nowMs = 0,
-): Effect[] {
+): SwimEffect[] {
   return swim.receive(packetFrom(from, message, claims), source(from), nowMs);
 }
 
@@ -56,11 +56,11 @@ function meet(swim: Swim, ...peers: MemberRecord[]): void {
   for (const peer of peers) hear(swim, peer, { kind: "gossip" }, [claimOf(peer)]);
 }
 
-function events(effects: readonly Effect[]): GossipEvent[] {
+function events(effects: readonly SwimEffect[]): GossipEvent[] {
   return effects.flatMap((effect) => (effect.kind === "event" ? [effect.event] : []));
 }
 
-function packets(effects: readonly Effect[]): { to: number; packet: Packet }[] {
+function packets(effects: readonly SwimEffect[]): { to: number; packet: Packet }[] {
   return effects.flatMap((effect) => {
     if (effect.kind === "event") return [];
     const decoded = decodePacket(effect.bytes);
@@ -70,15 +70,15 @@ function packets(effects: readonly Effect[]): { to: number; packet: Packet }[] {
 }
 
 function sent<K extends Message["kind"]>(
-  effects: readonly Effect[],
+  effects: readonly SwimEffect[],
   kind: K,
 ): { to: number; packet: Packet }[] {
   return packets(effects).filter(({ packet }) => packet.message.kind === kind);
 }
 
 /** Runs the core alone, with nobody answering, until `endMs`. */
-function runUntil(swim: Swim, endMs: number): Effect[] {
-  const effects: Effect[] = [];
+function runUntil(swim: Swim, endMs: number): SwimEffect[] {
+  const effects: SwimEffect[] = [];
   while (swim.wakeMs <= endMs) effects.push(...swim.tick(swim.wakeMs));
   return effects;
 }
@@ -194,7 +194,7 @@ describe("a member that does not answer", () => {
   test("stays alive when a relay reports its answer", () => {
     const swim = swimOf();
     meet(swim, PEER, recordOf(3));
-    let effects: Effect[] = [];
+    let effects: SwimEffect[] = [];
     while (sent(effects, "pingRequest").length === 0) effects = swim.tick(swim.wakeMs);
     const [request] = sent(effects, "pingRequest");
     const { sequence } = request!.packet.message as { sequence: number };

@@ -10,7 +10,7 @@ import type { KnownOperation } from "../../../replication/log/recent-operations.
 import { withVersion } from "../../../replication/log/records.js";
 import { Replica } from "../../../replication/consensus/replica.js";
 import { StrongReads } from "../../../replication/partition/strong-reads.js";
-import { WritePipeline, type PipelineOptions } from "../../../replication/partition/write-pipeline.js";
+import { WritePipeline, type WritePipelineOptions } from "../../../replication/partition/write-pipeline.js";
 import { MISS } from "../../../storage/cache/row-cache.js";
 import {
   decodeResult,
@@ -55,7 +55,7 @@ export class Proposer {
   #marks: number[] = [];
   #appliedIndex = 0;
 
-  constructor(settings: PipelineOptions["settings"] = { queueCountMax: 100, queueBytesMax: 1_000_000 }) {
+  constructor(settings: WritePipelineOptions["settings"] = { queueCountMax: 100, queueBytesMax: 1_000_000 }) {
     this.pipeline = new WritePipeline(
       {
         partition: 0,

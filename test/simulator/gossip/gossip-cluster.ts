@@ -13,7 +13,7 @@ import {
   type Address,
   type MemberRecord,
 } from "../../../gossip/wire/member.js";
-import type { Asked, Effect, Source } from "../../../gossip/swim/effects.js";
+import type { Asked, SwimEffect, Source } from "../../../gossip/swim/effects.js";
 import { Swim } from "../../../gossip/swim/swim.js";
 import { EventQueue } from "../world/event-queue.js";
 
@@ -139,7 +139,7 @@ export class GossipCluster {
     return true;
   }
 
-  #carryOut(node: SimulatedNode, effects: readonly Effect[]): Uint8Array | undefined {
+  #carryOut(node: SimulatedNode, effects: readonly SwimEffect[]): Uint8Array | undefined {
     let reply: Uint8Array | undefined;
     for (const effect of effects) {
       switch (effect.kind) {

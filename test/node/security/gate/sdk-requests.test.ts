@@ -7,7 +7,7 @@
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Claim } from "../../../../access/signatures/verifier.js";
+import type { SignatureClaim } from "../../../../access/signatures/verifier.js";
 import { CoveyError } from "../../../../core/errors.js";
 import { readHead } from "../../../../node/http/fast-path/request-head.js";
 import { PageGuard } from "../../../../node/page-guard.js";
@@ -78,7 +78,7 @@ function verdictOn(bytes: Buffer): string | undefined {
   try {
     gate.admit(
       request,
-      gate.check(request) as Claim,
+      gate.check(request) as SignatureClaim,
       bytes.subarray(head.bodyStart, head.bodyStart + head.bodyBytes),
     );
     return "accepted";

@@ -11,7 +11,7 @@ import { SecretKeeper } from "../security/secret-keeper.js";
 import { RequestTracer } from "../tracing/request-tracer.js";
 import { openTls, type NodeTls } from "../tls/node-tls.js";
 
-export interface NodeContext {
+export interface ProcessContext {
   readonly config: NodeConfig;
   readonly directory: DataDirectory;
   readonly clock: Clock;
@@ -32,7 +32,7 @@ export async function createContext(
   config: NodeConfig,
   logger: Logger,
   directory: DataDirectory,
-): Promise<{ readonly context: NodeContext; readonly storeFilesMax: number }> {
+): Promise<{ readonly context: ProcessContext; readonly storeFilesMax: number }> {
   const limit = openFilesLimit();
   const partitions = directory.cluster?.partitionCount ?? config.partitions;
   const { storeFilesMax, ...connections } = shareOpenFiles(limit, { ...config, partitions });
