@@ -16,8 +16,8 @@
  * not answer, for it may have forgotten the same. If it has, it says that: nobody continues its ballots either, and what
  * was committed with its help and ours is in the log of a third one as long as those who forgot are no majority.
  *
- * The question is a Prepare with a ballot that nobody can promise; its refusal says all that is needed. Who has forgotten
- * grants it: that promises nothing.
+ * The question is a Prepare with a ballot that nobody can promise; its refusal says all that is needed. A replica that lost
+ * its promise may grant this ballot, because no one can campaign with it.
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { NodeId } from "../../core/ids.js";

@@ -10,6 +10,7 @@ import type { ApplyPause } from "../scrub/apply-pause.js";
 import { CatchUp } from "../catch-up/catch-up.js";
 import { CurrentReads } from "./current-reads.js";
 import { Leadership } from "./leadership.js";
+import { LogWriter } from "./log-writer.js";
 import { LostMemory } from "./lost-memory.js";
 import { LogKeeper } from "../log/log-keeper.js";
 import type { CachedView, PartitionMachine, PartitionView } from "../machine.js";
@@ -18,21 +19,12 @@ import type { NodeContext } from "../context/node-context.js";
 import { OperationTable } from "../log/operation-table.js";
 import type { Configuration } from "../../ring/configuration.js";
 import type { QuorumReadPart } from "../consensus/quorum-read.js";
-import {
-  encodeBallot,
-  encodeLogEntry,
-  isCorrupt,
-  LOG_END,
-  logKey,
-  PROMISE_KEY,
-  withoutVersion,
-  type Applied,
-} from "../log/records.js";
+import { isCorrupt, withoutVersion, type Applied } from "../log/records.js";
 import { isLockKey, Locks } from "../log/locks.js";
 import { Positions } from "./positions.js";
 import type { PendingRequest, Request, Settle } from "./request.js";
 import { Replica } from "../consensus/replica.js";
-import type { DiskRequest, Outgoing, Output } from "../consensus/replica-output.js";
+import type { DiskRequest } from "../consensus/replica-output.js";
 import type { Restored } from "../log/restore.js";
 import { ScrubSource } from "../scrub/scrub-source.js";
 import { StrongReads } from "./strong-reads.js";
@@ -51,14 +43,13 @@ export class PartitionReplica {
   readonly #positions: Positions;
   readonly #applied: AppliedState;
   readonly #locks: Locks;
+  readonly #writer: LogWriter;
   readonly #pipeline: WritePipeline;
   readonly #reads: StrongReads;
   readonly #currentReads: CurrentReads;
   readonly #leadership: Leadership;
   readonly #onApplied: OnApplied | undefined;
 
-  /** The latest turn with a write of ours that is not durable yet: later messages that depend on it wait with it. */
-  #writing: Turn | undefined;
   #transferring = false;
   /** What is on disk cannot be trusted, until a transfer has replaced it. */
   #isQuarantined = false;
@@ -111,6 +102,16 @@ export class PartitionReplica {
     });
     this.#positions = new Positions(this.consensus);
     this.log = new LogKeeper({ context, family, firstIndex: restored.firstIndex, bytes: restored.logBytes });
+    this.#writer = new LogWriter({
+      family,
+      log: this.log,
+      operations: this.operations,
+      transport: context.transport,
+      onDurable: (mark) => {
+        this.consensus.persisted(mark, context.clock.monotonicMs());
+        if (this.consensus.hasOutput) context.wake(this);
+      },
+    });
     this.#leadership = new Leadership(context, this.consensus);
     const answer = ({ request, settle }: PendingRequest): void =>
       this.#applied.answer(request.command, settle, request.readHere);
@@ -298,7 +299,7 @@ export class PartitionReplica {
   }
 
   /**
-   * This node takes no part in the partition any more: whoever waits here is sent elsewhere, and nothing is written
+   * This node no longer takes part in the partition: waiting requests are sent elsewhere, and nothing is written
    * once the returned promise has resolved. The data stay.
    */
   async close(): Promise<void> {
@@ -325,7 +326,7 @@ export class PartitionReplica {
     this.#wakeUnlessIdle();
   }
 
-  /** Looked at about once a second: catching up, trimming, finishing what a crash left, handing over. */
+  /** Called about once a second: catching up, trimming, finishing what a crash left, handing over. */
   maintain(
     nowMs: number,
     peers: { readonly appliedEverywhere: LogIndex; readonly preferred: NodeId | undefined },
@@ -335,7 +336,7 @@ export class PartitionReplica {
     this.scrub.maintain(nowMs);
     this.operations.expire(nowMs);
     if (this.#leadership.isUnfit) {
-      // Whoever waits here for what is applied is better off elsewhere.
+      // Reads that wait for entries to be applied are better served elsewhere.
       this.#reads.dropUnapplied();
       this.#leadership.giveWay(nowMs);
     } else {
@@ -383,7 +384,7 @@ export class PartitionReplica {
     if (output.lost) this.#lost();
     // Before any write is answered, so that a commit notice rides with the answer.
     for (const { to, message } of output.send) transport.send(to, this.#pipeline.traces.sent(message));
-    this.#write(output, turn);
+    this.#writer.write(output, turn);
     this.#pipeline.traces.flushed(turn, output.write !== undefined);
     const due = this.#applied.due(output.committed);
     if (due.length > 0) {
@@ -397,44 +398,6 @@ export class PartitionReplica {
   #lost(): void {
     this.#pipeline.lost();
     this.#reads.lost();
-  }
-
-  #write(output: Output, turn: Turn): void {
-    const { write, sendAfterWrite } = output;
-    if (write === undefined) {
-      if (sendAfterWrite.length === 0) return;
-      // It depends on writes of earlier turns, which may still be on their way.
-      if (this.#writing === undefined) this.#sendAll(sendAfterWrite);
-      else this.#writing.afterDurable.push(() => this.#sendAll(sendAfterWrite));
-      return;
-    }
-    const { family } = this;
-    if (write.truncateFrom !== undefined) {
-      turn.mutations.push({ family, key: logKey(write.truncateFrom), end: LOG_END });
-      this.operations.removeFrom(write.truncateFrom);
-    }
-    for (const entry of write.append) {
-      const value = encodeLogEntry(entry);
-      turn.mutations.push({ family, key: logKey(entry.index), value });
-      this.log.appended(value.length);
-      this.operations.addLogged(entry);
-    }
-    if (write.promised !== undefined) {
-      turn.mutations.push({ family, key: PROMISE_KEY, value: encodeBallot(write.promised) });
-      turn.promise = true;
-    }
-    turn.durable = true;
-    this.#writing = turn;
-    turn.afterDurable.push(() => {
-      if (this.#writing === turn) this.#writing = undefined;
-      this.consensus.persisted(write.mark, this.#context.clock.monotonicMs());
-      this.#sendAll(sendAfterWrite);
-      if (this.consensus.hasOutput) this.#context.wake(this);
-    });
-  }
-
-  #sendAll(outgoing: readonly Outgoing[]): void {
-    for (const { to, message } of outgoing) this.#context.transport.send(to, message);
   }
 
   #becameVisible(index: LogIndex, keys: readonly Uint8Array[] | undefined): void {

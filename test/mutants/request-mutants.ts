@@ -124,8 +124,8 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     rule: "R11",
     patches: [
       {
-        file: PARTITION,
-        from: "      this.operations.addLogged(entry);\n",
+        file: "replication/partition/log-writer.ts",
+        from: "      operations.addLogged(entry);\n",
         to: "",
       },
     ],
