@@ -6,6 +6,7 @@
  * get in a second are bounded per node.
  */
 import { BALLOT_NONE, sameBallot, type Ballot } from "../../core/ballot.js";
+import { compareBytes } from "../../core/bytes.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { nextInteger } from "../../core/random.js";
 import { StoreCorruptError } from "../../storage/errors.js";
@@ -330,6 +331,8 @@ export class CatchUp {
     }
     // A first request that arrives twice can open a second snapshot under the same id.
     if (this.#installing !== undefined && chunk.appliedIndex !== this.#installing.applied.index) return;
+    // Every copy of a chunk would ask for the next one, and so multiply the copies.
+    if (isRepeated(chunk, this.#installing?.lastKey)) return;
     // The peer is not overdue while our own disk is slow. Another transfer, begun now, would be mixed with this one.
     asked.atMs = Infinity;
     const { store, handoff } = this.#context;
@@ -426,6 +429,11 @@ export class CatchUp {
   get #question(): Ballot {
     return { round: 0, nodeId: this.#context.self, boot: this.#context.boot };
   }
+}
+
+/** The last chunk ends the transfer, so it cannot repeat within it. It may also begin with an earlier key (R11). */
+function isRepeated({ rows: [first], last }: TransferChunk, lastKey: Uint8Array | undefined): boolean {
+  return !last && first !== undefined && lastKey !== undefined && compareBytes(first.key, lastKey) <= 0;
 }
 
 function bytesOf(entries: readonly LogEntry[]): number {

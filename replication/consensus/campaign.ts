@@ -1,7 +1,7 @@
 /**
  * How a replica takes a ballot: asks the voters whether they still hear from a proposer (pre-vote, R12), persists a ballot
  * of its own, has a majority promise it (R1), and makes its log that of the promiser whose log is the most advanced (R2).
- * Whoever leads then goes on in proposer.ts.
+ * The winner continues in proposer.ts.
  *
  * Sources: Lamport, "Paxos Made Simple", section 2.2 (phase 1); Ongaro's thesis, section 9.6 (pre-vote).
  */
@@ -38,6 +38,8 @@ type Stage =
       readonly kind: "fetching";
       readonly ballot: Ballot;
       readonly source: NodeId;
+      /** Where the page that was last asked for begins. */
+      fromIndex: LogIndex;
       readonly sinceMs: number;
     };
 
@@ -66,7 +68,7 @@ export class Campaign {
     return this.#stage !== NONE;
   }
 
-  /** Who refused the last pre-vote because it still hears from the proposer: a way around a broken link (R12, R13). */
+  /** The voter that refused the last pre-vote because it still hears from the proposer: a way around a broken link (R12, R13). */
   get loyalVoter(): NodeId | undefined {
     return this.#loyalVoter;
   }
@@ -140,6 +142,8 @@ export class Campaign {
     const stage = this.#stage;
     if (stage.kind !== "fetching" || stage.source !== from || !sameBallot(stage.ballot, message.ballot))
       return undefined;
+    // Every copy of a page would ask for the next one, and so multiply the copies.
+    if ((message.entries[0]?.index ?? Infinity) < stage.fromIndex) return undefined;
     const { ballot } = stage;
     // Nothing, although there is something: it was trimmed while it was being read.
     const trimmed = message.entries.length === 0 && message.lastIndex > this.#log.commitIndex;
@@ -152,7 +156,8 @@ export class Campaign {
     this.#log.adopt(message.entries);
     const lastFetched = message.entries.at(-1)?.index ?? message.lastIndex;
     if (lastFetched < message.lastIndex) {
-      this.#fetch(from, ballot, lastFetched + 1);
+      stage.fromIndex = lastFetched + 1;
+      this.#fetch(stage);
       return undefined;
     }
     // What we have beyond the adopted log was never committed (R2).
@@ -212,8 +217,9 @@ export class Campaign {
       }
     }
     if (best === this.#self) return this.#won(ballot);
-    this.#stage = { kind: "fetching", ballot, source: best, sinceMs: nowMs };
-    this.#fetch(best, ballot, this.#log.commitIndex + 1);
+    const fromIndex = this.#log.commitIndex + 1;
+    this.#stage = { kind: "fetching", ballot, source: best, fromIndex, sinceMs: nowMs };
+    this.#fetch(this.#stage);
     return undefined;
   }
 
@@ -222,8 +228,8 @@ export class Campaign {
     return ballot;
   }
 
-  #fetch(from: NodeId, ballot: Ballot, fromIndex: LogIndex): void {
-    this.#outgoing.send(from, { kind: "fetch", ...headerOf(this.#parts), ballot, fromIndex });
+  #fetch({ source, ballot, fromIndex }: Extract<Stage, { kind: "fetching" }>): void {
+    this.#outgoing.send(source, { kind: "fetch", ...headerOf(this.#parts), ballot, fromIndex });
   }
 
   #ownEnd(): LogEnd {

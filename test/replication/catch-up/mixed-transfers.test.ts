@@ -101,6 +101,18 @@ test("a source that restarts and gets the first request again does not continue 
   await expectOneSnapshot(before);
 });
 
+test("a repeated chunk does not make its receiver ask twice for each of the rest", async () => {
+  const { from, message } = await next(isChunk);
+  const asked: string[] = [];
+  cluster.network.tap = (_from, _to, sent) => {
+    if (sent.kind === "transferRequest") asked.push(String(sent.afterKey));
+  };
+  n3.driver.onMessage(from, message);
+  await expectOneSnapshot();
+  expect(asked.length).toBeGreaterThan(1);
+  expect(asked).toEqual([...new Set(asked)]);
+});
+
 test("a repeated last chunk is no answer to a request for entries", async () => {
   const { from, message } = await next(isLastChunk);
   await expectOneSnapshot();

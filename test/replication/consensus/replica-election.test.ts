@@ -91,6 +91,20 @@ describe("choosing a log (R2)", () => {
 });
 
 describe("a fetched log", () => {
+  it("is asked for page by page, once, although a page arrives twice", () => {
+    const disks = { b: diskOf("1open 1x 1y") };
+    const group = new ReplicaGroup(THREE, { disks, settings: { acceptBytesMax: 1 } });
+    group.isolate("c");
+    group.campaign("a");
+    group.settleUntil(() => group.mail.some(is("fetched")));
+    group.mail.push(group.mail.find(is("fetched"))!);
+    group.deliver(is("fetched"));
+    group.deliver(is("fetched"));
+    expect(group.kinds("a", "b")).toEqual(["fetch"]);
+    group.settle();
+    expect(group.log("a")).toBe("1open 1x 1y 2open");
+  });
+
   it("that lacks what was asked for elects nobody", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     group.isolate("c");

@@ -27,23 +27,19 @@ const KEPT = new Set<Kind>([
   "prepare",
   "takeOver",
 ]);
-const SAME_REQUESTS_MAX = 3;
 
 export class LateMail {
   readonly #stage: Stage;
   /** By route, oldest first. */
   readonly #sent = new Map<string, Mail[]>();
-  /** How often each page was asked for. */
-  readonly #asked = new Map<string, number>();
 
   constructor(stage: Stage) {
     this.#stage = stage;
   }
 
-  /** Returns true if it holds the message back, or loses it. */
+  /** Returns true if it holds the message back. */
   sent(mail: Mail): boolean {
     const { from, to, message } = mail;
-    if (this.#isSurplus(mail)) return true;
     for (const kind of ANSWERS[message.kind] ?? []) this.#answer(mail, kind);
     if (!KEPT.has(message.kind)) return false;
     const route = routeOf(from, to, message.kind);
@@ -56,15 +52,6 @@ export class LateMail {
     if (!this.#stage.strikes("held", 0.005, route)) return false;
     this.#deliver(mail, TROUBLE_MS_MAX);
     return true;
-  }
-
-  /** Every copy of a page makes its receiver ask for the next one. Unless some requests are lost, copies grow exponentially. */
-  #isSurplus(mail: Mail): boolean {
-    if (mail.message.kind !== "fetch" && mail.message.kind !== "transferRequest") return false;
-    const page = JSON.stringify(mail);
-    const times = (this.#asked.get(page) ?? 0) + 1;
-    this.#asked.set(page, times);
-    return times > SAME_REQUESTS_MAX;
   }
 
   /** Old answers race the real one: the latest, any, and one that bears the question's id. */
