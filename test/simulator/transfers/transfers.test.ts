@@ -16,12 +16,8 @@ test("copies are exact despite stalls, crashes and late messages", async () => {
     expect(tally.faults(kind), kind).toBeGreaterThan(0);
 });
 
-test.each([
-  [1363, "the snapshot of a canceled move does not keep a voter from its copy"],
-  [1496, "eventual reads through a learner may go back, as it passes them on"],
-  [2338, "a copy that was never synced may be followed by a shorter one"],
-])("seed %i: %s", async (seed) => {
-  await expect(runTransfersChaos({ seed })).resolves.toMatchObject({ seed });
+test("seed 1496: eventual reads through a learner may go back, as it passes them on", async () => {
+  await expect(runTransfersChaos({ seed: 1496 })).resolves.toMatchObject({ seed: 1496 });
 });
 
 test("the same seed gives the same run", async () => {

@@ -1,0 +1,53 @@
+/** A source serves two snapshots at once. Here two receivers ask for their first chunk and fall silent, and a third asks. */
+import { beforeEach, expect, test } from "vitest";
+import { SimulatedCluster } from "../../simulator/cluster.js";
+import { encodeCommand } from "../../simulator/world/register-machine.js";
+import { World } from "../../simulator/world/world.js";
+
+let world: World;
+let cluster: SimulatedCluster;
+
+beforeEach(async () => {
+  world = new World(1);
+  const settings = { chunkBytesMax: 5, scrubIntervalMs: 0 };
+  cluster = new SimulatedCluster(world, { nodeCount: 4, partitionCount: 1, replicationFactor: 3, settings });
+  await cluster.start();
+  await world.run(world.nowMs + 200);
+  const command = encodeCommand({ kind: "putAll", keys: ["a", "b", "c"], value: 1 });
+  await world.within(8_000, cluster.nodeOf("n1").driver.write(0, command, {}));
+  await configureSource(2, ["n4"]);
+  expect([await isServed("n4"), await isServed("n2")]).toEqual([true, true]);
+});
+
+async function configureSource(epoch: number, learners: readonly string[]): Promise<void> {
+  const configurations = cluster.configurations.with(0, { epoch, voters: [["n1", "n2", "n3"]], learners });
+  await world.within(1_000, cluster.nodeOf("n1").driver.reconfigure(configurations));
+}
+
+/** Asks n1 for a first chunk, which never arrives. */
+async function isServed(receiver: string): Promise<boolean | undefined> {
+  let served: boolean | undefined;
+  cluster.network.intercept = ({ to, message }) => {
+    if (to !== receiver || message.kind !== "transferChunk") return false;
+    served = !message.refused;
+    return true;
+  };
+  const { catchUp, consensus } = cluster.nodeOf("n1").driver.replicaOf(0)!;
+  catchUp.receive(receiver, {
+    kind: "transferRequest",
+    ...consensus.header,
+    transferId: 1,
+    afterKey: undefined,
+  });
+  await world.run(world.nowMs + 1_000, () => served !== undefined);
+  return served;
+}
+
+test("a third receiver is refused", async () => {
+  expect(await isServed("n3")).toBe(false);
+});
+
+test("the snapshot of a canceled move does not keep a voter from its copy", async () => {
+  await configureSource(3, []);
+  expect(await isServed("n3")).toBe(true);
+});
