@@ -12,7 +12,7 @@ import { World } from "../simulator/world/world.js";
 let world: World;
 let cluster: SimulatedCluster;
 let n1: SimulatedNode, n2: SimulatedNode, n3: SimulatedNode;
-let mail: { readonly from: string; readonly to: string; readonly message: PeerMessage }[];
+let sent: { readonly from: string; readonly to: string; readonly message: PeerMessage }[];
 
 beforeEach(async () => {
   world = new World(1);
@@ -20,8 +20,8 @@ beforeEach(async () => {
   cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3, settings });
   await cluster.start();
   [n1, n2, n3] = [cluster.nodeOf("n1"), cluster.nodeOf("n2"), cluster.nodeOf("n3")];
-  mail = [];
-  cluster.network.tap = (from, to, message) => void mail.push({ from, to, message });
+  sent = [];
+  cluster.network.tap = (from, to, message) => void sent.push({ from, to, message });
   await pass(200);
 });
 
@@ -47,7 +47,7 @@ test("two starts share no request id and no operation id", async () => {
     await restart(n3);
     await put(n3, "x", value);
   }
-  const forwards = mail.map(({ message }) => message).filter((message) => message.kind === "forward");
+  const forwards = sent.map(({ message }) => message).filter((message) => message.kind === "forward");
   expect(forwards).toHaveLength(2);
   expect(forwards[1]!.requestId).not.toBe(forwards[0]!.requestId);
   expect(forwards[1]!.operationId).not.toBe(forwards[0]!.operationId);
@@ -57,7 +57,7 @@ test("a replica that lost its memory does not get its vote from answers to an ea
   await put(n1, "x", 1);
   await restart(n3, { distrusted: true });
   await pass(10_000);
-  const answers = mail.filter(({ to, message }) => to === "n3" && message.kind === "promised");
+  const answers = sent.filter(({ to, message }) => to === "n3" && message.kind === "promised");
   // Only n1 and n3 get this write. Then n1 is away, and n3 loses it.
   n2.crash({ powerCut: false });
   const older = n3.disk.copy();
@@ -94,7 +94,7 @@ test("the last chunk of an earlier start's transfer does not finish a new one", 
   for (const key of ["a", "b", "c"]) await put(n1, key, 1);
   await restart(n3, { distrusted: true });
   await pass(10_000);
-  const late = mail.find(({ message: m }) => m.kind === "transferChunk" && m.partition === 0 && m.last)!;
+  const late = sent.find(({ message: m }) => m.kind === "transferChunk" && m.partition === 0 && m.last)!;
   await restart(n3, { distrusted: true });
   cluster.network.tap = (_from, to, message) => {
     if (message.kind === "transferRequest" && message.partition === 0) n3.driver.onMessage(to, late.message);
@@ -112,7 +112,7 @@ test("a scrub takes the place of one that an earlier start left open", async () 
     const report = await world.within(1_000, n3.driver.scrub(0));
     expect(report?.replicas).toHaveLength(3);
     await pass(10);
-    const { message } = mail.findLast(({ message }) => message.kind === "scrubRequest")!;
+    const { message } = sent.findLast(({ message }) => message.kind === "scrubRequest")!;
     await restart(n3);
     await pass(3_000);
     n2.driver.onMessage("n3", message);
@@ -127,7 +127,7 @@ test("an eventual read does not take the commit index that an earlier start was 
   };
   await readAfterPut(1);
   await pass(1_000);
-  const late = mail.find(({ message }) => message.kind === "commitAnswer")!;
+  const late = sent.find(({ message }) => message.kind === "commitAnswer")!;
   await restart(n3);
   let questions = 0;
   cluster.network.tap = (_from, _to, { kind }) => {

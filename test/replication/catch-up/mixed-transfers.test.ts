@@ -10,7 +10,7 @@ import type { SimulatedNode } from "../../simulator/node.js";
 import { encodeCommand } from "../../simulator/world/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-interface Mail {
+interface Envelope {
   readonly from: string;
   readonly to: string;
   readonly message: PeerMessage;
@@ -47,8 +47,8 @@ function putAll(value: number): Promise<unknown> {
 }
 
 /** Runs until such a message arrives. */
-async function next(isWanted: (message: PeerMessage) => boolean): Promise<Mail> {
-  let found: Mail | undefined;
+async function next(isWanted: (message: PeerMessage) => boolean): Promise<Envelope> {
+  let found: Envelope | undefined;
   cluster.network.tap = (from, to, message) => {
     if (isWanted(message)) found ??= { from, to, message };
   };
@@ -58,7 +58,7 @@ async function next(isWanted: (message: PeerMessage) => boolean): Promise<Mail> 
 }
 
 /** Holds the sync that begins the next transfer for six seconds, and changes all rows meanwhile. */
-async function stallFirstChunk(): Promise<Mail> {
+async function stallFirstChunk(): Promise<Envelope> {
   const request = await next(isRequest);
   n3.disk.slowness = 6_000;
   await next(isChunk);

@@ -109,16 +109,17 @@ export class RandomSchedule {
     else if (dice < 97) group.isolate(...(dice < 96 ? [nodeId] : []));
     else if (dice < 98) group.at(nodeId, (replica) => replica.handOver(this.#pick(group.ids), group.nowMs));
     else if (dice < 99) group.at(nodeId, (replica) => replica.tellCommit());
-    else if (group.mail.length > 0) group.mail.splice(nextInteger(this.#random, group.mail.length), 1);
+    else if (group.inFlight.length > 0)
+      group.inFlight.splice(nextInteger(this.#random, group.inFlight.length), 1);
   }
 
   /** Mostly in order; sometimes any message, which may also stay to come again. */
   #deliverSome(): void {
-    const { mail } = this.#group;
-    if (mail.length === 0) return;
-    const at = this.#random.next() < 0.8 ? 0 : nextInteger(this.#random, mail.length);
-    const chosen = mail[at]!;
-    if (this.#random.next() < 0.1) mail.push(chosen);
+    const { inFlight } = this.#group;
+    if (inFlight.length === 0) return;
+    const at = this.#random.next() < 0.8 ? 0 : nextInteger(this.#random, inFlight.length);
+    const chosen = inFlight[at]!;
+    if (this.#random.next() < 0.1) inFlight.push(chosen);
     this.#group.deliver((one) => one === chosen);
   }
 
@@ -140,7 +141,7 @@ export class RandomSchedule {
     const committed = this.#group.member(from).disk.log.filter(({ index }) => index <= commitIndex);
     const entries = committed.filter(({ index }) => index >= fromIndex).slice(0, 5);
     const { epoch } = configuration;
-    this.#group.mail.push({
+    this.#group.inFlight.push({
       from,
       to,
       message: { kind: "caughtUp", partition: 0, epoch, entries, commitIndex, trimmed: false },

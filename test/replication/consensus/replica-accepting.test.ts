@@ -25,17 +25,17 @@ describe("accepting in order (R4)", () => {
     group.at("b", (replica) => replica.receive("a", message, group.nowMs));
   }
   const refusal = (group: ReplicaGroup): AcceptRefused => {
-    const mail = group.mail.find(is("acceptRefused", "b", "a"));
-    if (mail?.message.kind !== "acceptRefused") throw new Error("nothing was refused");
-    return mail.message;
+    const envelope = group.inFlight.find(is("acceptRefused", "b", "a"));
+    if (envelope?.message.kind !== "acceptRefused") throw new Error("nothing was refused");
+    return envelope.message;
   };
 
   it("is answered only when the entries are durable", () => {
     const group = new ReplicaGroup(THREE);
     accept(group, "9open 9x", { previousIndex: 0, previousRound: 0 });
-    expect(group.mail).toEqual([]);
+    expect(group.inFlight).toEqual([]);
     group.persist("b");
-    expect(group.mail[0]?.message).toMatchObject({ kind: "accepted", matchIndex: 2 });
+    expect(group.inFlight[0]?.message).toMatchObject({ kind: "accepted", matchIndex: 2 });
   });
 
   it("a gap is refused and says where", () => {
@@ -92,7 +92,10 @@ describe("accepting in order (R4)", () => {
     accept(group, "9open 9x", { previousIndex: 0, previousRound: 0 });
     group.persist("b");
     expect(group.log("b")).toBe("9open 9x 9y");
-    expect(group.mail.map(({ message }) => message)).toMatchObject([{ matchIndex: 3 }, { matchIndex: 2 }]);
+    expect(group.inFlight.map(({ message }) => message)).toMatchObject([
+      { matchIndex: 3 },
+      { matchIndex: 2 },
+    ]);
   });
 
   it("commits nothing that is not known to be the proposer's", () => {

@@ -57,14 +57,14 @@ describe("catching up (R9)", () => {
         0,
       ),
     );
-    expect(group.mail.find(is("promised", "b", "a"))?.message).toMatchObject({ granted: false });
+    expect(group.inFlight.find(is("promised", "b", "a"))?.message).toMatchObject({ granted: false });
   });
 
   it("ends a candidate's attempt when someone else was elected since", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x") } });
     group.isolate("c");
     group.campaign("a");
-    group.settleUntil(() => group.mail.some(is("fetched")));
+    group.settleUntil(() => group.inFlight.some(is("fetched")));
     // c was elected with b in the meantime, and a hears of it from c before b's part of the old log arrives.
     group.at("a", (replica) => replica.receive("c", caughtUp("1open 1x 9open 9y 9z"), 0));
     group.deliver(is("fetched", "b", "a"));
@@ -110,7 +110,7 @@ describe("a replica without its data (R16)", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
-    const { message } = group.mail.find(is("accept", "a", "b"))!;
+    const { message } = group.inFlight.find(is("accept", "a", "b"))!;
     const replica = group.replica("b");
     replica.receive("a", { ...(message as Accept), commitIndex: 2 }, 0);
     replica.forget();

@@ -30,7 +30,7 @@ describe("sending to followers", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     for (const content of ["x", "y", "z"]) group.propose("a", content);
-    group.mail.reverse();
+    group.inFlight.reverse();
     group.settle();
     group.advance(400);
     group.settle();
@@ -49,7 +49,7 @@ describe("sending to followers", () => {
     group.isolate();
     for (let i = 0; i < 5; i++) {
       group.advance(400);
-      const sent = group.mail.filter(is("accept", "a", "c")).map(({ message }) => message as Accept);
+      const sent = group.inFlight.filter(is("accept", "a", "c")).map(({ message }) => message as Accept);
       for (const { entries } of sent) expect(entries.length).toBeLessThanOrEqual(1);
       group.settle();
     }

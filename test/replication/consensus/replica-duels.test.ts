@@ -106,13 +106,13 @@ describe("a duel (R12)", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("a", (replica) => replica.handOver("b", group.nowMs));
-    const takeOver = group.mail.find(is("takeOver"))!;
+    const takeOver = group.inFlight.find(is("takeOver"))!;
     group.drop();
     group.isolate("a");
     group.advance(SILENCE_MS);
     group.elect("c");
     group.isolate();
-    group.mail.push(takeOver);
+    group.inFlight.push(takeOver);
     group.deliver(is("takeOver"));
     expect(group.replica("b").isCampaigning).toBe(false);
   });

@@ -75,8 +75,8 @@ describe("choosing a log (R2)", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     group.isolate("c");
     group.campaign("a");
-    group.settleUntil(() => group.mail.some(is("fetch")));
-    const { message } = group.mail.find(is("fetch", "a", "b"))!;
+    group.settleUntil(() => group.inFlight.some(is("fetch")));
+    const { message } = group.inFlight.find(is("fetch", "a", "b"))!;
     group.drop();
     if (message.kind !== "fetch") throw new Error("not a fetch");
     const trimmed = group
@@ -96,8 +96,8 @@ describe("a fetched log", () => {
     const group = new ReplicaGroup(THREE, { disks, settings: { acceptBytesMax: 1 } });
     group.isolate("c");
     group.campaign("a");
-    group.settleUntil(() => group.mail.some(is("fetched")));
-    group.mail.push(group.mail.find(is("fetched"))!);
+    group.settleUntil(() => group.inFlight.some(is("fetched")));
+    group.inFlight.push(group.inFlight.find(is("fetched"))!);
     group.deliver(is("fetched"));
     group.deliver(is("fetched"));
     expect(group.kinds("a", "b")).toEqual(["fetch"]);
@@ -109,8 +109,8 @@ describe("a fetched log", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     group.isolate("c");
     group.campaign("a");
-    group.settleUntil(() => group.mail.some(is("fetched")));
-    const fetched = group.mail.find(is("fetched"))!.message as Fetched;
+    group.settleUntil(() => group.inFlight.some(is("fetched")));
+    const fetched = group.inFlight.find(is("fetched"))!.message as Fetched;
     group.drop();
     group.at("a", (replica) => replica.receive("b", { ...fetched, entries: [] }, 0));
     expect(group.replica("a").isLeading).toBe(false);
@@ -140,7 +140,7 @@ describe("opening a ballot (R3)", () => {
     group.campaign("a");
     group.settleUntil(() => group.log("b") === "1open 1x");
     group.persist("b");
-    while (group.mail.some(is("accepted", "b", "a"))) group.deliver(is("accepted", "b", "a"));
+    while (group.inFlight.some(is("accepted", "b", "a"))) group.deliver(is("accepted", "b", "a"));
     group.persist("a");
     expect(group.replica("a").matchIndexOf("b")).toBe(2);
     expect(group.replica("a").openIndex).toBe(3);

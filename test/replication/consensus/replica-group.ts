@@ -16,7 +16,7 @@ import {
 } from "../../../replication/consensus/replica-settings.js";
 import type { Configuration } from "../../../ring/configuration.js";
 
-export interface Mail {
+export interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: ConsensusMessage;
@@ -63,7 +63,7 @@ export class Member {
 export class ReplicaGroup {
   nowMs = 0;
   /** On its way, oldest first. */
-  mail: Mail[] = [];
+  inFlight: Envelope[] = [];
   readonly #members = new Map<NodeId, Member>();
   readonly #settings: ReplicaSettings;
   /** Nothing travels from one of these to a node that is not. */
@@ -124,16 +124,16 @@ export class ReplicaGroup {
   }
 
   /** Delivers the oldest message that `which` takes; throws when there is none. */
-  deliver(which: (mail: Mail) => boolean): void {
-    const at = this.mail.findIndex(which);
+  deliver(which: (envelope: Envelope) => boolean): void {
+    const at = this.inFlight.findIndex(which);
     if (at < 0) throw new Error("no such message is on its way");
-    const [mail] = this.mail.splice(at, 1);
-    this.#hand(mail!);
+    const [envelope] = this.inFlight.splice(at, 1);
+    this.#hand(envelope!);
   }
 
   /** Loses every message that `which` takes. */
-  drop(which: (mail: Mail) => boolean = () => true): void {
-    this.mail = this.mail.filter((mail) => !which(mail));
+  drop(which: (envelope: Envelope) => boolean = () => true): void {
+    this.inFlight = this.inFlight.filter((envelope) => !which(envelope));
   }
 
   /** Cuts these nodes off from the others; without any, heals everything. */
@@ -148,7 +148,7 @@ export class ReplicaGroup {
   }
 
   /** Delivers what `which` takes, and persists, until `done`; throws when that never comes. */
-  settleUntil(done: () => boolean, which: (mail: Mail) => boolean = () => true): void {
+  settleUntil(done: () => boolean, which: (envelope: Envelope) => boolean = () => true): void {
     for (let step = 0; !done(); step++)
       if (step > 10_000 || !this.#step(which)) throw new Error("it does not come to that");
   }
@@ -191,14 +191,14 @@ export class ReplicaGroup {
 
   /** The kinds of the messages on their way between two nodes. */
   kinds(from: NodeId, to: NodeId): string[] {
-    return this.mail
-      .filter((mail) => mail.from === from && mail.to === to)
+    return this.inFlight
+      .filter((envelope) => envelope.from === from && envelope.to === to)
       .map(({ message }) => message.kind);
   }
 
   /** The oldest message, else a write, else a commit index that nothing has carried. False: nothing was left to do. */
-  #step(which: (mail: Mail) => boolean): boolean {
-    if (this.mail.some(which)) {
+  #step(which: (envelope: Envelope) => boolean): boolean {
+    if (this.inFlight.some(which)) {
       this.deliver(which);
       return true;
     }
@@ -224,7 +224,7 @@ export class ReplicaGroup {
     this.#members.set(nodeId, new Member(replica, disk, boot));
   }
 
-  #hand({ from, to, message }: Mail): void {
+  #hand({ from, to, message }: Envelope): void {
     const replica = this.#members.get(to)?.replica;
     if (replica === undefined || this.#island.includes(from) !== this.#island.includes(to)) return;
     // Only replicas with the same configuration hear each other (R31): the driver's part.
@@ -248,7 +248,7 @@ export class ReplicaGroup {
   }
 
   #post(from: NodeId, outgoing: readonly Outgoing[]): void {
-    for (const { to, message } of outgoing) this.mail.push({ from, to, message });
+    for (const { to, message } of outgoing) this.inFlight.push({ from, to, message });
   }
 }
 

@@ -11,10 +11,10 @@ describe("a promise (R1)", () => {
     group.campaign("a");
     group.deliver(is("preVote", "a", "b"));
     group.deliver(is("preVoteReply", "b", "a"));
-    expect(group.mail.filter(is("prepare"))).toEqual([]);
+    expect(group.inFlight.filter(is("prepare"))).toEqual([]);
     group.persist("a");
     expect(group.member("a").disk.promised).toEqual({ round: 1, nodeId: "a", boot: 1 });
-    expect(group.mail.filter(is("prepare"))).toHaveLength(2);
+    expect(group.inFlight.filter(is("prepare"))).toHaveLength(2);
   });
 
   it("is not answered before it is durable", () => {
@@ -79,7 +79,7 @@ describe("a promise (R1)", () => {
     group.at("a", (replica) => replica.campaign(0, { skipPreVote: true }));
     group.persist("a");
     group.deliver(is("prepare", "a", "b"));
-    expect(group.mail.find(is("promised", "b", "a"))?.message).toMatchObject({
+    expect(group.inFlight.find(is("promised", "b", "a"))?.message).toMatchObject({
       granted: false,
       promised: { round: 5, nodeId: "z" },
     });
@@ -105,7 +105,7 @@ describe("a promise (R1)", () => {
     group.at("b", (replica) =>
       replica.receive("c", { kind: "prepare", partition: 0, epoch: 1, ballot: older }, 0),
     );
-    expect(group.mail.find(is("promised", "b", "c"))?.message).toMatchObject({ granted: false });
+    expect(group.inFlight.find(is("promised", "b", "c"))?.message).toMatchObject({ granted: false });
     expect(group.replica("b").promised.round).toBe(1);
   });
 
@@ -113,12 +113,12 @@ describe("a promise (R1)", () => {
     const group = new ReplicaGroup(THREE);
     group.at("a", (replica) => replica.campaign(0, { skipPreVote: true }));
     group.persist("a");
-    const prepare = group.mail.find(is("prepare", "a", "b"))!;
-    group.mail.push(prepare);
+    const prepare = group.inFlight.find(is("prepare", "a", "b"))!;
+    group.inFlight.push(prepare);
     group.deliver(is("prepare", "a", "b"));
     group.deliver(is("prepare", "a", "b"));
     group.persist("b");
-    const replies = group.mail.filter(is("promised", "b", "a")).map(({ message }) => message);
+    const replies = group.inFlight.filter(is("promised", "b", "a")).map(({ message }) => message);
     expect(replies).toMatchObject([{ granted: true }, { granted: true }]);
   });
 

@@ -69,9 +69,9 @@ describe("a strong read (R7)", () => {
     group.at("a", (replica) => replica.campaign(group.nowMs, { skipPreVote: true }));
     group.settleUntil(
       () => group.replica("a").isOpen,
-      (mail) => !is("confirmed")(mail),
+      (envelope) => !is("confirmed")(envelope),
     );
-    group.drop((mail) => !is("confirmed")(mail));
+    group.drop((envelope) => !is("confirmed")(envelope));
     group.at("a", (replica) => replica.requestRead(2, 0));
     group.deliver(is("confirmed", "b", "a"));
     expect(group.member("a").readsReady).toEqual([]);

@@ -5,7 +5,7 @@
  */
 import type { ConsensusMessage } from "../../../replication/consensus/messages.js";
 import type { Configuration } from "../../../ring/configuration.js";
-import type { Mail } from "./replica-group.js";
+import type { Envelope } from "./replica-group.js";
 
 export const THREE: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: [] };
 export const FIVE: Configuration = { epoch: 1, voters: [["a", "b", "c", "d", "e"]], learners: [] };
@@ -13,10 +13,10 @@ export const FIVE: Configuration = { epoch: 1, voters: [["a", "b", "c", "d", "e"
 /** Longer than a voter stays loyal to a proposer that it does not hear. */
 export const SILENCE_MS = 1_001;
 
-/** Says which mail is of this kind, and between these two where they are given. */
+/** Matches messages of this kind, and of this sender and receiver if they are given. */
 export const is =
   (kind: ConsensusMessage["kind"], from?: string, to?: string) =>
-  (mail: Mail): boolean =>
-    mail.message.kind === kind &&
-    (from === undefined || mail.from === from) &&
-    (to === undefined || mail.to === to);
+  (envelope: Envelope): boolean =>
+    envelope.message.kind === kind &&
+    (from === undefined || envelope.from === from) &&
+    (to === undefined || envelope.to === to);

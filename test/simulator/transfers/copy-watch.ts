@@ -30,7 +30,7 @@ import { replay, stateOn } from "../replayed-state.js";
 import { UNFINISHED_TRANSFER, Watch } from "../watch.js";
 import type { SimulatedDisk } from "../world/disk.js";
 import type { World } from "../world/world.js";
-import { PARTITION, replicaOn } from "./stage.js";
+import { PARTITION, replicaOn } from "./run-context.js";
 
 /** The cause of the quarantines that the simulator orders. No bit flips here, so any other finding is a failure. */
 export const FALSE_ALARM = new Error("the simulator wants a transfer");

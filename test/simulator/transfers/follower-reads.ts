@@ -4,7 +4,7 @@ import { InvariantViolation } from "../../checkers/violation.js";
 import { request } from "../request.js";
 import { PASSED_ON_MS } from "../workload.js";
 import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../world/register-machine.js";
-import { PARTITION, replicaOn, type Stage } from "./stage.js";
+import { PARTITION, replicaOn, type RunContext } from "./run-context.js";
 
 /** After the workload's keys, so that a late chunk has a row that always changes. */
 const KEY = "tally";
@@ -13,18 +13,18 @@ const INCREMENT = encodeCommand({ kind: "add", key: KEY, value: 1 });
 export class FollowerReads {
   /** Reads that R37 applied to. */
   checked = 0;
-  readonly #stage: Stage;
+  readonly #context: RunContext;
 
-  constructor(stage: Stage) {
-    this.#stage = stage;
+  constructor(context: RunContext) {
+    this.#context = context;
   }
 
   start(): void {
-    this.#stage.repeat([20, 200], () => this.#writeAndRead());
+    this.#context.repeat([20, 200], () => this.#writeAndRead());
   }
 
   async #writeAndRead(): Promise<void> {
-    const { world, nodes, options } = this.#stage.cluster;
+    const { world, nodes, options } = this.#context.cluster;
     const voters = nodes.slice(0, options.replicationFactor);
     const proposer = voters.find((node) => replicaOn(node)?.isProposing);
     if (proposer === undefined) return;
@@ -42,7 +42,7 @@ export class FollowerReads {
           own?.canVote === true &&
           own.lastIndex >= commitIndex &&
           sameBallot(own.promised, promised) &&
-          this.#stage.cluster.network.isLinked(node.nodeId, proposer.nodeId)
+          this.#context.cluster.network.isLinked(node.nodeId, proposer.nodeId)
         );
       };
       if (!follows()) continue;

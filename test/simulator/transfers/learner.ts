@@ -2,7 +2,7 @@
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
 import type { SimulatedNode } from "../node.js";
 import { FALSE_ALARM } from "./copy-watch.js";
-import { PARTITION, replicaOn, type Stage } from "./stage.js";
+import { PARTITION, replicaOn, type RunContext } from "./run-context.js";
 
 /** How long a node may take to hear of a configuration. */
 const FOLLOW_MS = 50;
@@ -11,21 +11,21 @@ export class Learner {
   readonly node: SimulatedNode;
   /** False: the move lasts for the whole run, so that no new epoch fences off old messages (R31). */
   readonly isRestless: boolean;
-  readonly #stage: Stage;
+  readonly #context: RunContext;
   readonly #reconfiguring = new WeakSet<ReplicationDriver>();
 
-  constructor(stage: Stage, node: SimulatedNode) {
-    this.#stage = stage;
+  constructor(context: RunContext, node: SimulatedNode) {
+    this.#context = context;
     this.node = node;
-    this.isRestless = stage.random.next() < 0.3;
+    this.isRestless = context.random.next() < 0.3;
   }
 
   start(): void {
     this.#followAll();
-    this.#stage.repeat([100, 400], () => {
+    this.#context.repeat([100, 400], () => {
       if (!this.#isMember) this.#configure([this.node.nodeId]);
     });
-    this.#stage.repeat([500, 4_000], () => {
+    this.#context.repeat([500, 4_000], () => {
       const replica = replicaOn(this.node);
       if (replica?.consensus.canVote !== true) return;
       if (this.isRestless) this.leave();
@@ -39,24 +39,24 @@ export class Learner {
   }
 
   get #isMember(): boolean {
-    return this.#stage.cluster.configurations[PARTITION]!.learners.length > 0;
+    return this.#context.cluster.configurations[PARTITION]!.learners.length > 0;
   }
 
   #configure(learners: readonly string[]): void {
-    const { cluster } = this.#stage;
+    const { cluster } = this.#context;
     const { epoch, voters } = cluster.configurations[PARTITION]!;
     cluster.configurations = cluster.configurations.with(PARTITION, { epoch: epoch + 1, voters, learners });
-    this.#stage.count(learners.length > 0 ? "moveBegun" : "moveCanceled", `epoch ${epoch + 1}`);
+    this.#context.count(learners.length > 0 ? "moveBegun" : "moveCanceled", `epoch ${epoch + 1}`);
   }
 
   #followAll(): void {
-    const { world, nodesUp } = this.#stage.cluster;
+    const { world, nodesUp } = this.#context.cluster;
     for (const { driver } of nodesUp) this.#follow(driver).catch((error: unknown) => world.fail(error));
     world.after(FOLLOW_MS, () => this.#followAll());
   }
 
   async #follow(driver: ReplicationDriver): Promise<void> {
-    const { cluster, random } = this.#stage;
+    const { cluster, random } = this.#context;
     const isCurrent = driver.configurationOf(PARTITION) === cluster.configurations[PARTITION];
     if (isCurrent || this.#reconfiguring.has(driver)) return;
     this.#reconfiguring.add(driver);

@@ -4,10 +4,10 @@ import type { TransferChunk, TransferRequest } from "../../../replication/messag
 import type { FaultKind } from "../faults/faults.js";
 import type { Nemesis } from "../faults/nemesis.js";
 import type { SimulatedNode } from "../node.js";
-import type { Mail } from "../world/network.js";
+import type { Envelope } from "../world/network.js";
 import { FALSE_ALARM } from "./copy-watch.js";
 import type { Learner } from "./learner.js";
-import { replicaOn, TROUBLE_MS_MAX, type Stage } from "./stage.js";
+import { replicaOn, TROUBLE_MS_MAX, type RunContext } from "./run-context.js";
 
 /** What a disk is asked within this time stalls. */
 const STALL_WINDOW_MS = 30;
@@ -18,7 +18,7 @@ const BEHIND_MS = 400;
 const SILENT_MS = 3_000;
 
 interface Options {
-  readonly stage: Stage;
+  readonly context: RunContext;
   readonly nemesis: Nemesis;
   readonly learner: Learner;
   /** The voter with a bad disk, by number, if there is one. */
@@ -26,7 +26,7 @@ interface Options {
 }
 
 export class TransferFaults {
-  readonly #stage: Stage;
+  readonly #context: RunContext;
   readonly #nemesis: Nemesis;
   readonly #learner: Learner;
   readonly #victim: SimulatedNode | undefined;
@@ -38,30 +38,30 @@ export class TransferFaults {
   #deaf: SimulatedNode | undefined;
   #silent: SimulatedNode | undefined;
 
-  constructor({ stage, nemesis, learner, corruptible }: Options) {
-    this.#stage = stage;
+  constructor({ context, nemesis, learner, corruptible }: Options) {
+    this.#context = context;
     this.#nemesis = nemesis;
     this.#learner = learner;
-    this.#victim = stage.cluster.nodes.find((_, number) => corruptible.includes(number));
+    this.#victim = context.cluster.nodes.find((_, number) => corruptible.includes(number));
   }
 
   start(): void {
-    const { cluster, random } = this.#stage;
+    const { cluster, random } = this.#context;
     const voters = cluster.nodes.filter((node) => node !== this.#learner.node);
-    this.#stage.repeat([1_000, 3_000], async () => {
+    this.#context.repeat([1_000, 3_000], async () => {
       if (!voters.every((node) => replicaOn(node)?.consensus.canVote === true)) return;
       const node = this.#victim ?? voters[nextInteger(random, voters.length)]!;
-      if (node === this.#victim && this.#stage.strikes("silentWitness", 0.4, node.nodeId))
+      if (node === this.#victim && this.#context.strikes("silentWitness", 0.4, node.nodeId))
         await this.#silenceWitness(node, voters);
-      else if (node === this.#victim && this.#stage.strikes("quarantine", 0.6, node.nodeId))
+      else if (node === this.#victim && this.#context.strikes("quarantine", 0.6, node.nodeId))
         replicaOn(node)!.quarantine(FALSE_ALARM);
       else this.#inflict("isolate", node, nextBetween(random, 300, 1_500));
     });
   }
 
   /** Returns true if the message is not to arrive now. */
-  sent({ from, to, message }: Mail): boolean {
-    const { cluster } = this.#stage;
+  sent({ from, to, message }: Envelope): boolean {
+    const { cluster } = this.#context;
     const [sender, addressee] = [cluster.nodeOf(from), cluster.nodeOf(to)];
     if (sender === this.#silent || addressee === this.#deaf) return true;
     if (message.kind === "transferRequest") this.#requested(addressee, sender, message);
@@ -71,35 +71,35 @@ export class TransferFaults {
   }
 
   #requested(source: SimulatedNode, receiver: SimulatedNode, { afterKey }: TransferRequest): void {
-    const stage = this.#stage;
-    if (stage.strikes("snapshotStall", afterKey === undefined ? 0.1 : 0.005, source.nodeId))
+    const context = this.#context;
+    if (context.strikes("snapshotStall", afterKey === undefined ? 0.1 : 0.005, source.nodeId))
       this.#stall(source, "lateMs");
     const mayReopen = receiver === this.#learner.node && this.#learner.isRestless;
-    if (mayReopen && stage.strikes("reopenedInTransfer", 0.06, receiver.nodeId)) {
+    if (mayReopen && context.strikes("reopenedInTransfer", 0.06, receiver.nodeId)) {
       // The chunk leaves when the move has begun again, under the new epoch.
-      this.#stall(source, "lateMs", nextBetween(stage.random, 200, 1_000));
+      this.#stall(source, "lateMs", nextBetween(context.random, 200, 1_000));
       this.#learner.leave();
     }
   }
 
   #served(source: SimulatedNode, receiver: SimulatedNode, { transferId, last }: TransferChunk): void {
-    const stage = this.#stage;
+    const context = this.#context;
     // The first and the last chunk are the ones that are synced.
     const weight = last || this.#receiving.get(receiver) !== transferId ? 1 : 0.03;
     this.#receiving.set(receiver, transferId);
-    if (stage.strikes("syncStall", 0.2 * weight, receiver.nodeId)) this.#stall(receiver, "slowness");
-    if (stage.strikes("writeStall", 0.12 * weight, receiver.nodeId)) this.#stall(receiver, "writeMs");
-    if (stage.strikes("readStall", 0.05 * weight, receiver.nodeId)) this.#stall(receiver, "readMs");
-    if (stage.strikes("sourceCrash", 0.06 * weight, source.nodeId)) this.#crash(source);
-    if (stage.strikes("receiverCrash", last ? 0.25 : 0.08 * weight, receiver.nodeId)) this.#crash(receiver);
+    if (context.strikes("syncStall", 0.2 * weight, receiver.nodeId)) this.#stall(receiver, "slowness");
+    if (context.strikes("writeStall", 0.12 * weight, receiver.nodeId)) this.#stall(receiver, "writeMs");
+    if (context.strikes("readStall", 0.05 * weight, receiver.nodeId)) this.#stall(receiver, "readMs");
+    if (context.strikes("sourceCrash", 0.06 * weight, source.nodeId)) this.#crash(source);
+    if (context.strikes("receiverCrash", last ? 0.25 : 0.08 * weight, receiver.nodeId)) this.#crash(receiver);
   }
 
-  /** Its next start may then take the same round, and meet this Prepare (see late-mail.ts). */
+  /** Its next start may then take the same round, and meet this Prepare (see late-messages.ts). */
   #forgetsBallot(node: SimulatedNode): boolean {
     if (this.#isDoomed) return true;
-    if (!this.#stage.strikes("forgottenBallot", 0.4, node.nodeId)) return false;
+    if (!this.#context.strikes("forgottenBallot", 0.4, node.nodeId)) return false;
     this.#isDoomed = true;
-    this.#stage.cluster.world.after(0, () => {
+    this.#context.cluster.world.after(0, () => {
       this.#isDoomed = false;
       this.#wipe(node);
     });
@@ -111,7 +111,7 @@ export class TransferFaults {
    * the victim's earlier starts still arrive (R16, R38).
    */
   async #silenceWitness(victim: SimulatedNode, voters: readonly SimulatedNode[]): Promise<void> {
-    const { world } = this.#stage.cluster;
+    const { world } = this.#context.cluster;
     const others = voters.filter((node) => node !== victim);
     const witness = others.find((node) => replicaOn(node)?.isProposing) ?? others[0];
     this.#deaf = others.find((node) => node !== witness);
@@ -123,7 +123,7 @@ export class TransferFaults {
   }
 
   #wipe(node: SimulatedNode): void {
-    if (this.#stage.isOver) return;
+    if (this.#context.isOver) return;
     node.crash({ powerCut: true });
     node.disk.clear();
     this.#inflict("crash", node, 50);
@@ -132,21 +132,21 @@ export class TransferFaults {
   #stall(
     { disk }: SimulatedNode,
     what: "slowness" | "writeMs" | "readMs" | "lateMs",
-    stallMs = nextBetween(this.#stage.random, 3_000, TROUBLE_MS_MAX),
+    stallMs = nextBetween(this.#context.random, 3_000, TROUBLE_MS_MAX),
   ): void {
     const [stalled, sound] = what === "slowness" ? [stallMs / SYNC_MS_MAX, 1] : [stallMs, 0];
     disk[what] = stalled;
-    this.#stage.cluster.world.after(STALL_WINDOW_MS, () => (disk[what] = sound));
+    this.#context.cluster.world.after(STALL_WINDOW_MS, () => (disk[what] = sound));
   }
 
   #crash(node: SimulatedNode): void {
-    const { random } = this.#stage;
+    const { random } = this.#context;
     this.#inflict(random.next() < 0.5 ? "crash" : "powerCut", node, nextBetween(random, 5, 500));
   }
 
   /** Within a few milliseconds. */
   #inflict(kind: FaultKind, node: SimulatedNode, durationMs: number): void {
-    const { cluster, random } = this.#stage;
+    const { cluster, random } = this.#context;
     const nodes = [...new Set([cluster.nodes.indexOf(node), ...cluster.nodes.keys()])];
     const fault = { number: 0, kind, atMs: nextBetween(random, 0, 5), durationMs, nodes, strength: 0 };
     this.#nemesis.start([fault], () => `${kind} (${node.nodeId}) for ${durationMs.toFixed(0)} ms`);

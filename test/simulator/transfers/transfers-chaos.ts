@@ -18,9 +18,9 @@ import { Workload } from "../workload.js";
 import { World } from "../world/world.js";
 import { CopyWatch } from "./copy-watch.js";
 import { FollowerReads } from "./follower-reads.js";
-import { LateMail } from "./late-mail.js";
+import { LateMessages } from "./late-messages.js";
 import { Learner } from "./learner.js";
-import { PARTITION, Stage, TROUBLE_MS_MAX } from "./stage.js";
+import { PARTITION, RunContext, TROUBLE_MS_MAX } from "./run-context.js";
 import { TransferFaults } from "./transfer-faults.js";
 
 type Options = Pick<ChaosOptions, "seed" | "without" | "log">;
@@ -44,25 +44,25 @@ export async function runTransfersChaos(options: Options): Promise<SeedReport> {
   const history = new History();
   const workload = new Workload({ cluster, history, monotonic: new MonotonicReads() });
   const nemesis = new Nemesis(cluster, shape.corruptible, log);
-  const stage = new Stage(cluster, log);
-  const learner = new Learner(stage, cluster.nodes[VOTERS]!);
-  const faults = new TransferFaults({ stage, nemesis, learner, corruptible: shape.corruptible });
-  const lateMail = new LateMail(stage);
-  const followerReads = new FollowerReads(stage);
+  const context = new RunContext(cluster, log);
+  const learner = new Learner(context, cluster.nodes[VOTERS]!);
+  const faults = new TransferFaults({ context, nemesis, learner, corruptible: shape.corruptible });
+  const lateMessages = new LateMessages(context);
+  const followerReads = new FollowerReads(context);
 
   await cluster.start();
-  cluster.network.intercept = (mail) => {
-    const { message } = mail;
-    if (stage.isOver || ("partition" in message && message.partition !== PARTITION)) return false;
-    const isHeld = lateMail.sent(mail);
-    return faults.sent(mail) || isHeld;
+  cluster.network.intercept = (envelope) => {
+    const { message } = envelope;
+    if (context.isOver || ("partition" in message && message.partition !== PARTITION)) return false;
+    const isHeld = lateMessages.sent(envelope);
+    return faults.sent(envelope) || isHeld;
   };
   workload.start(CLIENTS);
   nemesis.start(faultsOf(options), describeFault);
   for (const part of [learner, faults, followerReads]) part.start();
   await world.run(world.nowMs + CHAOS_MS);
 
-  stage.isOver = true;
+  context.isOver = true;
   nemesis.heal();
   learner.leave();
   workload.stop();
@@ -75,7 +75,7 @@ export async function runTransfersChaos(options: Options): Promise<SeedReport> {
     chunks: cluster.network.delivered["transferChunk"] ?? 0,
     "follower reads": followerReads.checked,
   };
-  return { seed, traceHash: world.traceHash(), counts, faults: { ...nemesis.bitten, ...stage.bitten } };
+  return { seed, traceHash: world.traceHash(), counts, faults: { ...nemesis.bitten, ...context.bitten } };
 }
 
 /** Voters need transfers either because the log is short or because one has a bad disk. Both would cost the majority. */

@@ -33,7 +33,7 @@ export interface Listener extends TransportListener {
   afterMessage(): void;
 }
 
-export interface Mail {
+export interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: PeerMessage;
@@ -60,9 +60,9 @@ export class Network {
   /** Sees every message that arrives. For tests. */
   tap: ((from: NodeId, to: NodeId, message: PeerMessage) => void) | undefined;
   /** Sees every message that leaves. If it returns true, it has taken the message, and may `deliverLater`. */
-  intercept: ((mail: Mail) => boolean) | undefined;
+  intercept: ((envelope: Envelope) => boolean) | undefined;
   /** The latest messages between replicas, oldest first. */
-  readonly #remembered: Mail[] = [];
+  readonly #remembered: Envelope[] = [];
 
   constructor(world: World) {
     this.#world = world;
@@ -145,13 +145,13 @@ export class Network {
   /** Some of the latest messages arrive once more, up to `lateMs` from now: maybe in another life of either node. */
   repeatOldMessages(count: number, lateMs: number): void {
     for (let i = 0; i < count && this.#remembered.length > 0; i++) {
-      const mail = this.#remembered[nextInteger(this.#random, this.#remembered.length)]!;
-      this.deliverLater(mail, nextBetween(this.#random, 0, lateMs));
+      const envelope = this.#remembered[nextInteger(this.#random, this.#remembered.length)]!;
+      this.deliverLater(envelope, nextBetween(this.#random, 0, lateMs));
     }
   }
 
   /** Out of order, to whichever life of the receiver is linked then. */
-  deliverLater({ from, to, message }: Mail, delayMs: number): void {
+  deliverLater({ from, to, message }: Envelope, delayMs: number): void {
     this.#world.after(delayMs, () => this.#deliver(from, to, message));
   }
 
@@ -231,7 +231,7 @@ export class Network {
     strike(to);
   }
 
-  #remember(copy: Mail): void {
+  #remember(copy: Envelope): void {
     this.#remembered.push(copy);
     if (this.#remembered.length > REMEMBERED) this.#remembered.shift();
   }

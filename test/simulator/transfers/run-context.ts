@@ -14,7 +14,7 @@ export function replicaOn(node: SimulatedNode): PartitionReplica | undefined {
   return node.isUp ? node.driver.replicaOf(PARTITION) : undefined;
 }
 
-export class Stage {
+export class RunContext {
   readonly cluster: SimulatedCluster;
   readonly random: Random;
   /** How often a fault of each kind happened. */

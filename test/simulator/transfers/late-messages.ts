@@ -4,8 +4,8 @@
  */
 import { nextBetween, nextInteger } from "../../../core/random.js";
 import type { PeerMessage } from "../../../replication/messages.js";
-import type { Mail } from "../world/network.js";
-import { PARTITION, TROUBLE_MS_MAX, type Stage } from "./stage.js";
+import type { Envelope } from "../world/network.js";
+import { PARTITION, TROUBLE_MS_MAX, type RunContext } from "./run-context.js";
 
 type Kind = PeerMessage["kind"];
 
@@ -28,38 +28,38 @@ const KEPT = new Set<Kind>([
   "takeOver",
 ]);
 
-export class LateMail {
-  readonly #stage: Stage;
+export class LateMessages {
+  readonly #context: RunContext;
   /** By route, oldest first. */
-  readonly #sent = new Map<string, Mail[]>();
+  readonly #sent = new Map<string, Envelope[]>();
 
-  constructor(stage: Stage) {
-    this.#stage = stage;
+  constructor(context: RunContext) {
+    this.#context = context;
   }
 
   /** Returns true if it holds the message back. */
-  sent(mail: Mail): boolean {
-    const { from, to, message } = mail;
-    for (const kind of ANSWERS[message.kind] ?? []) this.#answer(mail, kind);
+  sent(envelope: Envelope): boolean {
+    const { from, to, message } = envelope;
+    for (const kind of ANSWERS[message.kind] ?? []) this.#answer(envelope, kind);
     if (!KEPT.has(message.kind)) return false;
     const route = routeOf(from, to, message.kind);
     const earlier = this.#sent.get(route) ?? [];
     this.#sent.set(route, earlier);
-    this.#repeatRequest(mail, earlier);
-    earlier.push(mail);
-    if (this.#stage.strikes("doubled", 0.02, route)) this.#deliver(mail, 5);
-    if (this.#stage.strikes("doubledLate", 0.02, route)) this.#deliver(mail, TROUBLE_MS_MAX);
-    if (!this.#stage.strikes("held", 0.005, route)) return false;
-    this.#deliver(mail, TROUBLE_MS_MAX);
+    this.#repeatRequest(envelope, earlier);
+    earlier.push(envelope);
+    if (this.#context.strikes("doubled", 0.02, route)) this.#deliver(envelope, 5);
+    if (this.#context.strikes("doubledLate", 0.02, route)) this.#deliver(envelope, TROUBLE_MS_MAX);
+    if (!this.#context.strikes("held", 0.005, route)) return false;
+    this.#deliver(envelope, TROUBLE_MS_MAX);
     return true;
   }
 
   /** Old answers race the real one: the latest, any, and one that bears the question's id. */
-  #answer({ from, to, message }: Mail, kind: Kind): void {
-    const stage = this.#stage;
+  #answer({ from, to, message }: Envelope, kind: Kind): void {
+    const context = this.#context;
     const route = routeOf(to, from, kind);
     // Those of other epochs would not be looked at (R31).
-    const { epoch } = stage.cluster.configurations[PARTITION]!;
+    const { epoch } = context.cluster.configurations[PARTITION]!;
     const old = (this.#sent.get(route) ?? []).filter(
       ({ message: m }) => !("epoch" in m) || m.epoch === epoch,
     );
@@ -67,40 +67,40 @@ export class LateMail {
     const goesOn =
       message.kind === "fetch" || (message.kind === "transferRequest" && message.afterKey !== undefined);
     const probability = goesOn || message.kind === "forward" ? 0.02 : 0.5;
-    if (stage.strikes("latestAnswer", probability, route))
-      this.#deliver(old.at(-1)!, stage.random.next() < 0.5 ? 0.1 : 500);
-    if (stage.strikes("oldAnswer", probability, route)) this.#deliver(this.#oneOf(old), 1);
+    if (context.strikes("latestAnswer", probability, route))
+      this.#deliver(old.at(-1)!, context.random.next() < 0.5 ? 0.1 : 500);
+    if (context.strikes("oldAnswer", probability, route)) this.#deliver(this.#oneOf(old), 1);
     const id = idOf(message);
-    const alike = id === undefined ? [] : old.filter((mail) => idOf(mail.message) === id);
-    if (alike.length > 0 && (!goesOn || stage.strikes("earlierPage", 0.02, route)))
+    const alike = id === undefined ? [] : old.filter((envelope) => idOf(envelope.message) === id);
+    if (alike.length > 0 && (!goesOn || context.strikes("earlierPage", 0.02, route)))
       this.#deliver(this.#oneOf(alike), 0.1);
   }
 
-  #repeatRequest({ from, to, message }: Mail, earlier: readonly Mail[]): void {
-    const { network } = this.#stage.cluster;
+  #repeatRequest({ from, to, message }: Envelope, earlier: readonly Envelope[]): void {
+    const { network } = this.#context.cluster;
     const route = routeOf(from, to, message.kind);
     if (message.kind === "transferRequest" && message.afterKey !== undefined) {
       // The first request of the transfer before makes the source drop its snapshot; this one's opens another.
-      if (!this.#stage.strikes("firstRequestsAgain", 0.03, route)) return;
+      if (!this.#context.strikes("firstRequestsAgain", 0.03, route)) return;
       const firsts = earlier.filter(({ message: m }) => m.kind === message.kind && m.afterKey === undefined);
-      for (const mail of firsts.slice(-2)) network.deliverLater(mail, 0);
+      for (const envelope of firsts.slice(-2)) network.deliverLater(envelope, 0);
     } else if (message.kind === "prepare" && message.ballot.round > 0) {
       const { round, boot } = message.ballot;
-      for (const mail of earlier) {
-        const old = mail.message;
+      for (const envelope of earlier) {
+        const old = envelope.message;
         if (old.kind !== "prepare" || old.ballot.round !== round || old.ballot.boot === boot) continue;
-        this.#stage.count(boot < old.ballot.boot ? "sameRoundLowerBoot" : "sameRoundHigherBoot", route);
-        this.#deliver(mail, this.#stage.random.next() < 0.5 ? 1 : 500);
+        this.#context.count(boot < old.ballot.boot ? "sameRoundLowerBoot" : "sameRoundHigherBoot", route);
+        this.#deliver(envelope, this.#context.random.next() < 0.5 ? 1 : 500);
       }
     }
   }
 
-  #deliver(mail: Mail, withinMs: number): void {
-    this.#stage.cluster.network.deliverLater(mail, nextBetween(this.#stage.random, 0, withinMs));
+  #deliver(envelope: Envelope, withinMs: number): void {
+    this.#context.cluster.network.deliverLater(envelope, nextBetween(this.#context.random, 0, withinMs));
   }
 
-  #oneOf(mails: readonly Mail[]): Mail {
-    return mails[nextInteger(this.#stage.random, mails.length)]!;
+  #oneOf(envelopes: readonly Envelope[]): Envelope {
+    return envelopes[nextInteger(this.#context.random, envelopes.length)]!;
   }
 }
 

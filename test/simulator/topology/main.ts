@@ -3,12 +3,12 @@
  * (move-faults.ts), and so many seeds of foundings and of the topology chaos. Ends at the first failure and says how to
  * replay it. With --only, one of the three.
  */
-import { MOVE_FAULTS } from "./topology/move-faults.js";
-import { parseSeedArguments } from "./seeds/seed-arguments.js";
-import { SeedPool } from "./seeds/seed-pool.js";
-import { runAloud, runMany } from "./seeds/seed-range.js";
-import type { Simulation } from "./seeds/seed-run.js";
-import { orUsage } from "./seeds/usage.js";
+import { MOVE_FAULTS } from "./move-faults.js";
+import { parseSeedArguments } from "../seeds/seed-arguments.js";
+import { SeedPool } from "../seeds/seed-pool.js";
+import { runAloud, runMany } from "../seeds/seed-range.js";
+import type { Simulation } from "../seeds/seed-run.js";
+import { orUsage } from "../seeds/usage.js";
 
 const PARTS = ["move", "founding", "topology"] as const satisfies readonly Simulation[];
 const USAGE =
