@@ -1,8 +1,8 @@
 /** With everything healed: no node keeps anything for another any more, and all replicas are equal. */
 import { checkHintsDrained } from "../checkers/hints.js";
 import { InvariantViolation } from "../checkers/violation.js";
-import { metricOf } from "../end-to-end/metrics.js";
-import { until } from "../end-to-end/patience.js";
+import { metricOf } from "../end-to-end/support/metrics.js";
+import { until } from "../end-to-end/support/patience.js";
 import type { Cluster } from "./cluster/cluster.js";
 
 /** Resolves to what was found. Rejects with the first violation. */

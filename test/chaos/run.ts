@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { SeededRandom, shuffle } from "../../core/random.js";
-import { TopologyWatch } from "../end-to-end/topology-watch.js";
+import { TopologyWatch } from "../end-to-end/support/topology-watch.js";
 import { Cluster } from "./cluster/cluster.js";
 import { checkAtRest } from "./final-checks.js";
 import { Load } from "./load/load.js";

@@ -20,7 +20,7 @@ import {
   type DynamoDBDocumentClient,
 } from "@aws-sdk/lib-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { useNodes } from "../end-to-end/use-nodes.js";
+import { useNodes } from "../end-to-end/support/use-nodes.js";
 import { tableRequest } from "../support/tables.js";
 import { documentClient, sdkClient } from "./endpoint.js";
 

@@ -23,7 +23,7 @@ import { BatchWriteCommand, execute as executeBatchWrite } from "dynamodb-toolbo
 import { QueryCommand } from "dynamodb-toolbox/table/actions/query";
 import { ScanCommand } from "dynamodb-toolbox/table/actions/scan";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { useNodes } from "../end-to-end/use-nodes.js";
+import { useNodes } from "../end-to-end/support/use-nodes.js";
 import { tableRequest } from "../support/tables.js";
 import { documentClient } from "./endpoint.js";
 

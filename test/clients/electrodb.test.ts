@@ -2,7 +2,7 @@
 import { CreateTableCommand, waitUntilTableExists, type DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { Entity } from "electrodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { useNodes } from "../end-to-end/use-nodes.js";
+import { useNodes } from "../end-to-end/support/use-nodes.js";
 import { tableRequest } from "../support/tables.js";
 import { sdkClient } from "./endpoint.js";
 

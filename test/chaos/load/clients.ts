@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { CoveyClient } from "../../../client/index.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { Item } from "../../../core/items/attribute-value.js";
-import { attempt } from "../../end-to-end/one-attempt.js";
+import { attempt } from "../../end-to-end/support/one-attempt.js";
 
 export interface Answer {
   readonly Item?: Item;

@@ -1,5 +1,5 @@
 /** Disks that are slow, full, failing, frozen, wiped, or lose their power. */
-import { PATIENCE_MS } from "../../end-to-end/patience.js";
+import { PATIENCE_MS } from "../../end-to-end/support/patience.js";
 import type { Cluster } from "../cluster/cluster.js";
 import { requireForce, type Nemesis } from "./nemesis.js";
 

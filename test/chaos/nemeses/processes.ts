@@ -1,7 +1,7 @@
 /** Nodes that are killed, frozen and restarted, and clocks that jump. */
 import { setTimeout as delay } from "node:timers/promises";
 import { nextInteger } from "../../../core/random.js";
-import { PATIENCE_MS, until } from "../../end-to-end/patience.js";
+import { PATIENCE_MS, until } from "../../end-to-end/support/patience.js";
 import type { Cluster } from "../cluster/cluster.js";
 import { requireForce, type Nemesis, type Strike } from "./nemesis.js";
 

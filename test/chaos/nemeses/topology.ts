@@ -2,7 +2,7 @@
  * Changes of the topology that go on while faults strike the other members: a node joins, another takes its place, and that
  * one hands everything over and leaves.
  */
-import { carryOut, untilAtRest } from "../../end-to-end/topology-admin.js";
+import { carryOut, untilAtRest } from "../../end-to-end/support/topology-admin.js";
 import type { Cluster } from "../cluster/cluster.js";
 import { requireForce } from "./nemesis.js";
 

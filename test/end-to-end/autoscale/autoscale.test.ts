@@ -3,7 +3,7 @@
  * the real controller, a stand-in for the Kubernetes API, and real nodes that are started and stopped as `replicas` changes.
  */
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { until } from "../patience.js";
+import { until } from "../support/patience.js";
 import { AutoscaledCluster } from "./autoscaled-cluster.js";
 
 let cluster: AutoscaledCluster;

@@ -1,8 +1,8 @@
 /** Three real nodes that write requests come to, and a StatefulSet that may grow beyond them. */
 import { KubernetesApi } from "../../support/kubernetes-api.js";
 import { LocalNodes } from "../../support/local-nodes.js";
-import { createMessageTable, missing, sdkClient } from "../message-table.js";
-import { Program } from "../program.js";
+import { createMessageTable, missing, sdkClient } from "../support/message-table.js";
+import { Program } from "../support/program.js";
 import { PacedWriter } from "./paced-writer.js";
 import { StatefulPods } from "./stateful-pods.js";
 import { Timeline } from "./timeline.js";

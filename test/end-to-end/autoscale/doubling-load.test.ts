@@ -5,8 +5,8 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { ask } from "../topology-admin.js";
-import { until } from "../patience.js";
+import { ask } from "../support/topology-admin.js";
+import { until } from "../support/patience.js";
 import { AutoscaledCluster } from "./autoscaled-cluster.js";
 
 const WRITES_PER_SECOND = 60;

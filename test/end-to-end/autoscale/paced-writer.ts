@@ -1,7 +1,7 @@
 /** Writes at a pace that can be changed, through nodes that may come and go, and remembers what was acknowledged. */
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { attempt } from "../one-attempt.js";
+import { attempt } from "../support/one-attempt.js";
 
 const LANES = 8;
 /** Between writes while there should be none. */

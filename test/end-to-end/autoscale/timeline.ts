@@ -1,7 +1,7 @@
 /** What happened when: looks at the cluster once a second, and says what has changed. */
 import type { KubernetesApi } from "../../support/kubernetes-api.js";
-import type { Program } from "../program.js";
-import { ask, type TopologyView } from "../topology-admin.js";
+import type { Program } from "../support/program.js";
+import { ask, type TopologyView } from "../support/topology-admin.js";
 
 const LOOK_MS = 1_000;
 

@@ -5,10 +5,10 @@
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { SyncShim } from "../../support/sync-shim.js";
-import { untilFoundAlone } from "../alone.js";
-import { createMessageTable, putBySdk, sdkClient } from "../message-table.js";
-import { useNodes } from "../use-nodes.js";
-import { Writer } from "../writer.js";
+import { untilFoundAlone } from "../support/alone.js";
+import { createMessageTable, putBySdk, sdkClient } from "../support/message-table.js";
+import { useNodes } from "../support/use-nodes.js";
+import { Writer } from "../support/writer.js";
 
 const TABLE = "messages";
 const LANES = 12;

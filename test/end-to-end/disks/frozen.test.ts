@@ -5,11 +5,11 @@
  */
 import { beforeAll, describe, expect, it } from "vitest";
 import { adminPage } from "../../support/admin-page.js";
-import { untilFoundAlone } from "../alone.js";
-import { createMessageTable, missing, putBySdk, sdkClient } from "../message-table.js";
-import { until } from "../patience.js";
-import { useNodes } from "../use-nodes.js";
-import { Writer } from "../writer.js";
+import { untilFoundAlone } from "../support/alone.js";
+import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
+import { until } from "../support/patience.js";
+import { useNodes } from "../support/use-nodes.js";
+import { Writer } from "../support/writer.js";
 import { useLoopDisks, whyNoDisks } from "./use-disks.js";
 
 const TABLE = "messages";

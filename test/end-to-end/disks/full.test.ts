@@ -6,10 +6,10 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { untilFoundAlone } from "../alone.js";
-import { createMessageTable, putBySdk, sdkClient } from "../message-table.js";
-import { useNodes } from "../use-nodes.js";
-import { Writer } from "../writer.js";
+import { untilFoundAlone } from "../support/alone.js";
+import { createMessageTable, putBySdk, sdkClient } from "../support/message-table.js";
+import { useNodes } from "../support/use-nodes.js";
+import { Writer } from "../support/writer.js";
 import { useLoopDisks, whyNoDisks } from "./use-disks.js";
 
 const TABLE = "messages";

@@ -5,10 +5,10 @@
  * power cut, and the node started.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { untilFoundAlone } from "../alone.js";
-import { createMessageTable, missing, putBySdk, sdkClient } from "../message-table.js";
-import { useNodes } from "../use-nodes.js";
-import { Writer } from "../writer.js";
+import { untilFoundAlone } from "../support/alone.js";
+import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
+import { useNodes } from "../support/use-nodes.js";
+import { Writer } from "../support/writer.js";
 import { useLoopDisks, whyNoDisks } from "./use-disks.js";
 
 const TABLE = "messages";

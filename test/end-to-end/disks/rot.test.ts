@@ -7,11 +7,11 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { BLOCK_BYTES } from "../../../storage/journal/journal-record.js";
-import { untilFoundAlone } from "../alone.js";
-import { createMessageTable, putBySdk, sdkClient } from "../message-table.js";
-import { until } from "../patience.js";
-import { useNodes } from "../use-nodes.js";
-import { Writer } from "../writer.js";
+import { untilFoundAlone } from "../support/alone.js";
+import { createMessageTable, putBySdk, sdkClient } from "../support/message-table.js";
+import { until } from "../support/patience.js";
+import { useNodes } from "../support/use-nodes.js";
+import { Writer } from "../support/writer.js";
 
 const TABLE = "messages";
 const LANES = 12;

@@ -20,11 +20,11 @@ import { Connection } from "../../../cli/connection.js";
 import { KubernetesApi } from "../../support/kubernetes-api.js";
 import { overlayWith } from "../../support/kubernetes/kubectl.js";
 import { MiniCluster } from "../../support/kubernetes/mini-cluster.js";
-import { createTable, missing } from "../message-table.js";
-import { PATIENCE_MS } from "../patience.js";
-import { Prometheus } from "../prometheus.js";
-import { isAtRest, type TopologyView } from "../topology-admin.js";
-import { Writer } from "../writer.js";
+import { createTable, missing } from "../support/message-table.js";
+import { PATIENCE_MS } from "../support/patience.js";
+import { Prometheus } from "../support/prometheus.js";
+import { isAtRest, type TopologyView } from "../support/topology-admin.js";
+import { Writer } from "../support/writer.js";
 
 const TABLE = "messages";
 const LANES = 4;

@@ -11,8 +11,8 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { REPOSITORY } from "../../support/local-nodes.js";
 import { tableRequest } from "../../support/tables.js";
-import { PATIENCE_MS, until } from "../patience.js";
-import { useNodes } from "../use-nodes.js";
+import { PATIENCE_MS, until } from "../support/patience.js";
+import { useNodes } from "../support/use-nodes.js";
 
 const TableName = "secrets";
 const HIDDEN = "hidden-Zq7xK2marker";

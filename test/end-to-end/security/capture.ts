@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { vi } from "vitest";
 import { canRequire, requireProgram } from "../../support/debian-packages.js";
-import { PATIENCE_MS } from "../patience.js";
+import { PATIENCE_MS } from "../support/patience.js";
 
 export const CAN_CAPTURE = process.getuid?.() === 0 && canRequire("tcpdump");
 

@@ -18,9 +18,9 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { ClusterSecret, parseSecrets } from "../../../access/secret/cluster-secret.js";
 import { authorityCertificates } from "../../../access/tls/authority.js";
 import { CoveyClient } from "../../../client/index.js";
-import { createTable, missing, putBySdk } from "../message-table.js";
-import { Program } from "../program.js";
-import { useNodes } from "../use-nodes.js";
+import { createTable, missing, putBySdk } from "../support/message-table.js";
+import { Program } from "../support/program.js";
+import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "messages";
 const NEW = new ClusterSecret();

@@ -17,8 +17,8 @@ import { authorityOf } from "../../../access/tls/authority.js";
 import { leafCertificate } from "../../../access/tls/certificate.js";
 import { CoveyClient } from "../../../client/index.js";
 import { LocalNodes, REPOSITORY } from "../../support/local-nodes.js";
-import { createTable } from "../message-table.js";
-import { PATIENCE_MS } from "../patience.js";
+import { createTable } from "../support/message-table.js";
+import { PATIENCE_MS } from "../support/patience.js";
 import { CAN_CAPTURE, capture } from "./capture.js";
 
 const MAIN = join(REPOSITORY, "dist", "node", "main.js");

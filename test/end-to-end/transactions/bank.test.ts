@@ -9,8 +9,8 @@
 import { randomInt } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { until } from "../patience.js";
-import { useNodes } from "../use-nodes.js";
+import { until } from "../support/patience.js";
+import { useNodes } from "../support/use-nodes.js";
 import { Bank } from "./bank.js";
 
 /** `transfers` and `audits` must succeed before each kill, and again while the node is down. */

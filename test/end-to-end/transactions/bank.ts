@@ -11,8 +11,8 @@ import {
   TransactWriteItemsCommand,
   type TransactWriteItem,
 } from "@aws-sdk/client-dynamodb";
-import { createMessageTable } from "../message-table.js";
-import { PATIENCE_MS } from "../patience.js";
+import { createMessageTable } from "../support/message-table.js";
+import { PATIENCE_MS } from "../support/patience.js";
 
 const TableName = "accounts";
 const RETRY_MS = 50;

@@ -7,10 +7,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { nextInteger, SeededRandom, type Random } from "../../../core/random.js";
 import { TransactionClients, type Call, type Reply } from "../../support/transaction-clients.js";
-import { createTable, sdkClient } from "../message-table.js";
-import { attempt } from "../one-attempt.js";
-import { carryOut, untilAtRest } from "../topology-admin.js";
-import { useNodes } from "../use-nodes.js";
+import { createTable, sdkClient } from "../support/message-table.js";
+import { attempt } from "../support/one-attempt.js";
+import { carryOut, untilAtRest } from "../support/topology-admin.js";
+import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "items";
 const CLIENTS = 8;

@@ -1,4 +1,4 @@
-/** What web pages can do at the admin port, by the headers that browsers send. In a real one: test/end-to-end/web-page.test.ts. */
+/** What web pages can do at the admin port, by the headers that browsers send. In a real one: test/end-to-end/security/web-page.test.ts. */
 import { once } from "node:events";
 import { request, type IncomingMessage } from "node:http";
 import { json } from "node:stream/consumers";

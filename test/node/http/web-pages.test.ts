@@ -1,4 +1,4 @@
-/** What web pages can do at the DynamoDB endpoint, by the headers that browsers send. In a real one: test/end-to-end/web-page.test.ts. */
+/** What web pages can do at the DynamoDB endpoint, by the headers that browsers send. In a real one: test/end-to-end/security/web-page.test.ts. */
 import { DynamoDBClient, GetItemCommand } from "@aws-sdk/client-dynamodb";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { PageGuard } from "../../../node/page-guard.js";

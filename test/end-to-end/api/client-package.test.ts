@@ -1,0 +1,71 @@
+/** Goal: a user can install the client's package and do what its README shows, with types that the compiler accepts. */
+import { execFile } from "node:child_process";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { REPOSITORY } from "../../support/local-nodes.js";
+import { useNodes } from "../support/use-nodes.js";
+
+const README = join(REPOSITORY, "client", "package", "README.md");
+const MODULES = join(REPOSITORY, "node_modules");
+const COMPILER = [
+  join(MODULES, "typescript", "bin", "tsc"),
+  ...["--strict", "--skipLibCheck", "false", "--target", "es2023", "--module", "nodenext"],
+  ...["--lib", "es2023", "--types", "node", "--typeRoots", join(MODULES, "@types")],
+];
+
+describe("the package covey-client, installed in an empty folder", () => {
+  const nodes = useNodes({ count: 1 });
+  let folder: string;
+
+  const run = async (program: string, ...args: string[]): Promise<string> =>
+    (await promisify(execFile)(program, args, { cwd: folder })).stdout;
+
+  beforeAll(async () => {
+    folder = await mkdtemp(join(tmpdir(), "covey-client-"));
+    // Skips only the script before it, the build, which other tests are running from.
+    const tarball = await run(
+      "npm",
+      "run",
+      "--silent",
+      "--ignore-scripts",
+      "--prefix",
+      REPOSITORY,
+      "client:pack",
+    );
+    await writeFile(join(folder, "package.json"), '{ "type": "module" }');
+    const options = ["--prefer-offline", "--no-audit", "--no-fund"];
+    await run("npm", "install", ...options, join(REPOSITORY, "dist", tarball.trim()));
+  });
+  afterAll(() => rm(folder, { recursive: true, force: true }));
+
+  it("brings gRPC, protobuf and what these two need", async () => {
+    // Fails when anything is missing, and lists what nothing needs beside the package.
+    const installed = JSON.parse(await run("npm", "ls", "--all", "--json"));
+    expect(Object.keys(installed.dependencies)).toEqual(["covey-client"]);
+    expect(Object.keys(installed.dependencies["covey-client"].dependencies)).toEqual([
+      "@grpc/grpc-js",
+      "protobufjs",
+    ]);
+  });
+
+  it("runs the examples of its README, one after the other", async () => {
+    const examples = (await readFile(README, "utf8")).matchAll(/```ts\n(.*?)```/gs);
+    const names: string[] = [];
+    for (const [, example] of examples) {
+      const name = `example-${names.length}`;
+      await writeFile(join(folder, `${name}.ts`), example!.replace("127.0.0.1:7000", nodes().grpc[0]!));
+      names.push(name);
+    }
+    await run(process.execPath, ...COMPILER, ...names.map((name) => `${name}.ts`));
+    const printed: string[] = [];
+    for (const name of names) printed.push(await run(process.execPath, `${name}.js`));
+    expect(printed).toEqual([
+      "The beans are up\n1\nthis message exists\n",
+      "INSERT The beans are up\n",
+      "1 ConditionalCheckFailed The beans are up\n1 Already?\n",
+    ]);
+  });
+});

@@ -1,0 +1,46 @@
+/**
+ * Goal: a write to a new table succeeds although its proposer has not yet learned of the table (R11). Method: one node is frozen
+ * while the table is created; when it goes on, writes to the table are waiting for it, marked as retries, whose
+ * results are remembered.
+ */
+import { expect, it } from "vitest";
+import { attempt } from "../support/one-attempt.js";
+import { useNodes } from "../support/use-nodes.js";
+
+const TABLES = 5;
+const WRITES = 40;
+const FROZEN_MS = 300;
+
+const nodes = useNodes();
+
+it("waits for the table, and is not refused for good", async () => {
+  const endpoint = nodes().http[0]!;
+  const refused: unknown[] = [];
+  for (let table = 0; table < TABLES; table++) {
+    const TableName = `table-${table}`;
+    const thaw = nodes().freeze([2]);
+    const thawed = new Promise<void>((resolve) => setTimeout(() => resolve(thaw()), FROZEN_MS));
+    const created = await attempt(endpoint, "CreateTable", {
+      TableName,
+      BillingMode: "PAY_PER_REQUEST",
+      AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+    });
+    expect(created.kind).toBe("ok");
+    const put = async (i: number): Promise<void> => {
+      const invocationId = `${table}/${i}`;
+      const input = { TableName, Item: { id: { S: `item ${i}` } } };
+      let end = await attempt(endpoint, "PutItem", input, { invocationId, number: 2 });
+      // On a slow machine the first answer may be that nobody could be asked.
+      for (let number = 3; end.kind !== "ok" && number < 10; number++) {
+        await thawed;
+        await new Promise((resolve) => setTimeout(resolve, 1_000));
+        end = await attempt(endpoint, "PutItem", input, { invocationId, number });
+      }
+      if (end.kind !== "ok") refused.push(end);
+    };
+    await Promise.all(Array.from({ length: WRITES }, (_, i) => put(i)));
+    await thawed;
+  }
+  expect(refused).toEqual([]);
+});

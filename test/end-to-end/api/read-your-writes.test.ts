@@ -1,0 +1,98 @@
+/**
+ * Goal: an eventual read through one node shows every write that this node has acknowledged (R37), for items, queries and scans,
+ * idle, under load, and while another node is killed; tables can be used as soon as they are described as active. Through other
+ * nodes the lag is printed.
+ */
+import { beforeAll, describe, expect, it } from "vitest";
+import { CoveyClient } from "../../../client/index.js";
+import { createMessageTable, putByCovey } from "../support/message-table.js";
+import { attempt, type Ending } from "../support/one-attempt.js";
+import { useNodes } from "../support/use-nodes.js";
+import { Writer } from "../support/writer.js";
+
+const TABLE = "messages";
+/** Of its own, so that one page of a scan holds every item that is looked for. */
+const LOAD_TABLE = "load";
+const READS = 100;
+const KINDS = ["GetItem", "Query", "Scan"] as const;
+
+describe("an eventual read through the node that acknowledged the write", () => {
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "16" } });
+  beforeAll(async () => {
+    for (const table of [TABLE, LOAD_TABLE]) await createMessageTable(nodes().http[0]!, table);
+  });
+
+  it.each(KINDS)("shows it when the cluster is idle: %s", async (kind) => {
+    for (const node of [0, 1, 2]) expect(await missed(kind, node, node, READS)).toBe(0);
+  });
+
+  it("shows it under load, and while another node is killed and comes back", async () => {
+    const client = new CoveyClient({ endpoints: [nodes().grpc[1]!] });
+    const load = new Writer(Array.from({ length: 16 }, () => putByCovey(client, LOAD_TABLE)));
+    await load.more(200);
+    const reading = Promise.all(KINDS.map((kind) => missed(kind, 1, 1, READS)));
+    await nodes().kill(0);
+    await load.more(200);
+    await nodes().restart(0);
+    expect(await reading).toEqual([0, 0, 0]);
+    await load.stop();
+    await client.close();
+  });
+
+  it("shows a client of the library all that it has written, whichever nodes it speaks to", async () => {
+    const client = new CoveyClient({ endpoints: nodes().grpc });
+    const misses = { getItem: 0, scan: 0 };
+    for (let i = 1; i <= READS; i++) {
+      const ids = [0, 1, 2].map((n) => `session ${(i + n) % 30}`);
+      const requests = ids.map((id) => ({ putRequest: { item: { id, value: i } } }));
+      await client.batchWriteItem({ requestItems: { [TABLE]: requests } });
+      for (const id of ids) {
+        const { item } = await client.getItem({ tableName: TABLE, key: { id } });
+        if (item?.["value"] !== i) misses.getItem++;
+      }
+      const { items = [] } = await client.scan({ tableName: TABLE });
+      if (items.filter(({ value }) => value === i).length < ids.length) misses.scan++;
+    }
+    await client.close();
+    expect(misses).toEqual({ getItem: 0, scan: 0 });
+  });
+
+  it("through other nodes it mostly does", async () => {
+    const misses = await missed("GetItem", 0, 2, READS);
+    console.log(
+      `${misses} of ${READS} eventual reads through another node missed the write just before them`,
+    );
+    expect(misses).toBeLessThan(READS / 4);
+  });
+
+  /** How many of so many reads at `reader` did not show the write that `writer` had acknowledged just before. */
+  async function missed(
+    kind: (typeof KINDS)[number],
+    writer: number,
+    reader: number,
+    count: number,
+  ): Promise<number> {
+    let misses = 0;
+    for (let i = 1; i <= count; i++) {
+      const id = { S: `${kind} ${writer} ${i % 20}` };
+      const item = { id, value: { N: String(i) } };
+      const put = await attempt(nodes().http[writer]!, "PutItem", { TableName: TABLE, Item: item });
+      if (put.kind !== "ok") continue;
+      const found = await attempt(nodes().http[reader]!, kind, inputOf(kind, id));
+      if (found.kind === "ok" && !shows(found, item.value.N)) misses++;
+    }
+    return misses;
+  }
+});
+
+function inputOf(kind: (typeof KINDS)[number], id: { readonly S: string }): object {
+  const values = { ExpressionAttributeValues: { ":id": id } };
+  if (kind === "GetItem") return { TableName: TABLE, Key: { id } };
+  if (kind === "Query") return { TableName: TABLE, KeyConditionExpression: "id = :id", ...values };
+  return { TableName: TABLE, FilterExpression: "id = :id", ...values };
+}
+
+function shows({ answer }: Extract<Ending, { kind: "ok" }>, value: string): boolean {
+  const items = answer.Items ?? (answer.Item === undefined ? [] : [answer.Item]);
+  return items.some((item) => item.value?.N === value);
+}

@@ -1,0 +1,35 @@
+/** A search index follows a table through `covey sink`, while a node is lost and the index is away for a while. */
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { CoveyClient } from "../../../client/index.js";
+import { searchSync } from "../../../examples/search-sync.js";
+import { REPOSITORY } from "../../support/local-nodes.js";
+import { SearchCluster } from "../../support/search-cluster.js";
+import { useNodes } from "../support/use-nodes.js";
+
+describe("a search index", () => {
+  const nodes = useNodes();
+  let search: SearchCluster;
+  beforeEach(async () => {
+    search = await new SearchCluster().start();
+  });
+  afterEach(() => search.stop());
+
+  it("equals its table, although one node is killed halfway", async () => {
+    const [first, lost, other] = nodes().grpc;
+    await searchSync({
+      endpoint: nodes().http[0]!,
+      // The sink talks to the node that is killed.
+      nodes: [lost!, first!, other!],
+      searchUrl: search.url,
+      covey: [process.execPath, join(REPOSITORY, "dist", "node", "main.js")],
+      halfway: () => nodes().kill(1),
+    });
+    await using client = new CoveyClient({ endpoints: [first!] });
+    const items = new Map<string, unknown>();
+    for await (const page of client.scanAll({ tableName: "products", consistentRead: true }))
+      for (const item of page.items!) items.set(item["sku"] as string, item);
+    expect(items.size).toBe(200);
+    expect(search.documents("products")).toEqual(items);
+  });
+});

@@ -1,0 +1,103 @@
+/**
+ * Goal: a stream has every change of every item once, in order, whatever happens to nodes; and workers that share it see all
+ * of them, each at least once.
+ * Method: counters are raised through a client while two workers follow them; one node is killed halfway, and started again.
+ * Each change must begin where the one before it ended. In the end the workers and the whole stream have seen all counts.
+ */
+import { beforeAll, describe, expect, it } from "vitest";
+import { CoveyClient, StreamConsumer, type StreamRecord } from "../../../client/index.js";
+import { useNodes } from "../support/use-nodes.js";
+
+const TABLE = "counters";
+const COUNTERS = 40;
+const ROUNDS = 30;
+const PATIENT = { timeout: 120_000, interval: 200 };
+
+/** By counter: the values that it took, in the order in which they were first seen. */
+class Seen {
+  readonly values = new Map<string, number[]>();
+
+  add(records: readonly StreamRecord[]): void {
+    for (const { dynamodb } of records) {
+      const id = dynamodb.keys["id"] as string;
+      const values = this.values.get(id) ?? [];
+      const value = dynamodb.newImage!["n"] as number;
+      if (values.includes(value)) continue;
+      expect(dynamodb.oldImage?.["n"]).toBe(values.at(-1));
+      this.values.set(id, [...values, value]);
+    }
+  }
+
+  get count(): number {
+    return [...this.values.values()].reduce((sum, { length }) => sum + length, 0);
+  }
+}
+
+describe("a stream on three nodes", () => {
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "16" } });
+  let client: CoveyClient;
+
+  beforeAll(() => {
+    client = new CoveyClient({ endpoints: nodes().grpc, requestTimeoutMs: 60_000 });
+    return () => client.close();
+  });
+
+  /** Answers the ARN of its stream. */
+  const createTable = async (): Promise<string> => {
+    await client.createTable({
+      tableName: TABLE,
+      attributeDefinitions: [{ attributeName: "id", attributeType: "S" }],
+      keySchema: [{ attributeName: "id", keyType: "HASH" }],
+      streamSpecification: { streamEnabled: true, streamViewType: "NEW_AND_OLD_IMAGES" },
+    });
+    const table = async () => (await client.describeTable({ tableName: TABLE })).table;
+    await expect.poll(async () => (await table()).tableStatus, PATIENT).toBe("ACTIVE");
+    return (await table()).latestStreamArn!;
+  };
+
+  const raise = async (rounds: number): Promise<void> => {
+    for (let round = 0; round < rounds; round++) {
+      await Promise.all(
+        Array.from({ length: COUNTERS }, (_, i) =>
+          client.updateItem({
+            tableName: TABLE,
+            key: { id: `counter-${i}` },
+            updateExpression: "ADD n :one",
+            expressionAttributeValues: { ":one": 1 },
+          }),
+        ),
+      );
+    }
+  };
+
+  it("has every change once and in order when a node is killed, and two workers see them all", async () => {
+    const streamArn = await createTable();
+    const seen = new Seen();
+    const options = {
+      client,
+      streamArn,
+      leaseTable: "leases",
+      handle: (r: readonly StreamRecord[]) => seen.add(r),
+    };
+    const workers = [new StreamConsumer(options), new StreamConsumer(options)];
+    await Promise.all(workers.map((worker) => worker.start()));
+    await raise(ROUNDS);
+    await nodes().kill(2);
+    await raise(ROUNDS);
+    await nodes().restart(2);
+    await raise(ROUNDS);
+    const total = 3 * ROUNDS * COUNTERS;
+    await expect.poll(() => seen.count, PATIENT).toBe(total);
+    await Promise.all(workers.map((worker) => worker.stop()));
+
+    const ids: string[] = [];
+    const all = new Seen();
+    for await (const { records } of client.followStream({ streamArn })) {
+      ids.push(...records.map(({ eventID }) => eventID));
+      all.add(records);
+      if (ids.length >= total) break;
+    }
+    expect(new Set(ids).size).toBe(total);
+    expect(all.count).toBe(total);
+  }, 300_000);
+});

@@ -1,0 +1,34 @@
+/**
+ * Goal: on a real network, and with the faults that only one can have, nothing that Covey guarantees is broken. Method: a
+ * few faults, always the same, strike four nodes under load; each proves that it was in force. `npm run chaos` lets all of them
+ * strike, at random and for longer.
+ */
+import { describe, expect, it } from "vitest";
+import { recoveriesOf } from "../../chaos/report/recovery.js";
+import { run } from "../../chaos/run.js";
+import { whyNoLoopDisks } from "../../support/loop-disk.js";
+import { whyNoNetwork } from "../../support/network/network.js";
+import { PATIENCE_MS } from "../support/patience.js";
+
+const whyNot = whyNoNetwork() ?? whyNoLoopDisks();
+if (whyNot !== undefined) console.warn(`SKIPPED: chaos on a real network; ${whyNot}`);
+
+const FAULTS = ["node not heard", "halves share a node", "clocks jump", "power cut everywhere"];
+const HOLD_MS = 5_000;
+
+describe.skipIf(whyNot !== undefined)("a cluster on a network of its own", () => {
+  it("keeps its guarantees when links are cut one way or between halves, clocks jump and power fails", async () => {
+    const result = await run({
+      seed: 1,
+      nodes: 4,
+      faults: FAULTS.map((nemesis, i) => ({ nemesis, holdMs: HOLD_MS, seed: i })),
+      say: console.log,
+    });
+    console.log(result.verdict.join("\n"));
+    expect(result.violation).toBeUndefined();
+    expect(result.faults.map(({ nemesis }) => nemesis)).toEqual(FAULTS);
+    const succeeded = result.load.seconds.reduce((sum, { ok }) => sum + ok, 0);
+    expect(succeeded).toBeGreaterThan(500);
+    for (const { waitedMs } of recoveriesOf(result)) expect(waitedMs).toBeLessThan(PATIENCE_MS);
+  });
+});

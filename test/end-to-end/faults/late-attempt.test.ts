@@ -1,0 +1,125 @@
+/**
+ * Goal: an operation takes effect once, and never after its client has gone on, however late an attempt at it arrives and whatever
+ * the nodes' clocks say (R11). Method: a frozen coordinator holds the first attempt while the client repeats it elsewhere and
+ * writes something newer, with more writes after it than nodes used to remember; a proposer whose wall clock is
+ * behind dies, and others that must recognise its operations take over.
+ */
+import { execFileSync } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { beforeAll, describe, expect, it } from "vitest";
+import { CoveyClient } from "../../../client/index.js";
+import { requireProgram } from "../../support/debian-packages.js";
+import { createMessageTable } from "../support/message-table.js";
+import { attempt, type Ending } from "../support/one-attempt.js";
+import { useNodes } from "../support/use-nodes.js";
+
+const TABLE = "messages";
+const keyOf = (id: string) => ({ id: { S: id } });
+
+/** Asks again until the request succeeds. Rejects when it is refused for good. */
+async function untilDone(ask: () => Promise<Ending>): Promise<Ending> {
+  for (;;) {
+    const end = await ask();
+    if (end.kind === "ok") return end;
+    if (end.kind === "failed" && end.why.startsWith("400")) throw new Error(end.why);
+    await new Promise((resolve) => setTimeout(resolve, 100));
+  }
+}
+
+async function valueOf(endpoint: string, id: string): Promise<string | undefined> {
+  const input = { TableName: TABLE, Key: keyOf(id), ConsistentRead: true };
+  const found = await untilDone(() => attempt(endpoint, "GetItem", input));
+  return found.kind === "ok" ? found.answer.Item?.value?.N : undefined;
+}
+
+describe("a first attempt that a frozen coordinator holds", () => {
+  const LATER_WRITES = 12_000;
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1" } });
+  beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
+
+  it("does not overwrite what was written after its retry", async () => {
+    const put = (i: number, value: string, invocationId: string, number: number): Promise<Ending> => {
+      const Item = { ...keyOf("a"), value: { N: value } };
+      return attempt(nodes().http[i]!, "PutItem", { TableName: TABLE, Item }, { invocationId, number });
+    };
+    const leads = async (i: number): Promise<boolean> => {
+      const { partitions } = (await nodes().status(i)) as { partitions: { leading: boolean }[] };
+      return partitions[0]!.leading;
+    };
+    const coordinator = (await leads(0)) ? 1 : 0;
+    const other = 2;
+    const thaw = nodes().freeze([coordinator]);
+    const invocationId = randomUUID();
+    const first = put(coordinator, "1", invocationId, 1);
+    await untilDone(() => put(other, "1", invocationId, 2));
+    await untilDone(() => put(other, "2", randomUUID(), 1));
+    const client = new CoveyClient({ endpoints: [nodes().grpc[other]!] });
+    await writeMany(client, LATER_WRITES);
+    await client.close();
+    thaw();
+    console.log(`the late attempt was answered: ${JSON.stringify(await first)}`);
+    expect(await valueOf(nodes().http[other]!, "a")).toBe("2");
+  });
+});
+
+async function writeMany(client: CoveyClient, count: number): Promise<void> {
+  let next = 0;
+  const lane = async (): Promise<void> => {
+    while (next < count) {
+      const first = next;
+      next += 25;
+      const requests = Array.from({ length: 25 }, (_, i) => ({
+        putRequest: { item: { id: `later ${first + i}` } },
+      }));
+      await client.batchWriteItem({ requestItems: { [TABLE]: requests } });
+    }
+  };
+  await Promise.all(Array.from({ length: 8 }, lane));
+}
+
+describe("operations of a proposer whose wall clock is behind", () => {
+  const COUNTERS = 24;
+  const BEHIND_S = 7_000;
+  const nodes = useNodes({
+    wrapper: (i) =>
+      i === 0
+        ? ["env", `LD_PRELOAD=${faketime()}`, `FAKETIME=-${BEHIND_S}s`, "FAKETIME_DONT_FAKE_MONOTONIC=1"]
+        : [],
+  });
+  beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
+
+  it("are recognised by those that take over from it", async () => {
+    const clock = Date.parse((await fetch(`${nodes().admin[0]!}/livez`)).headers.get("date")!);
+    expect(Date.now() - clock).toBeGreaterThan((BEHIND_S - 60) * 1_000);
+    const increments = Array.from({ length: COUNTERS }, (_, i) => ({
+      id: `counter ${i}`,
+      invocationId: randomUUID(),
+    }));
+    const increment = async (node: number, number: number): Promise<void> => {
+      for (const { id, invocationId } of increments) {
+        const input = {
+          TableName: TABLE,
+          Key: keyOf(id),
+          UpdateExpression: "ADD #v :one",
+          ExpressionAttributeNames: { "#v": "value" },
+          ExpressionAttributeValues: { ":one": { N: "1" } },
+        };
+        const sdk = { invocationId, number };
+        await untilDone(() => attempt(nodes().http[node]!, "UpdateItem", input, sdk));
+      }
+    };
+    await increment(0, 1);
+    // The other replicas have everything, and have looked at least twice for what they may forget.
+    await new Promise((resolve) => setTimeout(resolve, 3_000));
+    await nodes().kill(0);
+    await increment(1, 2);
+    const values = await Promise.all(increments.map(({ id }) => valueOf(nodes().http[2]!, id)));
+    expect(values).toEqual(increments.map(() => "1"));
+  });
+});
+
+function faketime(): string {
+  requireProgram("faketime", "faketime");
+  const files = execFileSync("dpkg", ["-L", "libfaketime"], { encoding: "utf8" }).split("\n");
+  return files.find((file) => file.endsWith("libfaketime.so.1"))!;
+}

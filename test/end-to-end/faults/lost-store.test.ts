@@ -1,0 +1,187 @@
+/**
+ * Goal: a node whose store is gone, or is an older copy of itself, has no part in any majority until it was rebuilt, so
+ * that nothing acknowledged is lost (R16). Method: one node is away while the other two acknowledge writes; then one of
+ * these is down and the other has lost them, so that the writes are on no disk that runs.
+ */
+import { cpSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Client, credentials } from "@grpc/grpc-js";
+import { describe, expect, it } from "vitest";
+import { acceptLoss } from "../../../node/cli/accept-loss.js";
+import { storesService } from "../../../proto/services.js";
+import { callUnary } from "../../node/grpc/grpc-fixture.js";
+import { adminPage } from "../../support/admin-page.js";
+import type { LocalNodes } from "../../support/local-nodes.js";
+import { untilFoundAlone } from "../support/alone.js";
+import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
+import { until } from "../support/patience.js";
+import { useNodes } from "../support/use-nodes.js";
+
+const TABLE = "messages";
+const ENVIRONMENT = {
+  COVEY_PARTITIONS: "8",
+  COVEY_BALLAST_BYTES: "0",
+  COVEY_REQUEST_TIMEOUT_MS: "2000",
+};
+/** The node that misses the writes, the one that keeps them, and the one that loses them. */
+const [BEHIND, SOUND, VICTIM] = [0, 1, 2] as const;
+
+describe("a node whose store is gone while the rest of its data directory is there", () => {
+  const nodes = useNodes({ environment: ENVIRONMENT });
+
+  it("has no vote until it is rebuilt, and nothing acknowledged is lost", async () => {
+    await createMessageTable(nodes().http[SOUND]!, TABLE);
+    const ids = await writeWithout(nodes(), "missing");
+    await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
+    rmSync(join(nodes().dataDirectory(VICTIM), "store"), { recursive: true });
+    await expectNothingLost(nodes(), ids, /the store was missing/);
+  });
+});
+
+describe("a node whose whole data directory is an older copy", () => {
+  const nodes = useNodes({ environment: ENVIRONMENT });
+
+  it("has no vote until it is rebuilt, and nothing acknowledged is lost", async () => {
+    await createMessageTable(nodes().http[SOUND]!, TABLE);
+    const copy = await copyOfVictim(nodes());
+    const ids = await writeWithout(nodes(), "older");
+    await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
+    putBack(nodes(), copy);
+    await expectNothingLost(nodes(), ids, /an older copy/);
+  });
+
+  it("is rebuilt by the others, if these run", async () => {
+    const copy = await copyOfVictim(nodes());
+    const client = sdkClient(nodes().http[SOUND]!);
+    const ids = Array.from({ length: 12 }, (_, i) => `meanwhile-${i}`);
+    await Promise.all(ids.map(putBySdk(client, TABLE)));
+    client.destroy();
+    await nodes().kill(VICTIM);
+    putBack(nodes(), copy);
+    const before = nodes().log(VICTIM).length;
+    nodes().launch(VICTIM);
+    await untilTrusted(nodes());
+    expect(nodes().log(VICTIM).slice(before)).toContain("the store is an older copy");
+    await untilFoundAlone(nodes(), VICTIM, TABLE, ids);
+  });
+});
+
+describe("a cluster of one node whose store is gone", () => {
+  const nodes = useNodes({ count: 1, environment: ENVIRONMENT });
+
+  it("does not begin anew by itself, and does when an operator accepts the loss", async () => {
+    await createMessageTable(nodes().http[0]!, TABLE);
+    await nodes().kill(0);
+    rmSync(join(nodes().dataDirectory(0), "store"), { recursive: true });
+    const complaint = /the store was missing.* no other node has .* run covey accept-loss/;
+    for (let start = 0; start < 2; start++) {
+      nodes().launch(0);
+      await until("the node says what it waits for", async () => complaint.test(await readiness(nodes(), 0)));
+      await nodes().kill(0);
+    }
+    await acceptLoss(nodes().dataDirectory(0));
+    await nodes().restart(0);
+    await createMessageTable(nodes().http[0]!, TABLE);
+  });
+
+  it("waits for the others of its cluster when it does not know either how that was founded", async () => {
+    await nodes().kill(0);
+    for (const name of ["store", "founding.json"])
+      rmSync(join(nodes().dataDirectory(0), name), { recursive: true });
+    nodes().launch(0);
+    const complaint = /topology is missing .* no other node of cluster \w+ can be reached/;
+    await until("the node says what it waits for", async () => complaint.test(await readiness(nodes(), 0)));
+    // Once a second it looks for a node to ask, and finds only itself.
+    await sleep(1_500);
+    expect(await readiness(nodes(), 0)).toMatch(complaint);
+  });
+});
+
+/** Copies the victim's directory; resolves when it runs again and the node that will be behind knows that it went on. */
+async function copyOfVictim(nodes: LocalNodes): Promise<string> {
+  const directory = nodes.dataDirectory(VICTIM);
+  const copy = `${directory}-copy`;
+  await nodes.kill(VICTIM);
+  rmSync(copy, { recursive: true, force: true });
+  cpSync(directory, copy, { recursive: true });
+  await nodes.restart(VICTIM);
+  const { storeId, bootCount } = identityOf(copy);
+  const client = new Client(nodes.grpc[BEHIND]!, credentials.createInsecure());
+  const question = { storeId, targetNodeId: identityOf(nodes.dataDirectory(BEHIND)).nodeId };
+  await until("the others know that it went on", async () => {
+    const { yours } = await callUnary(client, storesService.Compare, question);
+    return (yours?.bootCount ?? 0) > bootCount;
+  });
+  client.close();
+  return copy;
+}
+
+function putBack(nodes: LocalNodes, copy: string): void {
+  rmSync(nodes.dataDirectory(VICTIM), { recursive: true });
+  renameSync(copy, nodes.dataDirectory(VICTIM));
+}
+
+interface Identity {
+  readonly nodeId: string;
+  readonly storeId: string;
+  readonly bootCount: number;
+  readonly distrusted?: string;
+}
+
+function identityOf(directory: string): Identity {
+  return JSON.parse(readFileSync(join(directory, "covey.json"), "utf8")) as Identity;
+}
+
+/** Writes while one node is away, and resolves to what was acknowledged. */
+async function writeWithout(nodes: LocalNodes, name: string): Promise<string[]> {
+  await nodes.kill(BEHIND);
+  const client = sdkClient(nodes.http[VICTIM]!);
+  const ids = Array.from({ length: 12 }, (_, i) => `${name}-${i}`);
+  await Promise.all(ids.map(putBySdk(client, TABLE)));
+  client.destroy();
+  return ids;
+}
+
+/** The victim and the node that missed the writes must refuse to go on by themselves; with the third one all is there. */
+async function expectNothingLost(nodes: LocalNodes, ids: readonly string[], reason: RegExp): Promise<void> {
+  for (const i of [BEHIND, VICTIM]) nodes.launch(i);
+  const client = sdkClient(nodes.http[BEHIND]!, { maxAttempts: 1 });
+  let page = "";
+  let found: "refused" | string[] = "refused";
+  await until("the victim has no vote, or the two go on by themselves", async () => {
+    await keepUp(nodes);
+    page = await readiness(nodes, VICTIM);
+    found = await missing(client, TABLE, ids, { consistent: true }).catch(() => "refused" as const);
+    return found !== "refused" || page.includes("rebuilding");
+  });
+  client.destroy();
+  expect({ page, found }).toEqual({ page: expect.stringMatching(reason) as string, found: "refused" });
+
+  await nodes.restart(SOUND);
+  await untilTrusted(nodes);
+  await untilFoundAlone(nodes, VICTIM, TABLE, ids);
+}
+
+async function untilTrusted(nodes: LocalNodes): Promise<void> {
+  await until("the victim is trusted again", async () => {
+    await keepUp(nodes);
+    const isReady = (await readiness(nodes, VICTIM)).includes('"ready":true');
+    return isReady && identityOf(nodes.dataDirectory(VICTIM)).distrusted === undefined;
+  });
+}
+
+/** A victim that hears of its loss only while it runs ends, to begin again without a vote. */
+async function keepUp(nodes: LocalNodes): Promise<void> {
+  if (nodes.isRunning(VICTIM)) return;
+  expect(await nodes.ended(VICTIM)).toBe("exit code 74");
+  nodes.launch(VICTIM);
+}
+
+async function readiness(nodes: LocalNodes, i: number): Promise<string> {
+  try {
+    return await (await adminPage(`${nodes.admin[i]!}/readyz`)).text();
+  } catch {
+    return "";
+  }
+}

@@ -1,0 +1,136 @@
+/** The networks of `test/support/network`: every fault does what its name says, and nothing outlives the process that made it. */
+import { execFileSync, spawn, type ChildProcess } from "node:child_process";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { REPOSITORY } from "../../support/local-nodes.js";
+import { Gateway } from "../../support/network/gateway.js";
+import { Network, whyNoNetwork } from "../../support/network/network.js";
+import { until } from "../support/patience.js";
+
+const whyNot = whyNoNetwork();
+if (whyNot !== undefined) console.warn(`SKIPPED: tests of networks; ${whyNot}`);
+
+const HOSTS = ["a", "b", "c"];
+
+/** Tells every other host the time, again and again, and its parent what it hears: from whom, of when, and how old it is. */
+const RADIO = `
+const [name, ...others] = process.argv.slice(1);
+const now = () => Number(process.hrtime.bigint() / 1000n) / 1000;
+const socket = require("node:dgram").createSocket("udp4");
+socket.on("message", (text) => { const [from, at] = JSON.parse(text); process.send({ from, at, ageMs: now() - at }); });
+socket.on("error", () => undefined);
+socket.bind(9000, () => setInterval(() => {
+  for (const other of others) socket.send(JSON.stringify([name, now()]), 9000, other);
+}, 5));
+require("node:http").createServer((_, response) => response.end(name)).listen(8000);
+process.on("disconnect", () => process.exit());
+`;
+
+describe.skipIf(whyNot !== undefined)("a network of namespaces", () => {
+  let network: Network;
+  let gateway: Gateway;
+  /** Ages by "from>to", of what was sent after `listen` was called. */
+  const heard = new Map<string, number[]>();
+  let listeningFrom = 0;
+
+  beforeAll(() => {
+    network = new Network(HOSTS);
+    gateway = new Gateway(network, "a");
+    for (const host of HOSTS) {
+      const others = HOSTS.filter((one) => one !== host);
+      const [program, ...args] = [...network.command(host), process.execPath, "-e", RADIO, host, ...others];
+      const radio = spawn(program!, args, { stdio: ["ignore", "inherit", "inherit", "ipc"] });
+      radio.on("message", ({ from, at, ageMs }: { from: string; at: number; ageMs: number }) => {
+        if (at < listeningFrom) return;
+        const link = `${from}>${host}`;
+        heard.set(link, [...(heard.get(link) ?? []), ageMs]);
+      });
+    }
+  });
+  afterAll(async () => {
+    gateway.close();
+    await network.remove();
+  });
+
+  /** Until so much was heard on one link; then the links on which anything was. */
+  async function listen(link: string, packets = 50): Promise<string[]> {
+    // As the radios count it; what was on its way may still arrive.
+    listeningFrom = Number(process.hrtime.bigint() / 1000n) / 1000;
+    heard.clear();
+    await until(`${packets} packets ${link}`, () => (heard.get(link)?.length ?? 0) >= packets);
+    return [...heard.keys()].sort();
+  }
+  const ALL = ["a>b", "a>c", "b>a", "b>c", "c>a", "c>b"];
+
+  test("cuts links in one direction, and mends them", async () => {
+    await until("all are heard", () => heard.size === ALL.length);
+    const before = network.dropped;
+    network.lose(1, "a", "b");
+    expect(await listen("b>a")).toEqual(ALL.filter((link) => link !== "a>b"));
+    expect(network.dropped).toBeGreaterThan(before);
+    network.mend();
+    expect(await listen("a>b")).toEqual(ALL);
+  });
+
+  test("separates groups, which may share a host", async () => {
+    network.partition([["a"], ["b", "c"]]);
+    expect(await listen("b>c")).toEqual(["b>c", "c>b"]);
+    network.partition([
+      ["a", "b"],
+      ["b", "c"],
+    ]);
+    expect(await listen("a>b")).toEqual(["a>b", "b>a", "b>c", "c>b"]);
+    network.mend();
+  });
+
+  test("loses a share of the packets", async () => {
+    network.lose(0.5, "a", "b");
+    await listen("c>b", 400);
+    expect(heard.get("a>b")!.length).toBeGreaterThan(100);
+    expect(heard.get("a>b")!.length).toBeLessThan(300);
+    network.mend();
+  });
+
+  test("delays packets to and from one host", async () => {
+    const quickest = (link: string): number => Math.min(...heard.get(link)!);
+    await network.delay("b", { ms: 100, jitterMs: 20 });
+    // The first ones may have been on their way before.
+    await until("packets are slow", async () => {
+      await listen("a>b");
+      return quickest("a>b") > 75 && quickest("b>c") > 75;
+    });
+    expect(quickest("a>c")).toBeLessThan(75);
+    await network.delay("b");
+    await until("packets are quick again", async () => {
+      await listen("a>b");
+      return quickest("a>b") < 75;
+    });
+  });
+
+  test("lets the test in, by a port of its own", async () => {
+    network.setService("both", ["b"]);
+    const address = await gateway.to("both", 8000);
+    expect(await (await fetch(`http://${address}`)).text()).toBe("b");
+  });
+
+  test("leaves nothing behind when its process is killed", async () => {
+    const module = join(REPOSITORY, "dist/test/support/network/network.js");
+    const script = `import { Network } from ${JSON.stringify(module)};
+      const network = new Network(["a"]);
+      console.log(network.command("a")[3]);
+      setInterval(() => undefined, 1000);`;
+    const owner = spawn(process.execPath, ["--input-type=module", "-e", script], { stdio: "pipe" });
+    const namespace = await firstLine(owner);
+    const namespaces = (): string => execFileSync("ip", ["netns", "list"], { encoding: "utf8" });
+    expect(namespaces()).toContain(namespace);
+    owner.kill("SIGKILL");
+    await until("the namespace is gone", () => !namespaces().includes(namespace));
+  });
+});
+
+function firstLine(child: ChildProcess): Promise<string> {
+  return new Promise((resolve, reject) => {
+    child.stdout!.once("data", (text: Buffer) => resolve(text.toString().trim()));
+    child.once("exit", () => reject(new Error("it ended before it said anything")));
+  });
+}

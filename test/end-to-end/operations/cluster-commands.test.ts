@@ -1,0 +1,104 @@
+/**
+ * Goal: the commands that change a running cluster do what they say while clients write. Method: the program itself, against
+ * the admin ports of real nodes.
+ */
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { adminPage } from "../../support/admin-page.js";
+import { MAIN } from "../../support/local-nodes.js";
+import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
+import { metricOf } from "../support/metrics.js";
+import { until } from "../support/patience.js";
+import { Program } from "../support/program.js";
+import { useNodes } from "../support/use-nodes.js";
+import { Writer } from "../support/writer.js";
+
+const TABLE = "messages";
+const WRITES = 100;
+
+const nodes = useNodes({ count: 4, environment: { COVEY_PARTITIONS: "16" } });
+let writer: Writer;
+
+beforeAll(async () => {
+  await createMessageTable(nodes().http[0]!, TABLE);
+  // One attempt: an error of the node itself is not hidden by a repetition.
+  writer = new Writer(
+    nodes()
+      .http.slice(0, 3)
+      .map((url) => putBySdk(sdkClient(url, { maxAttempts: 1 }), TABLE)),
+  );
+  await writer.more(WRITES);
+});
+afterAll(() => writer.stop());
+
+async function covey(
+  i: number,
+  ...args: string[]
+): Promise<{ exitCode: number | null; output: string; errors: string }> {
+  const program = new Program(MAIN, [...args, "--admin", nodes().admin[i]!.slice("http://".length)]);
+  const exitCode = await program.ended;
+  return { exitCode, output: program.output, errors: program.errors };
+}
+
+const leading = (i: number): Promise<number> => metricOf(nodes().admin[i]!, "covey_partitions_leading");
+
+it("drains a node, which leads nothing, is not ready and still answers, until it is undrained", async () => {
+  await until("every node leads something", async () =>
+    (await Promise.all([0, 1, 2].map(leading))).every((partitions) => partitions > 0),
+  );
+  for (const time of ["first", "second"]) {
+    const { exitCode, output } = await covey(0, "drain", "--timeout", "60s");
+    expect([exitCode, output], time).toEqual([
+      0,
+      "drained: other nodes are the proposers of its partitions\n",
+    ]);
+  }
+  expect(await leading(0)).toBe(0);
+  const readiness = await adminPage(`${nodes().admin[0]!}/readyz`);
+  expect([readiness.status, await readiness.json()]).toEqual([503, { ready: false, reasons: ["draining"] }]);
+
+  await writer.more(WRITES);
+  const client = sdkClient(nodes().http[0]!, { maxAttempts: 1 });
+  await putBySdk(client, TABLE)("through the drained node");
+  expect(await missing(client, TABLE, ["through the drained node"], { consistent: true })).toEqual([]);
+  expect(await leading(0)).toBe(0);
+
+  expect((await covey(0, "undrain")).exitCode).toBe(0);
+  expect((await adminPage(`${nodes().admin[0]!}/readyz`)).status).toBe(200);
+  await until("it leads again", async () => (await leading(0)) > 0);
+});
+
+it("shows the members, and decommissions one, also when that one is asked", async () => {
+  const before = await covey(0, "status");
+  expect(before.output).toMatch(/^cluster \w+, epoch \d+: 16 partitions with 3 replicas$/m);
+  expect(before.output).toMatch(/^node-4 +default +alive +active +\d+/m);
+  expect(before.output).toContain("no partition has to move\n");
+
+  const unconfirmed = await covey(3, "decommission", "node-4");
+  expect([unconfirmed.exitCode, unconfirmed.errors]).toEqual([
+    1,
+    "covey: cannot ask for confirmation without a terminal: use --yes\n",
+  ]);
+  const { exitCode, output, errors } = await covey(3, "decommission", "node-4", "--yes");
+  expect([exitCode, errors]).toEqual([0, ""]);
+  expect(output).toMatch(/^\d+ partitions to move, .* to copy\n( {2}to node-[123]: \d+ replicas?, .*\n)+/);
+  expect(output).toMatch(/\ndone\n$/);
+  expect(await nodes().ended(3)).toBe("exit code 0");
+
+  const after = JSON.parse((await covey(1, "status", "--json")).output) as {
+    members: { name: string; partitions: number }[];
+  };
+  expect(after.members.map(({ name, partitions }) => [name, partitions]).toSorted()).toEqual(
+    ["node-1", "node-2", "node-3"].map((name) => [name, 16]),
+  );
+  expect(await covey(0, "decommission", "node-4", "--yes")).toMatchObject({
+    exitCode: 1,
+    errors: "covey: node-4 does not match exactly one member\n",
+  });
+  expect((await covey(0, "rebalance", "--yes")).output).toBe("0 partitions to move, 0 B to copy\n");
+});
+
+it("says in one line that a node does not respond", async () => {
+  const program = new Program(MAIN, ["drain", "--admin", "127.0.0.1:1"]);
+  expect(await program.ended).toBe(1);
+  expect(program.errors).toMatch(/^covey: no reply from the admin port 127\.0\.0\.1:1: [^\n]+\n$/);
+});

@@ -1,0 +1,38 @@
+/** The lists of metrics in docs/metrics.md, made from what a node says about them. */
+
+const BEGIN = "<!-- metrics: made by test/end-to-end/operations/monitoring.test.ts -->";
+const END = "<!-- end of metrics -->";
+
+/** In order; a metric belongs to the first section whose pattern it matches. */
+const SECTIONS: readonly (readonly [string, RegExp])[] = [
+  ["Node", /^covey_(build|ready|insecure)/],
+  ["Requests", /^covey_(request|http|memory)/],
+  ["Signatures and audit log", /^covey_(auth|audit)_/],
+  ["Tables", /^covey_(table|consumed|items|stream)/],
+  ["Global indexes", /^covey_(outbox|index)/],
+  ["Proposers and logs", /^covey_(elections|proposer|log|operations|quorum|clock|partitions_(leading|w))/],
+  ["Replicas, hints and transfers", /^covey_(partitions|hints|stand_in|catch_up|transfer)/],
+  ["Scrub", /^covey_scrub/],
+  ["Members and topology", /^covey_(gossip|peers|topology)/],
+  ["Disk and store", /^covey_(cache|disk|store)/],
+  ["Process", /^(process|nodejs)_/],
+];
+
+/** `page` with its lists replaced by those for `metrics`, a node's answer in Prometheus' text format. */
+export function withMetrics(page: string, metrics: string): string {
+  const [before, after] = [page.indexOf(BEGIN), page.indexOf(END)];
+  if (before < 0 || after < before) throw new Error("docs/metrics.md has lost the marks around its lists");
+  const types = new Map(
+    [...metrics.matchAll(/^# TYPE (\S+) (\S+)$/gm)].map(([, name, type]) => [name!, type!]),
+  );
+  const lists = new Map<string, string[]>(SECTIONS.map(([title]) => [title, []]));
+  for (const [, name, help] of metrics.matchAll(/^# HELP (\S+) (.*)$/gm)) {
+    const section = SECTIONS.find(([, pattern]) => pattern.test(name!));
+    if (section === undefined) throw new Error(`no section of docs/metrics.md is for ${name}`);
+    lists.get(section[0])!.push(`| \`${name}\` | ${types.get(name!)} | ${help} |`);
+  }
+  const sections = Array.from(lists, ([title, rows]) =>
+    [`### ${title}`, "", "| metric | type | meaning |", "| --- | --- | --- |", ...rows.sort(), ""].join("\n"),
+  );
+  return `${page.slice(0, before)}${BEGIN}\n\n${sections.join("\n")}\n${page.slice(after)}`;
+}

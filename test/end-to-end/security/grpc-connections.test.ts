@@ -1,0 +1,53 @@
+/** Clients hold all the gRPC connections that they can get; a node that is restarted is linked to the others all the same. */
+import { connect, type ClientHttp2Session } from "node:http2";
+import { afterAll, expect, it } from "vitest";
+import { metricOf, untilMetric } from "../support/metrics.js";
+import { useNodes } from "../support/use-nodes.js";
+
+const CONNECTIONS_MAX = 80;
+
+const nodes = useNodes({ environment: { COVEY_GRPC_CONNECTIONS_MAX: String(CONNECTIONS_MAX) } });
+const sessions: ClientHttp2Session[] = [];
+
+afterAll(() => {
+  for (const session of sessions) session.destroy();
+});
+
+/** Resolves when the connection is open, with a call that says nothing, or was refused. */
+function hold(address: string): Promise<void> {
+  const session = connect(`http://${address}`);
+  sessions.push(session);
+  session.on("error", () => undefined);
+  const call = session.request({
+    ":method": "POST",
+    ":path": "/covey.v1.Database/Pipeline",
+    "content-type": "application/grpc",
+  });
+  call.on("error", () => undefined);
+  return new Promise((resolve) => {
+    session.once("remoteSettings", () => resolve());
+    session.once("close", () => resolve());
+  });
+}
+
+/** The one that opens its links to the others. */
+async function smallestId(): Promise<number> {
+  const statuses = await Promise.all([0, 1, 2].map((i) => nodes().status(i)));
+  const ids = statuses.map((status) => (status as { node: { nodeId: string } }).node.nodeId);
+  return ids.indexOf([...ids].sort()[0]!);
+}
+
+it("a restarted node is linked to the others however many connections clients hold", async () => {
+  const away = await smallestId();
+  await nodes().kill(away);
+  const others = [0, 1, 2].filter((i) => i !== away);
+  for (const i of others) for (let held = 0; held < 2 * CONNECTIONS_MAX; held++) await hold(nodes().grpc[i]!);
+  for (const i of others) expect(await metricOf(nodes().admin[i]!, "covey_peers_linked")).toBe(1);
+  nodes().launch(away);
+  await nodes().untilReady(away);
+  await untilMetric(
+    "the number of linked peers",
+    () => metricOf(nodes().admin[away]!, "covey_peers_linked"),
+    (linked) => linked === 2,
+  );
+});

@@ -1,0 +1,119 @@
+/**
+ * Goal: nobody can end a node by speaking in another one's name, and a process on a copy of a node's data directory, which
+ * has that name by right, ends before it serves. Method: real processes, and packets as an outsider can make them: it asks
+ * the cluster for all that gossip tells, and has no key. The cluster has no secret, which would keep the outsider out.
+ */
+import { Client, credentials } from "@grpc/grpc-js";
+import { cpSync } from "node:fs";
+import { connect } from "node:net";
+import { buffer } from "node:stream/consumers";
+import protobuf from "protobufjs";
+import { expect, it, vi } from "vitest";
+import { encodeClaim, encodeRecord } from "../../../gossip/wire/claim.js";
+import type { MemberRecord } from "../../../gossip/wire/member.js";
+import {
+  decodePacket,
+  encodeHeader,
+  encodePacket,
+  type Message,
+  type Packet,
+} from "../../../gossip/wire/packet.js";
+import { frameLength } from "../../../gossip/wire/stream-frame.js";
+import { readFrame } from "../../../node/peer/frame-reader.js";
+import { PROTOCOL_VERSION } from "../../../node/peer/peer-limits.js";
+import { PEER_SERVICE } from "../../node/peer/grpc-peer-service.js";
+import { RememberedStrings } from "../../../node/peer/remembered-strings.js";
+import { adminPage } from "../../support/admin-page.js";
+import { useNodes } from "../support/use-nodes.js";
+
+const FRAME = new protobuf.Root()
+  .loadSync("proto/covey/peer/v1/peer.proto")
+  .lookupType("covey.peer.v1.Frame");
+
+const nodes = useNodes({ count: 4, founders: 3, security: "none", environment: { COVEY_PARTITIONS: "8" } });
+
+/** Says one thing over TCP; gives the answer, if there is one. */
+async function say(
+  to: number,
+  as: Pick<MemberRecord, "nodeId" | "name">,
+  message: Message,
+  claims: readonly MemberRecord[] = [],
+): Promise<Packet | undefined> {
+  const header = encodeHeader({ ...as, clusterId: "" });
+  const state = { state: "alive", accusers: [], ageMs: 0 } as const;
+  const packet = encodePacket(
+    header,
+    message,
+    claims.map((record) => encodeClaim({ ...state, recordBytes: encodeRecord(record) })),
+  );
+  const connection = connect(nodes().gossipPort(to), "127.0.0.1");
+  connection.write(frameLength(packet));
+  connection.write(packet);
+  const answer = decodePacket((await buffer(connection)).subarray(4));
+  return answer.kind === "packet" ? answer.packet : undefined;
+}
+
+/** Opens a peer stream in that node's name; gives why it is closed. */
+async function greet(to: number, target: MemberRecord, as: MemberRecord): Promise<string | undefined> {
+  const client = new Client(nodes().grpc[to]!, credentials.createInsecure());
+  const { path, requestSerialize, responseDeserialize } = PEER_SERVICE.exchange;
+  const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize);
+  const { nodeId, storeId, bootCount, status } = as;
+  const hello = {
+    protocolVersion: PROTOCOL_VERSION,
+    clusterId: status.clusterId,
+    ...{ nodeId, storeId, bootCount: bootCount + 1, attempt: 1 },
+    ...{ targetNodeId: target.nodeId, targetStoreId: target.storeId },
+  };
+  call.write(Buffer.from(FRAME.encode(FRAME.fromObject({ hello })).finish()));
+  const answer = await new Promise<Buffer>((resolve, reject) =>
+    call.once("data", resolve).on("error", reject),
+  );
+  call.end();
+  client.close();
+  const said = readFrame(answer, new RememberedStrings());
+  return said.kind === "frame" ? said.goodbye?.reason : said.why;
+}
+
+it("goes on whatever an outsider says in the name of its nodes", async () => {
+  const outsider = { nodeId: "00000000000000aa", name: "outsider" };
+  const told = await say(0, outsider, { kind: "syncRequest" });
+  const records = [1, 2, 3].map(
+    (n) => told!.claims.find(({ record }) => record.name === `node-${n}`)!.record,
+  );
+  const [first, second] = records as [MemberRecord, MemberRecord];
+
+  await say(0, second, { kind: "refusal", reason: "storeFenced", holder: second });
+  const later = { ...first, bootCount: first.bootCount + 9, incarnation: 2 ** 40 };
+  for (const lie of [{ ...first, incarnation: first.incarnation + 9, port: 9 }, later])
+    await say(0, outsider, { kind: "gossip" }, [lie]);
+  await vi.waitFor(() => expect(nodes().log(0)).toContain('"reason":"forged"'), { timeout: 60_000 });
+
+  const byId = records
+    .map((record, i) => ({ record, i }))
+    .sort((a, b) => (a.record.nodeId < b.record.nodeId ? -1 : 1));
+  // The node with the smaller id opens the streams.
+  expect(await greet(byId[1]!.i, byId[1]!.record, byId[0]!.record)).toBe("unknownNode");
+
+  // What was said unasked made the first node ask, and that one's answer is heard before this one's.
+  await say(1, outsider, { kind: "syncRequest" });
+  for (const i of [0, 1, 2]) expect((await adminPage(`${nodes().admin[i]!}/readyz`)).status).toBe(200);
+});
+
+it("ends a process on a copy of a running node's data directory before it serves", async () => {
+  cpSync(nodes().dataDirectory(0), nodes().dataDirectory(3), { recursive: true });
+  await expect(nodes().restart(3)).rejects.toThrow(/exit code 1.*that the node at 127\.0\.0\.1:\d+ runs on/s);
+  await nodes().kill(3);
+  expect(nodes().log(3)).not.toContain('"msg":"ready"');
+  expect((await adminPage(`${nodes().admin[0]!}/readyz`)).status).toBe(200);
+});
+
+it("ends a process on an older copy of what the cluster remembers, whose original is gone", async () => {
+  for (let start = 0; start < 2; start++) {
+    await nodes().kill(0);
+    await nodes().restart(0);
+  }
+  await nodes().kill(0);
+  await expect(nodes().restart(3)).rejects.toThrow(/exit code 1.*that the node at 127\.0\.0\.1:\d+ runs on/s);
+  await nodes().kill(3);
+});

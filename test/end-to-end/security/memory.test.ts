@@ -1,0 +1,78 @@
+/**
+ * Everything that fills a node's memory or takes its open files, at once, against one node: its resident memory stays within
+ * a multiple of the bound that it was given, ordinary requests are answered meanwhile, and the memory comes back.
+ */
+import { readFileSync } from "node:fs";
+import { DynamoDBClient, GetItemCommand, PutItemCommand } from "@aws-sdk/client-dynamodb";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { fillLarge, LARGE_TABLE } from "../../../bench/attacks/large-items.js";
+import { sdkClient } from "../support/message-table.js";
+import { metricOf, untilMetric } from "../support/metrics.js";
+import { until } from "../support/patience.js";
+import { Program } from "../support/program.js";
+import { useNodes } from "../support/use-nodes.js";
+
+const MEBIBYTE = 1024 * 1024;
+const BOUND_MEBIBYTES = 256;
+/** Requests are parsed and answers are made beside what is counted, and garbage waits to be collected. */
+const BOUND_MULTIPLE = 4;
+/** How long attackers hold on to what they got; longer than a node lets them. */
+const TIMEOUT_MS = 3_000;
+const REQUESTS = 30;
+const SAMPLE_MS = 20;
+
+const nodes = useNodes({
+  count: 1,
+  environment: {
+    COVEY_MEMORY_BYTES_MAX: String(BOUND_MEBIBYTES * MEBIBYTE),
+    COVEY_HTTP_RECEIVE_TIMEOUT_MS: String(TIMEOUT_MS),
+    COVEY_HTTP_HEADERS_TIMEOUT_MS: String(TIMEOUT_MS),
+    COVEY_HTTP_SEND_TIMEOUT_MS: String(TIMEOUT_MS),
+  },
+  wrapper: () => ["sh", "-c", 'ulimit -n 1024; exec "$@"', "sh"],
+});
+
+let client: DynamoDBClient;
+
+beforeAll(async () => {
+  await fillLarge(nodes().grpc);
+  client = sdkClient(nodes().http[0]!);
+});
+
+afterAll(() => client.destroy());
+
+function residentMebibytes(): number {
+  const [, resident] = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${nodes().pid(0)}/status`, "utf8"))!;
+  return Number(resident) / 1024;
+}
+
+it("all attacks at once cost a multiple of the bound, no ordinary request, and nothing afterwards", async () => {
+  const before = residentMebibytes();
+  let highest = before;
+  const sampling = setInterval(() => (highest = Math.max(highest, residentMebibytes())), SAMPLE_MS);
+  const http = nodes().http[0]!.replace("http://", "");
+  const attacks = new Program("bench/attacks/main.js", [http, nodes().grpc[0]!]);
+  try {
+    await attacks.shown(/^all attacks completed$/);
+    for (let i = 0; i < REQUESTS; i++) {
+      const key = { id: { S: "ordinary" }, n: { N: String(i) } };
+      await client.send(new PutItemCommand({ TableName: LARGE_TABLE, Item: key }));
+      const get = new GetItemCommand({ TableName: LARGE_TABLE, Key: key, ConsistentRead: true });
+      expect((await client.send(get)).Item).toEqual(key);
+    }
+    await attacks.shown(/^every compressed request was answered$/);
+    // The attackers still hold on: it is the node that lets go.
+    for (const share of ["messages", "answers"])
+      await untilMetric(
+        `what is held of ${share}`,
+        () => metricOf(nodes().admin[0]!, "covey_memory_held_bytes", `share="${share}"`),
+        (bytes) => bytes === 0,
+      );
+  } finally {
+    attacks.signal("SIGKILL");
+    await attacks.ended;
+    clearInterval(sampling);
+  }
+  expect(highest - before).toBeLessThan(BOUND_MULTIPLE * BOUND_MEBIBYTES);
+  await until("memory goes back", () => residentMebibytes() < before + 2 * BOUND_MEBIBYTES);
+});

@@ -1,0 +1,69 @@
+/**
+ * What pages in a real browser reach of a node on the same machine: nothing, unless their origin is allowed. The single rules
+ * are tested in test/node/http/web-pages.test.ts and test/node/admin/web-pages.test.ts.
+ */
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { signedRequest } from "../../node/http/endpoint.js";
+import { canRequire, requireProgram } from "../../support/debian-packages.js";
+import { LocalNodes } from "../../support/local-nodes.js";
+import { Browser } from "../support/browser.js";
+import { createMessageTable } from "../support/message-table.js";
+
+const TABLE = "secrets";
+const NO_ACCESS = "TypeError: Failed to fetch";
+
+const hasBrowser = canRequire("chromium");
+if (!hasBrowser)
+  console.warn("SKIPPED: pages in a real browser. Install chromium, or run as root on Debian.");
+
+describe.skipIf(!hasBrowser)("a web page", () => {
+  let browser: Browser;
+  let nodes: LocalNodes;
+
+  beforeAll(async () => {
+    requireProgram("chromium", "chromium");
+    browser = await new Browser().start();
+    const environment = { COVEY_ALLOWED_ORIGINS: browser.origin("localhost") };
+    nodes = await LocalNodes.start({ count: 1, environment });
+    await createMessageTable(nodes.http[0]!, TABLE);
+  });
+
+  afterAll(async () => {
+    await nodes?.remove();
+    await browser?.stop();
+  });
+
+  /** A script that returns the status and text of an answer, or why there is none. */
+  function post(url: string, headers: Record<string, string>, body: unknown): string {
+    const init = JSON.stringify({ method: "POST", headers, body: JSON.stringify(body) });
+    return `return fetch("${url}", ${init}).then(async (r) => r.status + " " + (await r.text()), String);`;
+  }
+  const listTables = (url: string): string => post(url, signedRequest("ListTables"), {});
+  const planRebalance = (url: string): string =>
+    post(`${url}/topology/plan`, { "content-type": "application/json" }, { change: "rebalance" });
+  const portOf = (url: string): number => Number(new URL(url).port);
+
+  it("of an allowed origin lists the tables, and plans no topology", async () => {
+    const origin = browser.origin("localhost");
+    expect(await browser.run(origin, listTables(nodes.http[0]!))).toBe(`200 {"TableNames":["${TABLE}"]}`);
+    expect(await browser.run(origin, planRebalance(nodes.admin[0]!))).toBe(NO_ACCESS);
+  });
+
+  it("of another origin does neither, nor gets a word from gRPC", async () => {
+    const origin = browser.origin("127.0.0.1");
+    expect(await browser.run(origin, listTables(nodes.http[0]!))).toBe(NO_ACCESS);
+    expect(await browser.run(origin, planRebalance(nodes.admin[0]!))).toBe(NO_ACCESS);
+    const opaque = `return fetch("http://${nodes.grpc[0]!}", { method: "POST", mode: "no-cors" }).then((r) => r.type, String);`;
+    expect(await browser.run(origin, opaque)).toBe(NO_ACCESS);
+  });
+
+  it("whose host name is pointed at the node does neither", async () => {
+    const [http, admin] = [portOf(nodes.http[0]!), portOf(nodes.admin[0]!)];
+    expect(await browser.runRebound(http, listTables(""))).toMatch(
+      /^400 .*AccessDeniedException.*allowedHosts/,
+    );
+    expect(await browser.runRebound(admin, planRebalance(""))).toMatch(
+      /^403 .*AccessDeniedException.*allowedHosts/,
+    );
+  });
+});
