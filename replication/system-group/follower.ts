@@ -1,6 +1,6 @@
 /** Follows the system group's log into memory, and writes to it. Every node is a voter or a learner of the group. */
 import type { Clock } from "../../core/clock.js";
-import { CoveyError } from "../../core/errors.js";
+import { CoveyError, unknownOutcome } from "../../core/errors.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import type { PartitionView } from "../machine.js";
 import type { ReplicationDriver } from "../replication-driver.js";
@@ -65,14 +65,16 @@ export class SystemGroupFollower implements SystemGroup {
   async compareAndSet(changes: readonly SystemChange[]): Promise<number | undefined> {
     const partition = this.#replication.systemPartition;
     const version = decodeOutcome(await this.#replication.write(partition, encodeChanges(changes), {}));
-    if (version !== undefined) await this.#reach(version);
-    return version;
+    if (version === undefined || (await this.#reach(version))) return version;
+    // Committed, so it must not be reported as refused (R10).
+    throw unknownOutcome(partition, notApplied(version));
   }
 
   async refresh(): Promise<void> {
     const partition = this.#replication.systemPartition;
     const result = await this.#replication.read(partition, new Uint8Array(), { consistency: "strong" });
-    await this.#reach(decodeOutcome(result) ?? 0);
+    const version = decodeOutcome(result) ?? 0;
+    if (!(await this.#reach(version))) throw new CoveyError("ServiceUnavailable", notApplied(version));
   }
 
   versionEverywhere(): number {
@@ -125,22 +127,26 @@ export class SystemGroupFollower implements SystemGroup {
     return changes;
   }
 
-  #reach(version: LogIndex): Promise<void> {
-    if (version <= this.#version) return Promise.resolve();
-    return new Promise((resolve, reject) => {
+  /** Resolves to false if this copy does not reach `version` in time. */
+  #reach(version: LogIndex): Promise<boolean> {
+    if (version <= this.#version) return Promise.resolve(true);
+    return new Promise((resolve) => {
       const cancel = this.#options.clock.after(FOLLOW_MS, () => {
         this.#waiters = this.#waiters.filter((other) => other !== waiter);
-        const why = `this node has not applied version ${version} of the table catalog yet`;
-        reject(new CoveyError("ServiceUnavailable", why, { outcome: "unknown" }));
+        resolve(false);
       });
       const waiter = {
         version,
         resolve: (): void => {
           cancel();
-          resolve();
+          resolve(true);
         },
       };
       this.#waiters.push(waiter);
     });
   }
+}
+
+function notApplied(version: LogIndex): string {
+  return `this node has not applied version ${version} of the table catalog yet`;
 }

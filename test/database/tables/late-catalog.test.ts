@@ -166,6 +166,35 @@ test("UntagResource removes a tag that its node has not heard of yet", async () 
   expect(tags()).toEqual([]);
 });
 
+describe("a node that cannot read its copy in time", () => {
+  const protect = (node: SimulatedNode, DeletionProtectionEnabled: boolean) => {
+    const { database } = parts.get(node)!;
+    const response = database.execute("UpdateTable", { TableName, DeletionProtectionEnabled }, {});
+    return world.within(
+      30_000,
+      response.catch((error: unknown) => error),
+    );
+  };
+  const isProtected = () => parts.get(n2)!.tables.usable(TableName).deletionProtection;
+
+  beforeEach(async () => {
+    await run(n2, "CreateTable", TABLE);
+    await pass(1_000);
+    stallCatalog();
+  });
+
+  test("does not say that a committed change had no effect", async () => {
+    expect(await protect(n1, true)).toMatchObject({ code: "InternalServerError", outcome: "unknown" });
+    expect(isProtected()).toBe(true);
+  });
+
+  test("says that a change it never sent had no effect", async () => {
+    await protect(n2, true);
+    expect(await protect(n1, false)).toMatchObject({ code: "ServiceUnavailable", outcome: "none" });
+    expect(isProtected()).toBe(true);
+  });
+});
+
 describe("a node that has not heard of the last change does not refuse", () => {
   const PROTECTED = { TableName, DeletionProtectionEnabled: true };
 
