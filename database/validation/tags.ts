@@ -30,7 +30,7 @@ export function checkTags(tags: readonly TagInput[]): readonly Tag[] {
     keys.add(key);
   }
   checkTagCount(tags);
-  return tags as readonly Tag[];
+  return (tags as readonly Tag[]).map(({ Key, Value }) => ({ Key, Value }));
 }
 
 /** Throws ValidationException. */

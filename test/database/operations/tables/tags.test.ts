@@ -30,6 +30,11 @@ describe("tags", () => {
     expect(await tags()).toEqual([{ Key: "first", Value: "one" }]);
   });
 
+  it("keep nothing but their key and value", async () => {
+    await tag([{ Key: "first", Value: "1", Other: "x".repeat(1_000) }]);
+    expect(await tags()).toEqual([{ Key: "first", Value: "1" }]);
+  });
+
   it("are at most fifty", async () => {
     const many = Array.from({ length: 49 }, (_, i) => ({ Key: `key-${i}`, Value: "" }));
     await tag(many);
