@@ -72,10 +72,12 @@ export class KeyKeeper implements WrappedKeys {
     const { tables, secrets } = this.#options;
     await tables.refresh();
     let count = 0;
-    for (const table of tables.all()) {
+    const staleIn = (keyring: TableKeyring | undefined): number =>
+      keyring?.wrappedKeys().filter((key) => sealerOf(key) !== secrets?.first.fingerprint).length ?? 0;
+    for (const table of tables.all().filter(({ keyring }) => staleIn(keyring) > 0)) {
       let stale = 0;
       await tables.changeKeys(table, (keyring) => {
-        stale = keyring.wrappedKeys().filter((key) => sealerOf(key) !== secrets?.first.fingerprint).length;
+        stale = staleIn(keyring);
         return stale === 0 ? keyring : keyring.rewrapped();
       });
       count += stale;

@@ -168,6 +168,12 @@ describe("rotation", () => {
     expect(await node.run("GetItem", { TableName, Key: keyOf("a") })).toEqual({ Item: itemOf("a") });
   });
 
+  it("of the cluster secret asks the system group nothing about tables that are done", async () => {
+    const refresh = vi.spyOn(node.group, "refresh");
+    expect(await keeper.rewrap()).toBe(0);
+    expect(refresh).toHaveBeenCalledOnce();
+  });
+
   it("of the cluster secret rewraps all keys", async () => {
     await keeper.rotate(TableName);
     const secret = new ClusterSecret();
