@@ -23,10 +23,13 @@ const noWorld = [
   },
   {
     selector:
-      "ImportDeclaration[source.value=/^(node:)?(dgram|http|tls|fs|child_process|process|perf_hooks|timers|os|dns)/]",
+      "[source.value=/^(node:)?(dgram|http|tls|fs|child_process|worker_threads|process|perf_hooks|timers|os|dns)/]",
     message: "Sockets, files and processes belong to node and storage.",
   },
-  { selector: "ImportExpression", message: "Import statically, so that lint can check it." },
+  {
+    selector: "ImportExpression, [type=/^Export/][source.value=/^(node:)?(crypto|net)$/]",
+    message: "Use an import declaration, so that lint can check it.",
+  },
 ];
 const noWaiting = [
   { selector: ":function[async=true]", message: "This folder is pure: nothing waits." },

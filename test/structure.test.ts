@@ -37,9 +37,12 @@ describe("a pure folder", () => {
     "AbortSignal.timeout(1)",
     "Promise.resolve()",
     "async () => 1",
-    'import("node:fs")',
+    'import("./other.js")',
     'randomInt(9); import { randomInt } from "node:crypto"',
     'all.randomInt(9); import * as all from "crypto"',
+    '1; export { randomBytes } from "node:crypto"',
+    '1; export * from "node:fs"',
+    'new Worker(""); import { Worker } from "node:worker_threads"',
     'readFileSync(0); import { readFileSync } from "fs"',
   ])("may not use %s", async (code) => {
     expect(await brokenRules(`export const x = ${code};`)).toEqual([
