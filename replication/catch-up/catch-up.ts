@@ -431,7 +431,7 @@ export class CatchUp {
   }
 }
 
-/** The last chunk ends the transfer, so it cannot repeat within it. It may also begin with an earlier key (R11). */
+/** The last chunk is always taken: it ends the transfer, and its operations (R11) are not in the order of the scan. */
 function isRepeated({ rows: [first], last }: TransferChunk, lastKey: Uint8Array | undefined): boolean {
   return !last && first !== undefined && lastKey !== undefined && compareBytes(first.key, lastKey) <= 0;
 }
