@@ -20,7 +20,7 @@ import {
   USAGE,
   type BenchOptions,
 } from "./options.js";
-import { profileLines } from "./profile/profile-report.js";
+import { profileLines } from "./profile-report.js";
 import { machineLines, measurementLines } from "./report.js";
 
 const SAMPLING_MICROSECONDS = 250;

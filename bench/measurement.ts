@@ -6,6 +6,7 @@ import { runWindow } from "./cluster/window.js";
 import { LoadProcess } from "./load/load-process.js";
 import type { LoadResult } from "./load/load.js";
 import type { BenchOptions, Load } from "./options.js";
+import type { Interval } from "./profile/cpu-profile.js";
 import { threadTimes } from "./profile/thread-times.js";
 
 export interface Scenario extends Load {
@@ -28,12 +29,6 @@ export interface Measurement extends Scenario {
   readonly firstError?: string;
   /** Written items that were read back, strongly, and found right. */
   readonly verifiedItems: number;
-}
-
-/** When the measured time began and ended, on the clock of `process.hrtime`, which is also that of CPU profiles. */
-export interface Interval {
-  readonly fromMicroseconds: number;
-  readonly toMicroseconds: number;
 }
 
 /** A measurement, and what its profile needs. */

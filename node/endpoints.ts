@@ -22,6 +22,7 @@ import type { Metrics } from "./metrics/metrics.js";
 import { PageGuard } from "./page-guard.js";
 import type { PeerTransport } from "./peer/peer-transport.js";
 import type { Gate } from "./security/gate.js";
+import type { Ports } from "./listener.js";
 import { gateInterceptor } from "./grpc/grpc-gate.js";
 import { openGate } from "./composition/open-gate.js";
 import type { TopologyAdmin } from "../cluster/topology/topology-admin.js";
@@ -41,12 +42,6 @@ export interface EndpointsOptions extends ProcessContext {
   readonly participant: () => Participant | undefined;
   /** Absent until the node belongs to a cluster. */
   readonly topology: () => TopologyAdmin | undefined;
-}
-
-export interface Ports {
-  readonly grpcPort: number;
-  readonly httpPort: number;
-  readonly adminPort: number;
 }
 
 /** How often a drain looks whether gRPC's requests have ended. Milliseconds. */

@@ -14,6 +14,13 @@ import type { AddressInfo, Socket } from "node:net";
 import type { Clock } from "../core/clock.js";
 import { StartError } from "../core/start-error.js";
 
+/** The ports that a node's three servers listen on. */
+export interface Ports {
+  readonly grpcPort: number;
+  readonly httpPort: number;
+  readonly adminPort: number;
+}
+
 export interface ListenAddress {
   readonly host: string;
   /** 0 lets the operating system choose. */

@@ -1,7 +1,7 @@
 /** The table of changes that their receiver refused. It is made when it is needed and missing. */
 import type { Clock } from "../core/clock.js";
 import type { CoveyClient } from "../client/index.js";
-import { createKeyTable } from "../client/streams/key-table.js";
+import { createKeyTable } from "../client/consumer/key-table.js";
 import { changeEvent } from "./change-event.js";
 import type { Refusal } from "./sink.js";
 

@@ -2,7 +2,12 @@
  * Where a node's main thread spent its time: self time per function, out of a V8 CPU profile, which holds a tree of call
  * stacks and a sample of it every so many microseconds.
  */
-import type { Interval } from "../measurement.js";
+
+/** When the measured time began and ended, on the clock of `process.hrtime`, which is also that of CPU profiles. */
+export interface Interval {
+  readonly fromMicroseconds: number;
+  readonly toMicroseconds: number;
+}
 
 /** The parts of a .cpuprofile file that are used. Times are microseconds. */
 export interface CpuProfile {

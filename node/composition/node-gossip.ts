@@ -11,7 +11,7 @@ import type {
 } from "../../gossip/swim/gossip-event.js";
 import { Keyring } from "../../gossip/wire/keyring.js";
 import type { Address } from "../../gossip/wire/member.js";
-import type { Ports } from "../endpoints.js";
+import type { Ports } from "../listener.js";
 import { listenProblem } from "../listener.js";
 import { registerGossipMetrics } from "../metrics/gossip-metrics.js";
 import type { ProcessContext } from "./process-context.js";

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { StreamConsumer, type ConsumerOptions, type CoveyClient } from "../../../client/index.js";
-import { Sightings, StreamCluster } from "./stream-cluster.js";
+import { Sightings, StreamCluster } from "../streams/stream-cluster.js";
 
 const PATIENT = { timeout: 20_000 };
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { CoveyError, type FollowStreamInput } from "../../../client/index.js";
-import { ShardReader } from "../../../client/streams/shard-reader.js";
+import { ShardReader } from "../../../client/consumer/shard-reader.js";
 import { SystemClock } from "../../../core/system.js";
 
 it("goes on with the oldest record that is left when those after its checkpoint are gone", async () => {

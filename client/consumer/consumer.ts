@@ -14,7 +14,7 @@ import { newId, SystemClock } from "../../core/system.js";
 import type { CoveyClient } from "../covey-client.js";
 import { LeaseTable, type Lease } from "./leases.js";
 import { SHARD_END, ShardReader } from "./shard-reader.js";
-import type { StreamRecord } from "./stream-requests.js";
+import type { StreamRecord } from "../streams/stream-requests.js";
 
 export interface ConsumerOptions {
   readonly client: CoveyClient;

@@ -1,11 +1,11 @@
 /** The profiles of a cluster's nodes, for people: microseconds per operation by group, by function and by thread. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Measured } from "../measurement.js";
-import { loadName } from "../options.js";
-import { functionTimes, type CpuProfile, type FunctionTime } from "./cpu-profile.js";
-import { groupOf } from "./function-group.js";
-import { SourcePositions } from "./source-position.js";
+import type { Measured } from "./measurement.js";
+import { loadName } from "./options.js";
+import { functionTimes, type CpuProfile, type FunctionTime } from "./profile/cpu-profile.js";
+import { groupOf } from "./profile/function-group.js";
+import { SourcePositions } from "./profile/source-position.js";
 
 const FUNCTIONS_MAX = 40;
 

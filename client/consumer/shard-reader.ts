@@ -3,7 +3,7 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import type { CoveyClient } from "../covey-client.js";
-import type { FollowedRecords, StreamRecord } from "./stream-requests.js";
+import type { FollowedRecords, StreamRecord } from "../streams/stream-requests.js";
 
 /** A checkpoint: the shard is closed, and all its records are done. */
 export const SHARD_END = "end";
