@@ -4,26 +4,33 @@ import type { Mutant, Patch } from "./mutant.js";
 const CATCH_UP = "replication/catch-up/catch-up.ts";
 
 /**
- * The check of each chunk's applied index also keeps two overlapping transfers apart, and so hides the mutants that let them
- * overlap. This confines it to the chunks of one transfer, which is harmless by itself.
+ * The checks of each chunk's applied index and first key also keep two overlapping transfers apart, and so hide the mutants
+ * that let them overlap. This confines both to the chunks of one transfer, which is harmless by itself.
  */
-const INDEX_PER_TRANSFER: Patch = {
-  file: CATCH_UP,
-  from: "this.#installing !== undefined && chunk.appliedIndex !== this.#installing.applied.index",
-  to: "chunk.appliedIndex !== (asked.index ??= chunk.appliedIndex)",
-};
+const CHECKS_PER_TRANSFER: readonly Patch[] = [
+  {
+    file: CATCH_UP,
+    from: "this.#installing !== undefined && chunk.appliedIndex !== this.#installing.applied.index",
+    to: "chunk.appliedIndex !== (asked.index ??= chunk.appliedIndex)",
+  },
+  {
+    file: CATCH_UP,
+    from: "if (isRepeated(chunk, this.#installing?.lastKey)) return;",
+    to: "if (isRepeated(chunk, asked.lastKey)) return; asked.lastKey = chunk.rows.at(-1)?.key;",
+  },
+];
 
 function mutant(rule: string, name: string, ...patches: Patch[]): Mutant {
   return { name, rule, patches, foundBy: "transfers" };
 }
 
 export const TRANSFER_MUTANTS: readonly Mutant[] = [
-  mutant("R18", "a transfer times out while its own disk stalls", INDEX_PER_TRANSFER, {
+  mutant("R18", "a transfer times out while its own disk stalls", ...CHECKS_PER_TRANSFER, {
     file: CATCH_UP,
     from: "asked.atMs = Infinity;",
     to: "",
   }),
-  mutant("R18", "a late answer with entries ends a transfer", INDEX_PER_TRANSFER, {
+  mutant("R18", "a late answer with entries ends a transfer", ...CHECKS_PER_TRANSFER, {
     file: CATCH_UP,
     from: " || this.#asked.transferId !== undefined",
     to: "",
