@@ -124,17 +124,19 @@ export class CurrentReads {
     if (this.#waiting.some(({ question }) => question > this.#answered)) this.#ask();
   }
 
+  /** The transport gets the question only when no more reads can join it: it may send a frame before our turn has ended. */
   #ask(): void {
-    const { clock, transport, consensus } = this.#options;
-    const { partition, configuration } = consensus;
-    const proposer = this.#otherProposer;
     this.#asked++;
-    // Without an answer it is given up with the reads that wait for it.
-    if (proposer === undefined) return;
-    const { epoch } = configuration;
-    transport.send(proposer, { kind: "commitQuestion", partition, epoch, question: this.#asked });
+    if (this.#isLeaving) return;
     this.#isLeaving = true;
-    clock.atTurnEnd(() => (this.#isLeaving = false));
+    this.#options.clock.atTurnEnd(() => {
+      this.#isLeaving = false;
+      const { transport, consensus } = this.#options;
+      const proposer = this.#otherProposer;
+      // Without an answer it is given up with the reads that wait for it.
+      if (proposer === undefined) return;
+      transport.send(proposer, { kind: "commitQuestion", ...consensus.header, question: this.#asked });
+    });
   }
 
   #watch(): void {

@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { PeerMessage } from "../../../replication/messages.js";
 import type { Session } from "../../../replication/partitions.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
@@ -63,6 +63,23 @@ describe("an eventual read (R37)", () => {
     const found = await Promise.all(Array.from({ length: 20 }, () => read(1)));
     expect(new Set(found.map(({ value }) => value))).toEqual(new Set([1]));
     expect(questions()).toBe(1);
+  });
+
+  it("does not join a question that the transport has sent before the turn ended", async () => {
+    await put(0, 1);
+    await world.run(world.nowMs + 5);
+    const { clock, driver } = nodes[1]!;
+    vi.spyOn(clock, "atTurnEnd").mockImplementationOnce((callback) => clock.after(10, callback));
+    const { network } = cluster;
+    network.intercept = (envelope) => {
+      if (envelope.message.kind !== "commitAnswer") return false;
+      network.deliverLater(envelope, 10);
+      return true;
+    };
+    void driver.read(0, encodeRead(["x"]), { consistency: "eventual" });
+    await world.run(world.nowMs + 2);
+    await put(0, 2);
+    expect((await read(1)).value).toBe(2);
   });
 
   it("at the coordinator asks nobody: the commit notice came with the answer to the write", async () => {
