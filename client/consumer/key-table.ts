@@ -1,10 +1,15 @@
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
+import { pause } from "../../core/pause.js";
 import type { CoveyClient } from "../covey-client.js";
 
 const LOOK_AGAIN_MS = 50;
+const ATTEMPTS_MAX = 5;
 
-/** Makes a table with a string as its key when it is missing, and resolves once it can be used. */
+/**
+ * Creates a table with a string as its key when it is missing, and resolves once it can be used. The client does not repeat a
+ * CreateTable whose outcome is unknown. Here that is safe, because an existing table is as good as a new one.
+ */
 export async function createKeyTable(options: {
   readonly client: Pick<CoveyClient, "createTable" | "describeTable">;
   readonly clock: Clock;
@@ -12,16 +17,22 @@ export async function createKeyTable(options: {
   readonly key: string;
 }): Promise<void> {
   const { client, clock, tableName, key } = options;
-  try {
-    await client.createTable({
-      tableName,
-      attributeDefinitions: [{ attributeName: key, attributeType: "S" }],
-      keySchema: [{ attributeName: key, keyType: "HASH" }],
-    });
-  } catch (error) {
-    if (!(error instanceof CoveyError) || error.code !== "ResourceInUseException") throw error;
+  for (let attempt = 1; ; attempt++) {
+    try {
+      await client.createTable({
+        tableName,
+        attributeDefinitions: [{ attributeName: key, attributeType: "S" }],
+        keySchema: [{ attributeName: key, keyType: "HASH" }],
+      });
+      break;
+    } catch (error) {
+      if (!(error instanceof CoveyError)) throw error;
+      if (error.code === "ResourceInUseException") break;
+      if (error.outcome !== "unknown" || attempt === ATTEMPTS_MAX) throw error;
+      await pause(clock, LOOK_AGAIN_MS);
+    }
   }
   while ((await client.describeTable({ tableName })).table.tableStatus === "CREATING") {
-    await new Promise<void>((resolve) => clock.after(LOOK_AGAIN_MS, resolve));
+    await pause(clock, LOOK_AGAIN_MS);
   }
 }
