@@ -20,5 +20,13 @@ export interface Need {
   readonly refusal?: string | undefined;
 }
 
-/** Decides for one caller. `needCount` is that of the whole request, 1 by default (P6). Throws CoveyError AccessDeniedException. */
-export type Authorize = (need: Need, needCount?: number) => void;
+/** Decides for one caller. */
+export interface Authorize {
+  /** `needCount` is that of the whole request, 1 by default (P6). Throws CoveyError AccessDeniedException. */
+  (need: Need, needCount?: number): void;
+  /**
+   * Call it before deciding. If this node's copy of keys and policies is too old (C6), returns a promise that resolves once
+   * it is refreshed, or rejects with CoveyError if the caller's key is gone.
+   */
+  readonly confirm?: (() => Promise<void> | undefined) | undefined;
+}

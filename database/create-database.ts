@@ -8,6 +8,7 @@ import type { Epoch, PartitionId } from "../core/ids.js";
 import type { Random } from "../core/random.js";
 import type { CachedPartitions, LocalPartitions } from "../replication/local-partitions.js";
 import type { Partitions } from "../replication/partitions.js";
+import { Freshness } from "../replication/system-group/freshness.js";
 import { StreamTrimmer } from "./attachments/stream-trimmer.js";
 import { AttachmentKeeper } from "./attachments/keeper.js";
 import { IndexMender, type MenderOptions } from "./attachments/mender.js";
@@ -17,6 +18,7 @@ import type { FeedDriver } from "./feed/feed-driver.js";
 import { OPERATIONS } from "./operations/index.js";
 import { AuthorizedTables } from "./operations/needs/authorized-tables.js";
 import { type Operation, type Services } from "./operations/operation.js";
+import { wasCatalogStale } from "./operations/stale-catalog.js";
 import { LocalReads } from "./replica/local-reads.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
 import { NO_METER, type TableMeter } from "./tables/table-meter.js";
@@ -53,8 +55,6 @@ export interface DatabaseDependencies {
   readonly config?: Partial<DatabaseConfig>;
 }
 
-const NOT_FOUND: ReadonlySet<ErrorCode> = new Set(["ResourceNotFoundException", "TableNotFoundException"]);
-
 export function createDatabase(dependencies: DatabaseDependencies): Database {
   return new Coordinator(dependencies);
 }
@@ -69,6 +69,7 @@ class Coordinator implements Database {
   readonly operations: ReadonlySet<string>;
   readonly #byName: ReadonlyMap<string, Operation>;
   readonly #services: Services;
+  readonly #freshness: Freshness;
   /** What runs beside requests. */
   readonly #background: readonly BackgroundWork[];
 
@@ -97,6 +98,7 @@ class Coordinator implements Database {
     const trimmer = new StreamTrimmer({ ...parts, local });
     const transactions = new Transactions({ partitions, local, clock, newUuid, coordinator, isLinked });
     this.#background = [sweeper, trimmer, keeper, mender, transactions, ...(feed ? [feed] : [])];
+    this.#freshness = new Freshness(() => tables.refresh(), clock);
     this.#services = {
       partitions,
       tables,
@@ -118,6 +120,7 @@ class Coordinator implements Database {
   }
 
   async stop(): Promise<void> {
+    this.#freshness.stop();
     await Promise.all(this.#background.map((work) => work.stop()));
   }
 
@@ -157,18 +160,17 @@ class Coordinator implements Database {
     else operation.tablesIn?.(members).forEach(countFor);
   }
 
-  /**
-   * A table that is not there for this node may have been made through another one a moment ago: before a client is told so,
-   * the node asks for what it has missed. Nothing was done by a request that found no table, so it may run again.
-   */
   async #run(operation: Operation, input: unknown, context: RequestContext): Promise<Uint8Array> {
     operation.checkFirst?.(input);
     const request = checkTypes(operation.shape, input);
     checkConstraints(operation.shape, request);
     const { TableName: table } = request;
     if (typeof table === "string") request["TableName"] = tableNameOf(table);
+    if (operation.describesCatalog === true) await this.#freshness.current();
     let services = this.#services;
     if (context.authorize !== undefined) {
+      const confirmation = context.authorize.confirm?.();
+      if (confirmation !== undefined) await confirmation;
       const tables = new AuthorizedTables(
         services.tables,
         () => operation.needs(request, this.#services),
@@ -178,11 +180,11 @@ class Coordinator implements Database {
       if (admission !== undefined) await admission;
       services = { ...services, tables };
     }
+    const { generation } = this.#services.tables;
     try {
       return await operation.run(request, context, services);
     } catch (error) {
-      if (!(error instanceof CoveyError) || !NOT_FOUND.has(error.code)) throw error;
-      await this.#services.tables.refresh();
+      if (!(await wasCatalogStale(error, context, services.tables, generation))) throw error;
       return await operation.run(request, context, services);
     }
   }

@@ -30,7 +30,7 @@ import { adoptWrite } from "./replica/adopt-write.js";
 import { feedWrite, fenceWrite } from "./replica/feed-write.js";
 import { fillWrite } from "./replica/fill-write.js";
 import { lookAtItems, readStoredItems, readTransactionRow } from "./replica/item-read.js";
-import { evaluateItemWrite, keysOfItemWrite, refusal } from "./replica/item-write.js";
+import { evaluateItemWrite, keysOfItemWrite, refusal, tableNotFound } from "./replica/item-write.js";
 import { readPage } from "./replica/page-read.js";
 import { retainWrite } from "./replica/retain-write.js";
 import { readStreamPage, readStreamPlace } from "./replica/stream-read.js";
@@ -130,11 +130,8 @@ class DatabaseMachine implements PartitionMachine {
     const id = tableIdOfItemKey(command.key);
     const table = this.#tables.byId(id);
     if (table === undefined || table.deletedAtMs !== undefined) {
-      return always(
-        this.#tables.hasIssued(id)
-          ? refusal("ResourceNotFoundException", "Requested resource not found")
-          : { kind: "tooEarly" },
-      );
+      if (!this.#tables.hasIssued(id)) return always({ kind: "tooEarly" });
+      return { keys: [statisticsKey(id)], evaluate: ({ values }) => tableNotFound(values[0]) };
     }
     return {
       keys: keysOfItemWrite(command.key, table),

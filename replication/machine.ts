@@ -26,8 +26,14 @@ export type Evaluation =
   /**
    * Nothing to log (condition failed, no change): a negative answer, which counts as a strong read (R7). `isFleeting`: for a
    * reason that passes. It is never logged, and never the answer to a retry, whose outcome stays unknown (R11).
+   * `isPermanent`: every later copy of the command is refused too, so even a retry's refusal needs no entry.
    */
-  | { readonly kind: "answer"; readonly result: Uint8Array; readonly isFleeting?: boolean }
+  | {
+      readonly kind: "answer";
+      readonly result: Uint8Array;
+      readonly isFleeting?: boolean;
+      readonly isPermanent?: boolean;
+    }
   /**
    * This node has not yet learned of something that the command is about, such as a new table. Missing knowledge is no
    * result: the command is decoded and evaluated again a little later.

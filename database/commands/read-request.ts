@@ -27,7 +27,7 @@ import {
 
 export interface GetRequest {
   readonly kind: "get";
-  /** Item keys; the answer has one place for each, in order. */
+  /** Item keys of one table; the answer has one place for each, in order. */
   readonly keys: readonly Uint8Array[];
   /** Only the projection counts. */
   readonly clauses: Clauses;

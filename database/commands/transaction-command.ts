@@ -27,6 +27,7 @@ import {
   type Place,
 } from "../records/transaction-record.js";
 import { decodeItemCommand, encodeItemCommand, type ItemWriteCommand } from "./item-command.js";
+import { readTableIds, writeTableIds } from "./table-ids.js";
 
 /** What a transaction does with one item. A check is a deletion that does not happen: only its condition counts. */
 export interface TransactionAction {
@@ -90,6 +91,8 @@ export interface RefuseCommand extends ForToken {
 export interface ClaimCommand extends ForToken {
   readonly step: "claim";
   readonly hash: Uint8Array;
+  /** The tables of the request. */
+  readonly tableIds: readonly number[];
 }
 
 /** A row as it was read. */
@@ -140,7 +143,7 @@ export function encodeTransaction(command: TransactionCommand): Uint8Array {
         .bytes(command.reasons)
         .finish();
     case "claim":
-      return writer.raw(command.hash).finish();
+      return writeTableIds(writer.raw(command.hash), command.tableIds).finish();
     case "forget":
       writer.varint(command.rows.length);
       for (const { key, value } of command.rows) writer.bytes(key).bytes(value);
@@ -194,7 +197,7 @@ export function readTransaction(reader: ByteReader): TransactionCommand {
         reasons: reader.bytes(),
       };
     case "claim":
-      return { ...common, step, hash: reader.raw(HASH_BYTES) };
+      return { ...common, step, hash: reader.raw(HASH_BYTES), tableIds: readTableIds(reader) };
     case "forget":
       return {
         ...common,

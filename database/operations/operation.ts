@@ -55,6 +55,8 @@ export interface Operation<Request = unknown> {
   /** The operation's DynamoDB name. */
   readonly name: string;
   readonly shape: StructureShape;
+  /** The response comes from the catalog, so the catalog is refreshed first (C5). Default false. */
+  readonly describesCatalog?: boolean;
   /** Sees the parsed JSON body before its shape is checked. */
   readonly checkFirst?: (input: unknown) => void;
   /** The tables that a request is about, when it has no `TableName` or `RequestItems`. `input` may be invalid. */

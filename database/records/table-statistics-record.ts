@@ -3,20 +3,21 @@
  * index. It changes in the same log entry as the items do, so it is exact.
  *
  * The record is also where a dropped table is closed for good: the last entry that a drop makes in a partition marks it,
- * and a write that reaches a proposer late, or one whose catalog is behind, finds the mark and is refused. Table ids are
- * never used twice, so the mark stays.
+ * and a read or write from a node whose catalog is behind finds the mark and is refused (C2). Table ids are never used
+ * twice, so the mark stays.
  *
  * And it says which attachments the partition feeds (X1): the record decides that, not the catalog of whoever proposes,
  * because a catalog may be old. A table that never had attachments has the short form.
  *
  *     closed    0x00
  *     open      0x01, figures
- *     attached  0x02, revision (6 bytes), count (1 byte), numbers of the attachments (2 bytes each), figures
+ *     attached  0x02, revision (6 bytes), last id (2 bytes), count (1 byte), numbers of the attachments (2 bytes each), figures
  *
  * Figures are, for the table and each local index: count (6 bytes), bytes (6 bytes). Behind them is the log index of the last
  * deletion of an item (6 bytes), once there was one: the version of all items that are not there (T16).
  */
 import { ByteWriter } from "../../core/byte-writer.js";
+import { CoveyError } from "../../core/errors.js";
 
 const CLOSED = 0x00;
 const OPEN = 0x01;
@@ -24,8 +25,9 @@ const ATTACHED = 0x02;
 const FIGURE_BYTES = 12;
 const REVISION_BYTES = 6;
 const DELETION_BYTES = 6;
+const LAST_ID_AT = 1 + REVISION_BYTES;
 /** Of the attached form, before the numbers. */
-const LIST_AT = 1 + REVISION_BYTES + 1;
+const LIST_AT = LAST_ID_AT + 2 + 1;
 
 export interface Figures {
   readonly count: number;
@@ -41,10 +43,21 @@ export function isClosedTable(record: Uint8Array | undefined): boolean {
   return record?.[0] === CLOSED;
 }
 
+/**
+ * Throws ResourceNotFoundException for a closed table. Read `record` after the table's rows: a table is closed before they
+ * are deleted, so if it is still open then, the read missed none (C2).
+ */
+export function refuseClosedTable(record: Uint8Array | undefined): void {
+  if (isClosedTable(record))
+    throw new CoveyError("ResourceNotFoundException", "Requested resource not found");
+}
+
 /** The attachments that a partition feeds. */
 export interface AttachmentList {
   /** Of the table when the partition adopted them. */
   readonly revision: number;
+  /** The highest attachment id that the table had given out by then. */
+  readonly lastId: number;
   readonly numbers: readonly number[];
 }
 
@@ -55,7 +68,7 @@ export function readAttachmentList(record: Uint8Array | undefined): AttachmentLi
   const numbers = Array.from({ length: record[LIST_AT - 1]! }, (_, i) =>
     buffer.readUInt16BE(LIST_AT + 2 * i),
   );
-  return { revision: buffer.readUIntBE(1, REVISION_BYTES), numbers };
+  return { revision: buffer.readUIntBE(1, REVISION_BYTES), lastId: buffer.readUInt16BE(LAST_ID_AT), numbers };
 }
 
 /** The record with another list and the same figures. Not for a closed table. */
@@ -64,6 +77,7 @@ export function withAttachmentList(record: Uint8Array | undefined, list: Attachm
   const writer = new ByteWriter(LIST_AT + 2 * list.numbers.length + figures.length)
     .byte(ATTACHED)
     .uint48(list.revision)
+    .uint16(list.lastId)
     .byte(list.numbers.length);
   for (const number of list.numbers) writer.uint16(number);
   return writer.raw(figures).finish();

@@ -21,7 +21,8 @@ export interface AdoptedAttachments {
 /** What the partition adopts from a catalog that has `table`. */
 export function attachmentListOf(table: TableDefinition): AttachmentList {
   const attachments = attachmentsOf(table);
-  return { revision: attachments.revision, numbers: numbersOf(openAttachments(attachments)) };
+  const { revision, lastId } = attachments;
+  return { revision, lastId, numbers: numbersOf(openAttachments(attachments)) };
 }
 
 /**

@@ -9,7 +9,7 @@ import { encodeSeenItems, type LookRequest, type RecordRequest } from "../comman
 import { project } from "../expressions/expressions.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
-import { readLastDeletion } from "../records/table-statistics-record.js";
+import { readLastDeletion, refuseClosedTable } from "../records/table-statistics-record.js";
 import {
   claimKey,
   decodeDated,
@@ -32,6 +32,8 @@ export async function readStoredItems(
   const isHeld = request.asksForLocks === true && request.keys.some((key) => view.lockOf(key) !== undefined);
   const stored =
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
+  // If all items are there, the table is not gone yet and its name is not free (C2).
+  if (stored.includes(undefined)) refuseClosedTable(await view.get(tableRecordKey(request.keys)));
   return encodeFoundItems(shown(stored, request, tables), isHeld);
 }
 
@@ -42,7 +44,17 @@ export function readCachedItems(
   tables: TableLookup,
 ): readonly (FoundItem | undefined)[] | undefined {
   const stored = view.getMany(request.keys);
+  if (stored?.includes(undefined)) {
+    const records = view.getMany([tableRecordKey(request.keys)]);
+    if (records === undefined) return undefined;
+    refuseClosedTable(records[0]);
+  }
   return stored && shown(stored, request, tables);
+}
+
+/** The keys of one request belong to one table. */
+function tableRecordKey(itemKeys: readonly Uint8Array[]): Uint8Array {
+  return statisticsKey(tableIdOfItemKey(itemKeys[0]!));
 }
 
 /** The order matters: locks first (T14), and last what versions those have that are not there (T16). */
@@ -63,6 +75,7 @@ export async function lookAtItems(
     .map((key) => statisticsKey(tableIdOfItemKey(key)));
   const statistics = distinctKeys(absent);
   const records = statistics.length === 0 ? [] : await view.getMany(statistics);
+  records.forEach(refuseClosedTable);
   const deletions = new Map(statistics.map((key, i) => [bytesToMapKey(key), readLastDeletion(records[i])]));
   return encodeSeenItems(
     keys.map((key, i) => ({

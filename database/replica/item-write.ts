@@ -43,6 +43,11 @@ import type { OutboxBound } from "./outbox-bound.js";
 /** Items and local index entries of one partition key, in a table that has local indexes. */
 const COLLECTION_BYTES_MAX = 10 * 1024 ** 3;
 const COLLECTION_VALUE_BYTES = 6;
+const NO_TABLE = encodeWriteResult({
+  kind: "refused",
+  code: "ResourceNotFoundException",
+  message: "Requested resource not found",
+});
 
 /** The keys whose values `evaluateItemWrite` needs, in this order. */
 export function keysOfItemWrite(itemKey: Uint8Array, table: TableDefinition): readonly Uint8Array[] {
@@ -71,7 +76,7 @@ export function evaluateItemWrite(
   part = WHOLE_ENTRY,
 ): Evaluation {
   const [row, statistics, collection] = context.values;
-  if (isClosedTable(statistics)) return refusal("ResourceNotFoundException", "Requested resource not found");
+  if (isClosedTable(statistics)) return tableNotFound(statistics);
   const attachments = adoptedAttachments(statistics, table);
   if (attachments === "outdated") return { kind: "tooEarly" };
   const surroundings = { statistics, collection, attachments, context, outboxBound, part };
@@ -107,6 +112,14 @@ function deletionOf({ key }: ExpireCommand): ItemWriteCommand {
 export function refusal(code: ErrorCode, message: string, details?: CoveyError["details"]): Evaluation {
   const result = encodeWriteResult({ kind: "refused", code, message, details });
   return { kind: "answer", result, isFleeting: code === "ThrottlingException" };
+}
+
+/**
+ * `record` is the table's statistics record. The refusal for a closed table is not logged, which leaves the operation id
+ * free for a new table of the same name (C4).
+ */
+export function tableNotFound(record: Uint8Array | undefined): Evaluation {
+  return { kind: "answer", result: NO_TABLE, isPermanent: isClosedTable(record) };
 }
 
 function answer(result: WriteResult): Evaluation {

@@ -4,6 +4,8 @@
  * then a concatenation of stored bytes.
  */
 import { compareBytes } from "../../core/bytes.js";
+import { validationError } from "../../core/errors.js";
+import { RecordKind } from "../../core/record-kind.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import type { CachedView, PartitionView, Range, Row } from "../../replication/machine.js";
 import { isInOneCollection } from "../../core/items/key-layout.js";
@@ -11,9 +13,17 @@ import { bindTrusted, type BoundClauses } from "../commands/clauses.js";
 import type { PageRequest } from "../commands/read-request.js";
 import type { Page } from "../commands/read-result.js";
 import { evaluateCondition, project } from "../expressions/expressions.js";
+import { indexOfGlobalIndexKey } from "../records/attachment-key.js";
 import { CACHED_KEYS } from "../records/cached-keys.js";
-import { addressOfLocalIndexKey, itemKey, keyAfter } from "../records/record-key.js";
+import {
+  addressOfLocalIndexKey,
+  itemKey,
+  keyAfter,
+  statisticsKey,
+  tableIdOfItemKey,
+} from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
+import { readAttachmentList, refuseClosedTable } from "../records/table-statistics-record.js";
 import { jsonOfRow } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import { affordableRows } from "./page-work.js";
@@ -34,6 +44,7 @@ export async function readPage(
     const keys = request.fetchItems ? itemKeysOf(rows) : undefined;
     page.addBatch(rows, keys === undefined ? rows : rowsOf(keys, await view.getMany(keys)));
   }
+  refuseDeletedSource(request, await view.get(statisticsKey(tableIdOfItemKey(request.gte))));
   return page;
 }
 
@@ -51,7 +62,21 @@ export function readCachedPage(
     if (items === undefined) return undefined;
     page.addBatch(rows, items);
   }
+  const records = view.getMany([statisticsKey(tableIdOfItemKey(request.gte))]);
+  if (records === undefined) return undefined;
+  refuseDeletedSource(request, records[0]);
   return page;
+}
+
+/** Throws CoveyError if the table or global index was deleted, so that the page may lack rows (C2). */
+function refuseDeletedSource({ gte }: PageRequest, record: Uint8Array | undefined): void {
+  refuseClosedTable(record);
+  if (gte[0] !== RecordKind.globalIndex) return;
+  const list = readAttachmentList(record);
+  const id = indexOfGlobalIndexKey(gte);
+  // A higher id is that of a new index, which this replica has not adopted yet.
+  if (list !== undefined && id <= list.lastId && !list.numbers.includes(id))
+    throw validationError("The table does not have the specified index");
 }
 
 /** Of the items that local index entries stand for. */

@@ -18,7 +18,7 @@ import {
   STREAM_START,
   type StreamPoint,
 } from "../records/stream-record.js";
-import { readAttachmentList } from "../records/table-statistics-record.js";
+import { readAttachmentList, refuseClosedTable } from "../records/table-statistics-record.js";
 
 /** Rows of one scan. The first is small, because an image may have 400 KB; then it is known what records have. */
 const BATCH_ROWS_FIRST = 32;
@@ -44,6 +44,7 @@ export async function readStreamPage(request: StreamPageRequest, view: Partition
     if (!isAtEnd) gte = keyAfter(rows[rows.length - 1]!.key);
   }
   const trimmedTo = await trimmedToOf(tableId, streamId, view);
+  refuseClosedTable(await view.get(statisticsKey(tableId)));
   const records = page.records.filter(({ point }) => comparePoints(point, trimmedTo) >= 0);
   return { isFed, trimmedTo, isAtEnd: isAtEnd && !page.isFull, records };
 }
@@ -93,7 +94,9 @@ export async function readStreamPlace(
   view: PartitionView,
 ): Promise<StreamPlace> {
   const { point } = await findRecordAt(view, tableId, streamId, timeMs ?? Infinity);
-  return { point, trimmedTo: await trimmedToOf(tableId, streamId, view) };
+  const trimmedTo = await trimmedToOf(tableId, streamId, view);
+  refuseClosedTable(await view.get(statisticsKey(tableId)));
+  return { point, trimmedTo };
 }
 
 export async function trimmedToOf(

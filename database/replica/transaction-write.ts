@@ -7,6 +7,7 @@ import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../repli
 import { lockKey } from "../../replication/log/locks.js";
 import type { ItemWriteCommand } from "../commands/item-command.js";
 import type {
+  ClaimCommand,
   DecideCommand,
   FinishCommand,
   PrepareCommand,
@@ -22,7 +23,8 @@ import {
   type TransactionResult,
 } from "../commands/transaction-result.js";
 import { decodeWriteResult, encodeWriteResult } from "../commands/write-result.js";
-import { tableIdOfItemKey } from "../records/record-key.js";
+import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
+import { isClosedTable } from "../records/table-statistics-record.js";
 import {
   claimKey,
   decodeDated,
@@ -47,7 +49,7 @@ import {
 import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { Draft, distinctKeys } from "./draft.js";
-import { evaluateItemWrite, keysOfItemWrite } from "./item-write.js";
+import { evaluateItemWrite, keysOfItemWrite, tableNotFound } from "./item-write.js";
 import type { OutboxBound } from "./outbox-bound.js";
 import { preparedWrite } from "./prepared-write.js";
 
@@ -102,7 +104,7 @@ export function transactionWrite(
     case "refuse":
       return evaluated([], (one) => one.refuse(command));
     case "claim":
-      return claimWrite(claimKey(command.token), command.hash);
+      return claimWrite(command);
     case "forget":
       return {
         keys: command.rows.map(({ key }) => key),
@@ -119,17 +121,21 @@ export function transactionWrite(
   }
 }
 
-/** A table that is not known, or no more, has only the item's own row. */
+/** A table that is not known, or no more, has only the item's own row and its statistics record. */
 function rowsOfItem(key: Uint8Array, tables: TableLookup): readonly Uint8Array[] {
-  const table = tables.byId(tableIdOfItemKey(key));
-  return table === undefined ? [key] : keysOfItemWrite(key, table);
+  const id = tableIdOfItemKey(key);
+  const table = tables.byId(id);
+  return table === undefined ? [key, statisticsKey(id)] : keysOfItemWrite(key, table);
 }
 
 /** The token belongs to whoever comes first (T13). */
-function claimWrite(key: Uint8Array, hash: Uint8Array): WriteCommand {
+function claimWrite({ token, hash, tableIds }: ClaimCommand): WriteCommand {
+  const key = claimKey(token);
   return {
-    keys: [key],
-    evaluate: ({ values: [claim], agreedMs }) => {
+    keys: [key, ...tableIds.map(statisticsKey)],
+    evaluate: ({ values: [claim, ...tables], agreedMs }) => {
+      // The request may come again for a new table of the same name, with another hash (C4).
+      if (tables.some(isClosedTable)) return answered({ kind: "finished" });
       if (claim !== undefined) {
         const isSame = Buffer.compare(decodeDated(claim).content, hash) === 0;
         return answered({ kind: isSame ? "finished" : "mismatch" });
@@ -163,7 +169,11 @@ class TransactionWrite {
     if (record?.kind === "prepared") return answered({ kind: "mismatch" });
     const results = this.#evaluate(actions);
     if (results === undefined) return TOO_EARLY;
-    if (!results.every(isPositive)) return refused(results);
+    if (!results.every(isPositive))
+      return refused(
+        results,
+        actions.some(({ write }) => isClosedTable(this.#tableRecordOf(write.key))),
+      );
     const timeMs = this.#context.agreedMs();
     if (timeMs === undefined) return TOO_EARLY;
     this.#draft.add([
@@ -271,6 +281,10 @@ class TransactionWrite {
     return logged(effects, { kind: "refused", reasons });
   }
 
+  #tableRecordOf(itemKey: Uint8Array): Uint8Array | undefined {
+    return this.#draft.get(statisticsKey(tableIdOfItemKey(itemKey)));
+  }
+
   #fenceOf({ nodeId }: Attempt): Fence | undefined {
     const value = this.#draft.get(fenceKey(nodeId));
     return value && decodeFence(value);
@@ -330,7 +344,7 @@ class TransactionWrite {
     const { tables, outboxBound } = this.#surroundings;
     const table = usableTable(write.key, tables);
     if (table === "unknown") return TOO_EARLY;
-    if (table === "dropped") return { kind: "answer", result: NO_TABLE };
+    if (table === "dropped") return tableNotFound(this.#tableRecordOf(write.key));
     const keys = keysOfItemWrite(write.key, table);
     // This node had not heard of the table when it loaded them.
     if (!keys.every((key) => this.#draft.isLoaded(key))) return TOO_EARLY;
@@ -364,11 +378,7 @@ const TOO_LARGE = encodeWriteResult({
   message:
     "The transaction is too large for one partition: more than 12 MB of old and new items, or more than 16 MB with indexes and stream records",
 });
-const NO_TABLE = encodeWriteResult({
-  kind: "refused",
-  code: "ResourceNotFoundException",
-  message: "Requested resource not found",
-});
+
 function usableTable(key: Uint8Array, tables: TableLookup): TableDefinition | "unknown" | "dropped" {
   const id = tableIdOfItemKey(key);
   const table = tables.byId(id);
@@ -392,7 +402,7 @@ function isPositive(result: Uint8Array): boolean {
 const REASONS_BYTES_MAX = 4 * 1024 * 1024;
 
 /** A reason that passes may not be the answer to a retry for good (R11). */
-function refused(results: readonly Uint8Array[]): Evaluation {
+function refused(results: readonly Uint8Array[], isPermanent = false): Evaluation {
   const isFleeting = results.some((result) => {
     const decoded = decodeWriteResult(result);
     return decoded.kind === "refused" && decoded.code === "ThrottlingException";
@@ -400,7 +410,7 @@ function refused(results: readonly Uint8Array[]): Evaluation {
   const bytes = results.reduce((sum, one) => sum + one.length, 0);
   const reasons = bytes > REASONS_BYTES_MAX ? withoutItems(results) : results;
   const result = encodeTransactionResult({ kind: "evaluated", isGranted: false, index: 0, results: reasons });
-  return { kind: "answer", result, isFleeting };
+  return { kind: "answer", result, isFleeting, isPermanent };
 }
 
 function answered(result: TransactionResult): Evaluation {

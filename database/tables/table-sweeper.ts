@@ -4,7 +4,8 @@
  * each node looks from time to time for tables that have been deleted for longer than a sweep by the node that was
  * asked should take.
  *
- * Order matters: partitions are closed first, so that no late write can add a row behind the sweep.
+ * Order matters: partitions are closed first, so that no late write can add a row behind the sweep. The name is freed
+ * last, so that every partition refuses the old table before a new one exists (C1).
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";

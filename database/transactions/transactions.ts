@@ -7,7 +7,9 @@ import { CoveyError, refusalOfRetry } from "../../core/errors.js";
 import type { LocalPartitions } from "../../replication/local-partitions.js";
 import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
+import type { ClaimCommand } from "../commands/transaction-command.js";
 import type { RequestContext } from "../database.js";
+import { tableIdOfItemKey } from "../records/record-key.js";
 import { HASH_BYTES } from "../records/transaction-record.js";
 import { Attempts, type CoordinatorStart } from "./attempts.js";
 import { ItemReader } from "./held-items.js";
@@ -82,22 +84,23 @@ export class Transactions {
         ? `operation without a token of its client: ${operationId}`
         : (context.clientScope ?? "") + clientToken;
     const hash = createHash("sha256").update(JSON.stringify(request)).digest().subarray(0, HASH_BYTES);
-    // A refusal that is noted under it must not answer another request that reuses the id.
-    const refusalId = `${operationId}/${hash.toString("base64")}`;
+    const tableIds = [...new Set(actions.map(({ action }) => tableIdOfItemKey(action.write.key)))];
+    // A refusal that is noted under it must not answer another request that reuses the id, or a new table of the same name (C4).
+    const refusalId = `${operationId}/${hash.toString("base64")}/${tableIds.join()}`;
     const transaction = new WriteTransaction({ token, operationId: refusalId, hash, actions }, context, {
       participants: this.#participants,
       attempts: this.#attempts,
     });
     if (clientToken === undefined) return await transaction.run();
     if (transaction.hasPhases) {
-      const claim = this.#claim(token, hash, context);
+      const claim = this.#claim({ token, hash, tableIds }, context);
       this.#inBackground(claim);
       return await transaction.run(claim);
     }
     // One entry cannot be taken back, so the claim is read first; that is faster than waiting for its write.
     if (await this.#isClaimed({ token, hash, decider: actions[0]!.partition }, context))
       return await transaction.run();
-    const claim = this.#claim(token, hash, context).catch((error: unknown) => {
+    const claim = this.#claim({ token, hash, tableIds }, context).catch((error: unknown) => {
       // The entry is under way: its outcome is the answer, whatever becomes of the claim.
       if (!(error instanceof CoveyError)) throw error;
     });
@@ -129,10 +132,13 @@ export class Transactions {
   }
 
   /** Gives the token to this request. Throws CoveyError when it belongs to another one (T13), or there is no reply. */
-  async #claim(token: string, hash: Uint8Array, { deadlineMs, trace }: RequestContext): Promise<void> {
-    const command = { kind: "transaction", step: "claim", token, hash } as const;
+  async #claim(
+    claim: Pick<ClaimCommand, "token" | "hash" | "tableIds">,
+    { deadlineMs, trace }: RequestContext,
+  ): Promise<void> {
+    const command = { kind: "transaction", step: "claim", ...claim } as const;
     const options = { ...REPEATABLE, deadlineMs, trace };
-    const { kind } = await this.#participants.tell(this.#partitionOf(token), command, options);
+    const { kind } = await this.#participants.tell(this.#partitionOf(claim.token), command, options);
     if (kind === "mismatch") throw mismatch();
   }
 

@@ -32,6 +32,7 @@ export async function throughGate<Page extends { readonly status: number }>(
     if (request.destroyed) throw new CoveyError("ServiceUnavailable", "the client has disconnected");
     body = await readBytes(request);
     pass = gate.admit(head, claim, body);
+    await pass.authorize?.confirm?.();
     pass.authorize?.({ action, resource: "*" });
   } catch (error) {
     if (!(error instanceof CoveyError)) return refuse(requestFailure(error));

@@ -1,6 +1,7 @@
 /** Builds a node's gate, with its audit log and metrics. */
 import type { Registry } from "prom-client";
 import { AuditLog } from "../../access/audit-log.js";
+import { Freshness } from "../../replication/system-group/freshness.js";
 import type { ProcessContext } from "./process-context.js";
 import { figuresOf, type Sample } from "../metrics/figures.js";
 import { AuditFile } from "../security/audit-file.js";
@@ -14,7 +15,8 @@ export async function openGate(
   const { auth, auditLogFile } = config;
   const file = auditLogFile === undefined ? undefined : await AuditFile.open(auditLogFile, logger);
   const audit = file && new AuditLog(clock, (line) => file.write(line));
-  const gate = new Gate({ authentication: auth, keys: identities, audit, clock, logger });
+  const freshness = new Freshness(async () => await identities?.refresh(), clock);
+  const gate = new Gate({ authentication: auth, keys: identities, freshness, audit, clock, logger });
 
   const { counts } = gate;
   const refusedWith = (mode: Authentication) => (): Sample[] =>
@@ -58,6 +60,7 @@ export async function openGate(
 
   const isIdle = (auth === "any" || auth === "none") && audit === undefined;
   const close = async (): Promise<void> => {
+    freshness.stop();
     audit?.stop();
     await file?.flush();
   };

@@ -13,6 +13,7 @@ import { SKEW_MS, Verifier, type SignatureClaim, type SignedHead } from "../../a
 import type { Clock } from "../../core/clock.js";
 import type { ConnectionEnds } from "../../core/connections/strangers.js";
 import { CoveyError, isPassing, type ErrorCode } from "../../core/errors.js";
+import type { Freshness } from "../../replication/system-group/freshness.js";
 import type { Logger } from "../logging.js";
 import { Allowance } from "./allowance.js";
 import { unrecognized, userOrRoleOf, type Change, type Pass } from "./pass.js";
@@ -25,6 +26,8 @@ export interface GateOptions {
   readonly authentication: Authentication;
   /** Absent: the node has no cluster secret, and no key is valid. */
   readonly keys: (AccessKeys & { readonly isAttached: boolean; refresh(): Promise<unknown> }) | undefined;
+  /** Of the copy that `keys` reads. Absent: that copy is always current. */
+  readonly freshness?: Pick<Freshness, "recent">;
   readonly audit: AuditLog | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -153,21 +156,30 @@ export class Gate {
     };
     let wasAllowed = false;
     const allowance = this.#allowanceOf(caller);
+    const authorize = (need: Need, needCount?: number): void => {
+      this.#authorize(request, caller, need, needCount);
+      wasAllowed = true;
+      allowance?.allowed();
+    };
+    const renew = (): boolean => {
+      const key = this.#find(claim);
+      if (key === undefined || this.#isExpired(key)) return !this.#isEnforcing;
+      if (key.principal !== caller.principal) caller = { ...caller, principal: key.principal };
+      return true;
+    };
+    // The administrator's key and rights do not come from the system group.
+    if (this.#isEnforcing && principal.kind !== "administrator") {
+      authorize.confirm = () =>
+        this.#options.freshness?.recent()?.then(() => {
+          if (!renew()) this.#refuseSignature(request, claim, unrecognized());
+        });
+    }
     return {
       caller,
       allowance,
       scope: scopeOf(principal),
-      authorize: (need, needCount) => {
-        this.#authorize(request, caller, need, needCount);
-        wasAllowed = true;
-        allowance?.allowed();
-      },
-      renew: () => {
-        const key = this.#find(claim);
-        if (key === undefined || this.#isExpired(key)) return !this.#isEnforcing;
-        if (key.principal !== caller.principal) caller = { ...caller, principal: key.principal };
-        return true;
-      },
+      authorize,
+      renew,
       record: (change) => {
         // Principals without rights must not be able to fill the disk.
         if (change.errorCode === undefined || wasAllowed) this.#record(request, change, caller);

@@ -288,7 +288,7 @@ export class WritePipeline {
     // Logged, it would be the answer for good; answered, an earlier attempt could still arrive and be executed.
     if (evaluation.kind === "answer" && evaluation.isFleeting === true && mayComeAgain)
       return this.#settle(write, this.#leftUnknown(REFUSED_FOR_NOW));
-    if (evaluation.kind === "answer" && !mayComeAgain) {
+    if (evaluation.kind === "answer" && (!mayComeAgain || evaluation.isPermanent === true)) {
       if (reads.addAnswer(write, result, dependsOn)) return true;
       return this.#settle(write, { kind: "elsewhere", hint: undefined });
     }

@@ -1,6 +1,7 @@
 /** Every mutant. */
 import { ATTACHMENT_MUTANTS } from "./attachment-mutants.js";
 import { CACHE_MUTANTS } from "./cache-mutants.js";
+import { CATALOG_MUTANTS } from "./catalog-mutants.js";
 import { LOG_MUTANTS } from "./log-mutants.js";
 import type { Mutant } from "./mutant.js";
 import { REQUEST_MUTANTS } from "./request-mutants.js";
@@ -18,4 +19,5 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...TOPOLOGY_MUTANTS,
   ...ATTACHMENT_MUTANTS,
   ...TRANSACTION_MUTANTS,
+  ...CATALOG_MUTANTS,
 ];

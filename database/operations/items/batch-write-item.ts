@@ -23,6 +23,7 @@ import type { TableMeter } from "../../tables/table-meter.js";
 import { addressOfItem, addressOfKey } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
+import { tableNameOf } from "../../validation/table-name.js";
 import {
   isUnprocessed,
   partOfOperation,
@@ -35,6 +36,7 @@ import {
 import { itemNeed, writing } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
+import { wasCatalogStale } from "../stale-catalog.js";
 import { writeItem } from "./write-members.js";
 
 interface WriteRequest {
@@ -66,7 +68,8 @@ interface PlacedWrite extends BatchWrite {
   readonly key: Uint8Array;
 }
 
-type Outcome = { readonly written: Written } | { readonly unprocessed: CoveyError };
+type Outcome =
+  { readonly table: TableDefinition; readonly written: Written } | { readonly unprocessed: CoveyError };
 
 export const batchWriteItem: Operation<BatchWriteItemRequest> = {
   name: "BatchWriteItem",
@@ -103,12 +106,13 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
 
   async run(request, context, services) {
     const writes = validatedWrites(request);
+    const { generation } = services.tables;
     const tables = tablesOf(services.tables, request.RequestItems);
     const placed = writes.map((write) => place(write, tables.get(write.tableName)!, context));
     refuseDuplicates(placed);
 
     const outcomes = await forEachBounded(placed, PARTITIONS_AT_ONCE, (write, i) =>
-      run({ write, i, size: placed.length }, context, services),
+      run({ write, i, size: placed.length, generation }, context, services),
     );
     const failures = outcomes.filter((outcome) => "unprocessed" in outcome);
     if (failures.length === outcomes.length) throw failures[0]!.unprocessed;
@@ -162,21 +166,39 @@ function refuseDuplicates(writes: readonly PlacedWrite[]): void {
   }
 }
 
+interface BatchPart {
+  readonly write: PlacedWrite;
+  /** Its position in a batch of `size` writes. */
+  readonly i: number;
+  readonly size: number;
+  /** Of the catalog when the write was placed. */
+  readonly generation: number;
+}
+
 async function run(
-  { write, i, size }: { readonly write: PlacedWrite; readonly i: number; readonly size: number },
+  { write, i, size, generation }: BatchPart,
   context: RequestContext,
   services: Services,
 ): Promise<Outcome> {
-  const common = { key: write.key, returns: "NONE", failsWithItem: false, clauses: NO_CLAUSES } as const;
-  const command: ItemWriteCommand =
-    write.put === undefined ? { kind: "delete", ...common } : { kind: "put", ...common, ...write.put };
-  const operationId = context.operationId && partOfOperation(context.operationId, i);
+  const { tables } = services;
+  const part = { ...context, operationId: context.operationId && partOfOperation(context.operationId, i) };
   try {
-    return { written: await writeItem(command, write, { ...context, operationId }, services) };
+    return await send(write, part, services).catch(async (error: unknown) => {
+      // Only this write runs again: others of the batch may have taken effect (C3).
+      if (!(await wasCatalogStale(error, part, tables, generation))) throw error;
+      return await send(place(write, tables.usable(tableNameOf(write.tableName)), context), part, services);
+    });
   } catch (error) {
     if (isUnprocessed(error)) return { unprocessed: error };
     throw error instanceof CoveyError ? errorOfBatch(error, size) : error;
   }
+}
+
+async function send(write: PlacedWrite, context: RequestContext, services: Services): Promise<Outcome> {
+  const common = { key: write.key, returns: "NONE", failsWithItem: false, clauses: NO_CLAUSES } as const;
+  const command: ItemWriteCommand =
+    write.put === undefined ? { kind: "delete", ...common } : { kind: "put", ...common, ...write.put };
+  return { table: write.table, written: await writeItem(command, write, context, services) };
 }
 
 /** One write was refused for good. Others of its batch may have taken effect. */
@@ -201,9 +223,9 @@ function answer(
       append(unprocessed, write.tableName, write.request);
       return;
     }
-    const { written } = outcome;
-    append(done, write.table, written);
-    const collection = { key: write.item, schema: write.table.key, bytes: written.collectionBytes };
+    const { written, table } = outcome;
+    append(done, table, written);
+    const collection = { key: write.item, schema: table.key, bytes: written.collectionBytes };
     const made = itemCollectionMetrics(request.ReturnItemCollectionMetrics, collection);
     if (made !== undefined) append(metrics, write.table.name, made);
   });

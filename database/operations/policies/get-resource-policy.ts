@@ -8,6 +8,7 @@ const NAME = "GetResourcePolicy";
 /** Eventually consistent, as in DynamoDB: it shows the policy that this node enforces. */
 export const getResourcePolicy: Operation<{ readonly ResourceArn: string }> = {
   name: NAME,
+  describesCatalog: true,
   shape: structure("GetResourcePolicyInput", { ResourceArn: RESOURCE_ARN }),
   needs: (request, services) => [policyNeed(NAME, request.ResourceArn, services)],
 

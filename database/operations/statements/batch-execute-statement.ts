@@ -17,6 +17,7 @@ import { tableNameOf } from "../../validation/table-name.js";
 import { isUnprocessed, partOfOperation, PARTITIONS_AT_ONCE } from "../items/batch-members.js";
 import { statementNeeds } from "./statement-need.js";
 import type { Operation, Services } from "../operation.js";
+import { mayDependOnCatalog, wasCatalogStale } from "../stale-catalog.js";
 import { selectItem, type SelectRequest } from "./select.js";
 import { inPartiqlWords } from "./statement-error.js";
 import {
@@ -93,16 +94,30 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
   },
 
   async run(request, context, services) {
-    await refreshTables(request, services);
-    const planned = await Promise.all(
-      request.Statements.map((statement) => plan(statement, request.ReturnConsumedCapacity, services)),
-    );
+    const { ReturnConsumedCapacity: capacity, Statements: statements } = request;
+    const { tables } = services;
+    const planAll = (): Promise<Planned[]> =>
+      Promise.all(statements.map((one) => plan(one, capacity, services)));
+    const { generation } = tables;
+    let planned = await planAll();
+    const refusal = planned
+      .flatMap((one) => (one.kind === "failed" ? one.error : []))
+      .find(mayDependOnCatalog);
+    if (await wasCatalogStale(refusal, context, tables, generation)) planned = await planAll();
     refuseMixed(planned);
     refuseDuplicates(planned, services);
 
-    const outcomes = await forEachBounded(planned, PARTITIONS_AT_ONCE, (one, i) =>
-      run(one, request.ReturnConsumedCapacity, partOf(context, i), services),
-    );
+    const outcomes = await forEachBounded(planned, PARTITIONS_AT_ONCE, async (one, i) => {
+      const part = partOf(context, i);
+      const outcome = await run(one, capacity, part, services);
+      if (one.kind === "failed") return outcome;
+      // Only this statement runs again: others may have taken effect (C3).
+      const isStale = await outcomeOf(() => wasCatalogStale(outcome.error, part, tables, generation));
+      if (isStale instanceof CoveyError) return { ...outcome, error: isStale };
+      return isStale
+        ? await run(await plan(statements[i]!, capacity, services), capacity, part, services)
+        : outcome;
+    });
     // Nothing happened, and the client repeats whole requests by itself.
     if (outcomes.every(({ error }) => isUnprocessed(error))) throw outcomes[0]!.error!;
     const capacities = mergeCapacities(outcomes.map(({ capacity }) => capacity));
@@ -112,15 +127,6 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
     });
   },
 };
-
-/** A table that this node does not know may have been made through another one a moment ago. */
-async function refreshTables(
-  { Statements: statements }: BatchExecuteStatementRequest,
-  { tables }: Services,
-): Promise<void> {
-  const names = tablesOfStatements(statements.map(({ Statement: text }) => text));
-  if (names.some((name) => tables.byName(tableNameOf(name)) === undefined)) await tables.refresh();
-}
 
 async function plan(
   request: StatementRequest,

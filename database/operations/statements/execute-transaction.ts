@@ -74,7 +74,7 @@ export const executeTransaction: Operation<ExecuteTransactionRequest> = {
 
   run: (request, context, services) =>
     inPartiqlWords(async () => {
-      const statements = await resolve(request.TransactStatements, services);
+      const statements = resolve(request.TransactStatements, services);
       statements.forEach(({ parsed }, i) => atStatement(i, () => refuseReturning(parsed)));
       const reads = statements.filter(({ parsed }) => parsed.statement.kind === "select");
       if (reads.length === statements.length) return await read(request, statements, context, services);
@@ -86,17 +86,9 @@ export const executeTransaction: Operation<ExecuteTransactionRequest> = {
 };
 
 /** Unlike in TransactWriteItems, a missing table cancels the transaction. */
-async function resolve(
-  statements: readonly TransactStatement[],
-  services: Services,
-): Promise<readonly Resolved[]> {
+function resolve(statements: readonly TransactStatement[], services: Services): readonly Resolved[] {
   const parsed = statements.map(({ Statement: text }, i) => atStatement(i, () => parseStatement(text)));
-  let tables = parsed.map((one) => tableOf(one, services));
-  if (tables.includes(undefined)) {
-    // It may have been made through another node a moment ago.
-    await services.tables.refresh();
-    tables = parsed.map((one) => tableOf(one, services));
-  }
+  const tables = parsed.map((one) => tableOf(one, services));
   if (tables.includes(undefined)) throw canceled(tables.map((table) => (table ? NO_REASON : NO_TABLE)));
   return statements.map((one, i) => ({ ...one, parsed: parsed[i]!, table: tables[i]! }));
 }

@@ -21,6 +21,7 @@ const LIMIT_MAX = 100;
 
 export const describeStream: Operation<DescribeStreamRequest> = {
   name: "DescribeStream",
+  describesCatalog: true,
   shape: structure(
     "DescribeStreamInput",
     {

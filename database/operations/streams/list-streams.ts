@@ -18,6 +18,7 @@ const LIMIT_MAX = 100;
 /** Tables by name, and the streams of each from the newest to the oldest. */
 export const listStreams: Operation<ListStreamsRequest> = {
   name: "ListStreams",
+  describesCatalog: true,
   shape: structure(
     "ListStreamsInput",
     {

@@ -8,6 +8,7 @@ import type { Operation } from "../operation.js";
 /** There are no backups yet, and there is no way to ask for them: every table's answer is the same. */
 export const describeContinuousBackups: Operation<{ readonly TableName: string }> = {
   name: "DescribeContinuousBackups",
+  describesCatalog: true,
   shape: structure("DescribeContinuousBackupsInput", { TableName: members.TABLE_NAME }),
   needs: onTable("dynamodb:DescribeContinuousBackups"),
 

@@ -8,6 +8,7 @@ import type { Operation } from "../operation.js";
 
 export const describeTable: Operation<{ readonly TableName: string }> = {
   name: "DescribeTable",
+  describesCatalog: true,
   shape: structure("DescribeTableInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
   needs: onTable("dynamodb:DescribeTable"),

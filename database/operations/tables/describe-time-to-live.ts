@@ -14,6 +14,7 @@ const STATUS: Readonly<Record<AttachmentState, string>> = {
 
 export const describeTimeToLive: Operation<{ readonly TableName: string }> = {
   name: "DescribeTimeToLive",
+  describesCatalog: true,
   shape: structure("DescribeTimeToLiveInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
   needs: onTable("dynamodb:DescribeTimeToLive"),

@@ -13,6 +13,7 @@ const LIMIT_MAX = 100;
 
 export const listTables: Operation<ListTablesRequest> = {
   name: "ListTables",
+  describesCatalog: true,
   shape: structure("ListTablesInput", {
     Limit: { kind: "integer", javaType: "Integer", min: 1, max: LIMIT_MAX },
     ExclusiveStartTableName: { kind: "string", pattern: NAME_PATTERN, lengthMin: 3, lengthMax: 255 },

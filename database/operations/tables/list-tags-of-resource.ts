@@ -13,6 +13,7 @@ interface ListTagsOfResourceRequest {
 /** All tags at once: there are at most fifty, so no answer has a NextToken, and none is ever asked for. */
 export const listTagsOfResource: Operation<ListTagsOfResourceRequest> = {
   name: "ListTagsOfResource",
+  describesCatalog: true,
   shape: structure("ListTagsOfResourceInput", { ResourceArn: members.TEXT, NextToken: members.TEXT }),
 
   needs(request, services) {

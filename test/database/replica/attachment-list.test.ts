@@ -36,5 +36,9 @@ it("feeds a stream again with the next write, although it has lost that it adopt
   expect(await streamRows()).toBe(1);
   const key = Buffer.from(statisticsKey(table.id));
   const record = (await node.partitions.rows(0)).find((row) => key.equals(row.key))?.value;
-  expect(readAttachmentList(record)).toEqual({ revision, numbers: [FIRST_ATTACHMENT] });
+  expect(readAttachmentList(record)).toEqual({
+    revision,
+    lastId: FIRST_ATTACHMENT,
+    numbers: [FIRST_ATTACHMENT],
+  });
 });

@@ -67,7 +67,8 @@ describe("reads from memory", () => {
     const node = await nodeWithItems();
     const before = node.cache.figures;
     expect((await node.run("Scan", { TableName, IndexName: "global" })).Count).toBe(40);
-    expect(node.cache.figures).toEqual(before);
+    // The hit is the record that says whether the table is closed.
+    expect(node.cache.figures).toEqual({ ...before, hits: before.hits + 1 });
   });
 
   it("the tag covey:cache = off bypasses memory, which is not stale when the tag is removed", async () => {
@@ -79,7 +80,8 @@ describe("reads from memory", () => {
     const before = node.cache.figures;
     const stored = await node.run("Query", QUERY);
     await node.run("GetItem", { TableName, Key: keyOf(2) });
-    expect(node.cache.figures).toEqual(before);
+    // The Query looks up whether the table is closed.
+    expect(node.cache.figures).toEqual({ ...before, hits: before.hits + 1 });
     await node.run("UntagResource", { ResourceArn, TagKeys: ["covey:cache"] });
     expect((await node.run("GetItem", { TableName, Key: keyOf(1) })).Item).toEqual(itemOf(1, "new"));
     expect(await node.run("Query", QUERY)).toEqual(stored);

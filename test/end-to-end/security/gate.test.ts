@@ -7,6 +7,7 @@ import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { CoveyClient, type Credentials } from "../../../client/index.js";
 import { channelCredentialsOf } from "../../../client/tls.js";
@@ -204,4 +205,21 @@ it("writes changes and refusals to the audit log, and neither items nor secrets"
     for (const hidden of ["marker", "Signature=", credentials.secretAccessKey])
       expect(log).not.toContain(hidden);
   }, 10_000);
+});
+
+it("refuses a key that was deleted while the node was frozen", async () => {
+  const credentials = await user("leaver", "covey:Read");
+  const status = (): Promise<string> => send(`${nodes.admin[2]}/topology`, { credentials });
+  expect(await status()).toMatch(/^200/);
+
+  const thaw = nodes.freeze([2]);
+  onTestFinished(thaw);
+  // The freeze must outlast the time for which a node trusts its copy of the identities.
+  await sleep(5_100);
+  const form = { Action: "DeleteAccessKey", UserName: "leaver", AccessKeyId: credentials.accessKeyId };
+  const deletion = { body: String(new URLSearchParams(form)), type: FORM, service: "iam" };
+  expect(await send(nodes.http[0]!, { ...deletion, credentials: nodes.credentials })).toMatch(/^200/);
+  const response = status();
+  thaw();
+  expect(await response).not.toMatch(/^200/);
 });

@@ -2,6 +2,7 @@
 import { InvariantViolation } from "../../checkers/violation.js";
 import { runAttachmentsChaos } from "../attachments/attachments-chaos.js";
 import { runCacheChaos } from "../cache/cache-chaos.js";
+import { runCatalogChaos } from "../catalog/catalog-chaos.js";
 import { runChaos } from "../chaos.js";
 import { runFoundingChaos } from "../topology/founding-chaos.js";
 import { runMoveFault } from "../topology/move-faults.js";
@@ -10,14 +11,22 @@ import { runTransactionsChaos } from "../transactions/transactions-chaos.js";
 import { runTransfersChaos } from "../transfers/transfers-chaos.js";
 import type { SeedReport } from "./tally.js";
 
-/** `log`: chaos.ts. `transfers`: transfers-chaos.ts. `attachments`: attachments-chaos.ts. `transactions`: transactions-chaos.ts. `topology`: topology-chaos.ts. `move`: move-faults.ts. `founding`: founding-chaos.ts. `cache`: cache-chaos.ts. */
+/** `log`: chaos.ts. `transfers`: transfers-chaos.ts. `attachments`: attachments-chaos.ts. `transactions`: transactions-chaos.ts. `topology`: topology-chaos.ts. `move`: move-faults.ts. `founding`: founding-chaos.ts. `cache`: cache-chaos.ts. `catalog`: catalog-chaos.ts. */
 export type Simulation =
-  "log" | "transfers" | "attachments" | "transactions" | "topology" | "move" | "founding" | "cache";
+  | "log"
+  | "transfers"
+  | "attachments"
+  | "transactions"
+  | "topology"
+  | "move"
+  | "founding"
+  | "cache"
+  | "catalog";
 
 export interface SeedTask {
   readonly simulation: Simulation;
   readonly seed: number;
-  /** Numbers of faults that are left out; only of `log`, `transfers`, `attachments` and `transactions`. */
+  /** Numbers of faults that are left out; only of `log`, `transfers`, `attachments`, `transactions` and `catalog`. */
   readonly without: readonly number[];
 }
 
@@ -60,6 +69,8 @@ function reportOf({ simulation, seed, without }: SeedTask, log?: Log): Promise<S
       return runAttachmentsChaos(options);
     case "transactions":
       return runTransactionsChaos(options);
+    case "catalog":
+      return runCatalogChaos(options);
     case "topology":
       return runTopologyChaos(seed, log);
     case "move":

@@ -35,7 +35,8 @@ describe("descriptions of settings", () => {
       code: "TableNotFoundException",
       message: "Table not found: Missing",
     });
-    expect(refreshed).toHaveBeenCalledOnce();
+    // Before the description, and again before the refusal.
+    expect(refreshed).toHaveBeenCalledTimes(2);
   });
 
   it("DescribeLimits answers the service's defaults", async () => {

@@ -1,0 +1,39 @@
+/** A node's copy of the catalog may be old, so a refusal that may depend on it is not final until the copy is refreshed (C3). */
+import { CoveyError, refusalOfRetry, type ErrorCode } from "../../core/errors.js";
+import type { RequestContext } from "../database.js";
+import type { Tables } from "./operation.js";
+import type { CancellationReason } from "./transactions/cancellation.js";
+
+const CATALOG_ERRORS: ReadonlySet<ErrorCode> = new Set([
+  "ResourceNotFoundException",
+  "TableNotFoundException",
+  // Key schemas and indexes decide what is valid.
+  "ValidationException",
+  // Commands contain the table's id, so a retry differs from an attempt that used another table of the same name.
+  "IdempotentParameterMismatchException",
+]);
+const CATALOG_REASONS: ReadonlySet<string> = new Set(["ResourceNotFound", "ValidationError"]);
+
+/**
+ * Whether the request that failed with `error` must run again: it had no effect, and the catalog has changed since
+ * `generation`, which was read before the request ran. Rejects with CoveyError if the catalog cannot be refreshed.
+ */
+export async function wasCatalogStale(
+  error: unknown,
+  { retry }: RequestContext,
+  tables: Tables,
+  generation: number,
+): Promise<boolean> {
+  if (!mayDependOnCatalog(error)) return false;
+  await tables.refresh().catch((failure: unknown) => {
+    throw retry === true && failure instanceof CoveyError ? refusalOfRetry(failure) : failure;
+  });
+  return tables.generation !== generation;
+}
+
+export function mayDependOnCatalog(error: unknown): boolean {
+  if (!(error instanceof CoveyError) || error.outcome !== "none") return false;
+  if (error.code !== "TransactionCanceledException") return CATALOG_ERRORS.has(error.code);
+  const reasons = error.details!["CancellationReasons"] as readonly CancellationReason[];
+  return reasons.some(({ Code }) => CATALOG_REASONS.has(Code));
+}

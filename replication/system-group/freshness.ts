@@ -1,0 +1,101 @@
+/**
+ * Limits how old a node's copy of the system group may be when no partition can check a decision made from it (C5, C6).
+ * Callers share refreshes. A node that cannot refresh for ten seconds counts as cut off, and uses the copy that it has until
+ * a refresh succeeds: losing the system group must not stop requests for items.
+ */
+import type { Clock } from "../../core/clock.js";
+import { CoveyError } from "../../core/errors.js";
+import { pause } from "../../core/pause.js";
+
+/** Beyond this age, using the copy starts a refresh in the background. */
+const RENEW_AFTER_MS = 1_000;
+const AGE_MAX_MS = 5_000;
+const RETRY_MS = 100;
+/** Counted in timer ticks, so that the time for which the process was frozen does not count. */
+const CUT_OFF_TICKS = 10;
+const TICK_MS = 1_000;
+
+export class Freshness {
+  readonly #refresh: () => Promise<unknown>;
+  readonly #clock: Clock;
+  /** When the last successful refresh began, on both clocks: the monotonic one stops while the machine is suspended. */
+  #confirmed = { monotonicMs: -Infinity, wallMs: -Infinity };
+  /** In order of arrival. */
+  readonly #waiting = new Set<() => void>();
+  /** Set while refreshes are running. */
+  #stopTicking: (() => void) | undefined;
+  #ticksWithoutSuccess = 0;
+  #isStopped = false;
+
+  /** `refresh` resolves when the copy has everything committed before the call, and rejects with CoveyError. */
+  constructor(refresh: () => Promise<unknown>, clock: Clock) {
+    this.#refresh = refresh;
+    this.#clock = clock;
+  }
+
+  /** Resolves when the copy has everything committed before the call, or the node is cut off. Never rejects. */
+  current(): Promise<void> {
+    if (this.#hasGivenUp) return Promise.resolve();
+    const confirmed = new Promise<void>((resolve) => this.#waiting.add(resolve));
+    this.#start();
+    return confirmed;
+  }
+
+  /** Undefined if the copy was current within the last five seconds; otherwise like `current`. */
+  recent(): Promise<void> | undefined {
+    const ageMs = Math.max(
+      this.#clock.monotonicMs() - this.#confirmed.monotonicMs,
+      this.#clock.wallMs() - this.#confirmed.wallMs,
+    );
+    if (ageMs > AGE_MAX_MS) return this.current();
+    if (ageMs > RENEW_AFTER_MS) this.#start();
+    return undefined;
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#stopTicking?.();
+    this.#release([...this.#waiting]);
+  }
+
+  get #hasGivenUp(): boolean {
+    return this.#isStopped || this.#ticksWithoutSuccess >= CUT_OFF_TICKS;
+  }
+
+  #start(): void {
+    if (this.#stopTicking !== undefined || this.#isStopped) return;
+    this.#stopTicking = this.#clock.every(TICK_MS, () => {
+      this.#ticksWithoutSuccess++;
+      if (this.#hasGivenUp) this.#release([...this.#waiting]);
+    });
+    void this.#run();
+  }
+
+  async #run(): Promise<void> {
+    while (!this.#isStopped) {
+      // A caller that arrives during this refresh needs the next one.
+      const waiters = [...this.#waiting];
+      const began = { monotonicMs: this.#clock.monotonicMs(), wallMs: this.#clock.wallMs() };
+      try {
+        await this.#refresh();
+      } catch (error) {
+        if (!(error instanceof CoveyError)) throw error;
+        await pause(this.#clock, RETRY_MS);
+        continue;
+      }
+      this.#confirmed = began;
+      this.#ticksWithoutSuccess = 0;
+      this.#release(waiters);
+      if (this.#waiting.size === 0) break;
+    }
+    this.#stopTicking?.();
+    this.#stopTicking = undefined;
+  }
+
+  #release(waiters: readonly (() => void)[]): void {
+    for (const resolve of waiters) {
+      this.#waiting.delete(resolve);
+      resolve();
+    }
+  }
+}

@@ -1,0 +1,48 @@
+/** A table is deleted and created again while a node is away. The node's first responses must come from the new table. */
+import { expect, test } from "vitest";
+import { tableRequest } from "../../support/tables.js";
+import { attempt, type Ending } from "../support/one-attempt.js";
+import { until } from "../support/patience.js";
+import { useNodes } from "../support/use-nodes.js";
+
+const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
+const AWAY = 2;
+const Key = { pk: { S: "a" } };
+const Item = { ...Key, value: { N: "2" } };
+
+/** Repeats a request through the first node until it succeeds. */
+const succeed = (operation: string, input: object): Promise<void> =>
+  until(operation, async () => (await attempt(nodes().http[0]!, operation, input)).kind === "ok");
+
+/** The first response of the node that was away, other than "unavailable". */
+async function firstResponse(operation: string, input: object): Promise<Ending> {
+  for (;;) {
+    const ending = await attempt(nodes().http[AWAY]!, operation, input);
+    if (ending.kind === "ok" || ending.why.startsWith("400")) return ending;
+  }
+}
+
+test.each(["frozen", "killed"])("a node that was %s reads the new table", async (fault) => {
+  const TableName = fault;
+  await succeed("CreateTable", tableRequest(TableName, "pk:S"));
+  await succeed("PutItem", { TableName, Item: Key });
+  await firstResponse("GetItem", { TableName, Key });
+
+  const thaw = fault === "frozen" ? nodes().freeze([AWAY]) : void (await nodes().kill(AWAY));
+  await succeed("DeleteTable", { TableName });
+  await succeed("CreateTable", tableRequest(TableName, "pk:S"));
+  await succeed("PutItem", { TableName, Item });
+
+  const responses = Promise.all([
+    firstResponse("GetItem", { TableName, Key, ConsistentRead: true }),
+    firstResponse("Scan", { TableName, ConsistentRead: true }),
+    firstResponse("TransactGetItems", { TransactItems: [{ Get: { TableName, Key } }] }),
+  ]);
+  if (thaw === undefined) await nodes().restart(AWAY);
+  else thaw();
+  expect(await responses).toMatchObject([
+    { answer: { Item } },
+    { answer: { Items: [Item] } },
+    { answer: { Responses: [{ Item }] } },
+  ]);
+});

@@ -1,0 +1,77 @@
+/** Broken variants of how a stale catalog is noticed, each without a part of the rules C1 to C5. */
+import type { Mutant } from "./mutant.js";
+
+const ITEM_READ = "database/replica/item-read.ts";
+const PAGE_READ = "database/replica/page-read.ts";
+const STALE = "database/operations/stale-catalog.ts";
+const PAGE_CHECK =
+  "refuseDeletedSource(request, await view.get(statisticsKey(tableIdOfItemKey(request.gte))));";
+
+function mutant(rule: string, name: string, file: string, from: string, to = ""): Mutant {
+  return { name, rule, foundBy: "catalog", patches: [{ file, from, to }] };
+}
+
+export const CATALOG_MUTANTS: readonly Mutant[] = [
+  mutant(
+    "C1",
+    "a table's name is free before its partitions have closed it",
+    "database/tables/table-sweeper.ts",
+    "const partitions = await this.#closer.close(table.id);",
+    "await this.#tables.forget(table);\nconst partitions = await this.#closer.close(table.id);",
+  ),
+  mutant(
+    "C2",
+    "a read of items ignores that the table is closed",
+    ITEM_READ,
+    "if (stored.includes(undefined))",
+    "if (false)",
+  ),
+  mutant(
+    "C2",
+    "TransactGetItems ignores that the table is closed",
+    ITEM_READ,
+    "records.forEach(refuseClosedTable);",
+  ),
+  mutant("C2", "a page ignores that the table is closed", PAGE_READ, PAGE_CHECK),
+  mutant(
+    "C2",
+    "a write ignores that the table is closed",
+    "database/replica/item-write.ts",
+    "if (isClosedTable(statistics)) return tableNotFound(statistics);",
+  ),
+  mutant("C3", "a missing table does not refresh the catalog", STALE, '"ResourceNotFoundException",'),
+  mutant("C3", "an invalid key does not refresh the catalog", STALE, '"ValidationException",'),
+  mutant(
+    "C3",
+    "a canceled transaction does not refresh the catalog",
+    STALE,
+    "CATALOG_REASONS.has(Code)",
+    "false",
+  ),
+  mutant(
+    "C4",
+    "the refusal of a retry for a closed table is logged",
+    "replication/partition/write-pipeline.ts",
+    " || evaluation.isPermanent === true",
+  ),
+  mutant(
+    "C4",
+    "a transaction claims its token for a closed table",
+    "database/replica/transaction-write.ts",
+    "if (tables.some(isClosedTable))",
+    "if (false)",
+  ),
+  mutant(
+    "C4",
+    "a transaction's refusal counts for a new table too",
+    "database/transactions/transactions.ts",
+    "tableIds.join()",
+    '""',
+  ),
+  mutant(
+    "C5",
+    "DescribeTable does not refresh the catalog",
+    "database/operations/tables/describe-table.ts",
+    "describesCatalog: true,",
+  ),
+];

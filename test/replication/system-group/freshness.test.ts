@@ -1,0 +1,74 @@
+import { beforeEach, expect, test } from "vitest";
+import { CoveyError } from "../../../core/errors.js";
+import { Freshness } from "../../../replication/system-group/freshness.js";
+import { ManualClock } from "../../support/single-node.js";
+
+let clock: ManualClock;
+let freshness: Freshness;
+/** The refreshes that have begun and not ended. */
+let running: { resolve: () => void; reject: (error: CoveyError) => void }[];
+
+beforeEach(() => {
+  clock = new ManualClock();
+  running = [];
+  freshness = new Freshness(
+    () => new Promise<void>((resolve, reject) => running.push({ resolve, reject })),
+    clock,
+  );
+});
+
+const turn = () => new Promise(setImmediate);
+const isPending = (wait: Promise<void> | undefined) =>
+  Promise.race([wait?.then(() => false), turn().then(() => true)]);
+
+async function succeed(): Promise<void> {
+  running.shift()!.resolve();
+  await turn();
+}
+
+test("callers share a refresh, but only one that began after they arrived", async () => {
+  const [first, second, third] = [freshness.current(), freshness.current(), freshness.current()];
+  await succeed();
+  expect([await isPending(first), await isPending(second)]).toEqual([false, true]);
+  await succeed();
+  expect([await isPending(second), await isPending(third), running.length]).toEqual([false, false, 0]);
+});
+
+test("a copy in use is renewed in the background, and an old one makes callers wait", async () => {
+  expect(await isPending(freshness.recent())).toBe(true);
+  await succeed();
+  expect([freshness.recent(), running.length]).toEqual([undefined, 0]);
+  clock.advance(4_000);
+  expect([freshness.recent(), running.length]).toEqual([undefined, 1]);
+  await succeed();
+  clock.advance(5_001);
+  expect(await isPending(freshness.recent())).toBe(true);
+});
+
+test("a suspended machine notices by its wall clock", async () => {
+  void freshness.current();
+  await succeed();
+  clock.wallMs = () => clock.nowMs + 60_000;
+  expect(await isPending(freshness.recent())).toBe(true);
+});
+
+test("a freeze during a refresh neither confirms the copy nor counts as being cut off", async () => {
+  void freshness.current();
+  clock.advance(60_000);
+  const wait = freshness.recent();
+  await succeed();
+  expect([await isPending(wait), await isPending(freshness.recent())]).toEqual([true, true]);
+});
+
+test("a node that cannot refresh for ten seconds uses its copy until it can", async () => {
+  const wait = freshness.current();
+  for (let second = 0; second < 10; second++) {
+    running.shift()!.reject(new CoveyError("ServiceUnavailable", "no majority"));
+    expect(await isPending(wait)).toBe(true);
+    clock.advance(1_000);
+    await turn();
+  }
+  expect([await isPending(wait), await isPending(freshness.recent())]).toEqual([false, false]);
+  await succeed();
+  expect(await isPending(freshness.current())).toBe(true);
+});

@@ -1,0 +1,184 @@
+/**
+ * One seeded run with the faults of chaos.ts, in which a table is deleted and created again and again, sometimes with another
+ * key. Each time, one node misses it: the node is frozen, down, cut off, or slow to update its catalog.
+ */
+import { CoveyError } from "../../../core/errors.js";
+import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
+import { LogAgreement } from "../../checkers/log-agreement.js";
+import { tableRequest } from "../../support/tables.js";
+import { faultsOf, type AttachmentsOptions } from "../attachments/attachments-chaos.js";
+import { DatabaseCluster } from "../attachments/database-cluster.js";
+import { describeFault } from "../faults/faults.js";
+import { Nemesis } from "../faults/nemesis.js";
+import type { SimulatedNode } from "../node.js";
+import type { SeedReport } from "../seeds/tally.js";
+import { drawShape } from "../shape.js";
+import { Watch } from "../watch.js";
+import { World } from "../world/world.js";
+import { TABLE_NAME, TableClients } from "./table-clients.js";
+import { Incarnation, TableHistory } from "./table-history.js";
+
+/** With the missing node as the only fault: other faults let few deletions finish. */
+const CALM_MS = 8_000;
+const CHAOS_MS = 10_000;
+const HEALED_MS = 4_000;
+const CLIENTS = 2;
+const CLIENT_PAUSE_MS = 150;
+const RETRY_MS = 50;
+const AWAY_MS = [1_000, 3_000] as const;
+const ABSENCES = ["lag", "lag", "pause", "crash", "isolate"] as const;
+
+/** Throws InvariantViolation, or the assertion of the product that failed. */
+export async function runCatalogChaos(options: AttachmentsOptions): Promise<SeedReport> {
+  const log = options.log ?? ((): void => undefined);
+  const world = new World(options.seed);
+  const shape = drawShape(world.stream("shape"));
+  log(JSON.stringify(shape));
+  const watch = new Watch({
+    world,
+    agreement: new LogAgreement(),
+    partitionCount: shape.partitionCount,
+    onStopped: (node) => nemesis.nodeStopped(node),
+    corruptible: shape.corruptible.map((number) => `n${number + 1}`),
+  });
+  const cluster = new DatabaseCluster(world, { ...shape, observer: watch });
+  const nemesis = new Nemesis(cluster, shape.corruptible, log);
+  const workload = new RecreatingWorkload(cluster, nemesis, log);
+
+  await cluster.start();
+  // Until there are links.
+  await world.run(world.nowMs + 1_000);
+  workload.start();
+  await world.run(world.nowMs + CALM_MS);
+  nemesis.start(faultsOf(options), describeFault);
+  await world.run(world.nowMs + CHAOS_MS);
+  nemesis.heal();
+  await world.run(world.nowMs + HEALED_MS);
+  return {
+    seed: world.seed,
+    traceHash: world.traceHash(),
+    counts: workload.counts,
+    faults: { ...nemesis.bitten },
+  };
+}
+
+class RecreatingWorkload {
+  readonly #cluster: DatabaseCluster;
+  readonly #world: World;
+  readonly #nemesis: Nemesis;
+  readonly #log: (line: string) => void;
+  readonly #random: Random;
+  readonly #history = new TableHistory();
+  readonly #clients: TableClients;
+  /** The node that misses the current change. */
+  #absent: SimulatedNode | undefined;
+
+  constructor(cluster: DatabaseCluster, nemesis: Nemesis, log: (line: string) => void) {
+    this.#cluster = cluster;
+    this.#world = cluster.world;
+    this.#nemesis = nemesis;
+    this.#log = log;
+    this.#random = cluster.world.stream("tables");
+    this.#clients = new TableClients(cluster, this.#history);
+  }
+
+  get counts(): SeedReport["counts"] {
+    return { ...this.#clients.counts, "tables created": this.#history.current?.number ?? 0 };
+  }
+
+  start(): void {
+    this.#inBackground(this.#recreate());
+    for (let i = 0; i < CLIENTS; i++) this.#inBackground(this.#runClient());
+  }
+
+  async #runClient(): Promise<never> {
+    for (;;) {
+      await this.#world.sleep(nextBetween(this.#random, 0, CLIENT_PAUSE_MS));
+      const table = this.#history.current;
+      if (table !== undefined)
+        this.#inBackground(this.#pick(this.#clients.requests(this.#pick(this.#cluster.nodes), table))());
+    }
+  }
+
+  async #recreate(): Promise<never> {
+    let table = await this.#create();
+    for (;;) {
+      await this.#world.sleep(nextBetween(this.#random, 0, 500));
+      const absent = (this.#absent = this.#pick(this.#cluster.nodes));
+      const backMs = this.#takeAway(absent);
+      await this.#delete(table);
+      table = await this.#create();
+      while (!absent.isUp) await this.#world.sleep(1);
+      // A frozen node finds these in its socket when it thaws.
+      const requests = this.#clients.requests(absent, table).map((request) => request());
+      await Promise.race([Promise.all(requests), this.#world.sleep(backMs - this.#world.nowMs + 1_000)]);
+      requests.forEach((request) => this.#inBackground(request));
+    }
+  }
+
+  /** Returns about when the node is back. */
+  #takeAway(node: SimulatedNode): number {
+    const kind = this.#pick(ABSENCES);
+    const durationMs = nextBetween(this.#random, ...AWAY_MS);
+    this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${node.nodeId} misses the next table (${kind})`);
+    if (kind === "crash" || kind === "isolate") {
+      const all = this.#cluster.nodes;
+      const nodes = all.map((_, i) => (all.indexOf(node) + i) % all.length);
+      this.#nemesis.start([{ number: 0, kind, atMs: 0, durationMs, nodes, strength: 0 }], describeFault);
+    } else if (node.isUp && kind === "pause") node.clock.pauseUntil(this.#world.nowMs + durationMs);
+    else if (node.isUp) this.#cluster.learnsLate(node, durationMs);
+    return this.#world.nowMs + durationMs;
+  }
+
+  /** Resolves when the name is free. Meanwhile, reads race with the deletion of the rows. */
+  async #delete(table: Incarnation): Promise<void> {
+    table.deleteSentMs = this.#world.nowMs;
+    const absent = this.#absent!;
+    for (let ms = 0; ms < 30; ms += 3)
+      this.#world.after(ms, () => this.#inBackground(this.#pick(this.#clients.requests(absent, table))()));
+    await this.#repeat("DeleteTable", { TableName: TABLE_NAME }, "ResourceNotFoundException");
+  }
+
+  /** A table's number is in its items and in its read capacity. */
+  async #create(): Promise<Incarnation> {
+    const number = this.#history.all.length + 1;
+    const table = new Incarnation(number, this.#random.next() < 0.25 ? "b" : "a");
+    this.#history.all.push(table);
+    const ProvisionedThroughput = { ReadCapacityUnits: number, WriteCapacityUnits: 1 };
+    const request = { BillingMode: "PROVISIONED", ProvisionedThroughput };
+    table.createSentMs = this.#world.nowMs;
+    await this.#repeat(
+      "CreateTable",
+      tableRequest(TABLE_NAME, `${table.keyName}:S`, { request }),
+      "ResourceInUseException",
+    );
+    table.createdMs = this.#world.nowMs;
+    for (const key of this.#clients.fixedKeys) {
+      const Item = { [table.keyName]: { S: key }, table: { N: String(number) } };
+      await this.#repeat("PutItem", { TableName: TABLE_NAME, Item });
+    }
+    table.filledMs = this.#world.nowMs;
+    this.#log(`${this.#world.nowMs.toFixed(0)} ms: table ${number} is filled`);
+    return table;
+  }
+
+  /** Repeats a request until it is refused with `doneCode`, which shows that it has finished; PutItem, until it succeeds. */
+  async #repeat(operation: string, input: object, doneCode?: string): Promise<void> {
+    for (;;) {
+      const node = this.#pick(this.#cluster.nodes.filter((one) => one !== this.#absent));
+      const response = await this.#clients.send(node, operation, input);
+      if (response instanceof CoveyError) {
+        if (response.code === doneCode) return;
+      } else if (response !== undefined && operation !== "DeleteTable") return;
+      await this.#world.sleep(RETRY_MS);
+    }
+  }
+
+  #pick<T>(choices: readonly T[]): T {
+    return choices[nextInteger(this.#random, choices.length)]!;
+  }
+
+  #inBackground(work: Promise<unknown>): void {
+    work.catch((error: unknown) => this.#world.fail(error));
+  }
+}
