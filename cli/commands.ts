@@ -1,5 +1,5 @@
 /** The commands for a running cluster. They speak to the admin port of any node, as an operator would with curl. */
-import type { Command } from "commander";
+import { InvalidArgumentError, type Command } from "commander";
 import { AdminError } from "./admin/admin-client.js";
 import { printPage } from "./admin/page.js";
 import { addAutoscaleCommand } from "./autoscale/command.js";
@@ -55,6 +55,14 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
   addChange("rebalance", "give every node its share of the partitions").action((options: ChangeOptions) =>
     report(changeMembers({ change: "rebalance" }, options, surroundings)),
   );
+  addChange("set-replication-factor", "change how many replicas each partition has")
+    .argument("<replicas>", "3 survive the loss of one node, 5 the loss of two", parseReplicas)
+    .action((replicationFactor: number, options: ChangeOptions) =>
+      report(changeMembers({ change: "setReplicationFactor", replicationFactor }, options, surroundings)),
+    );
+  addChange("update-members", "apply the names and zones that the nodes were restarted with").action(
+    (options: ChangeOptions) => report(changeMembers({ change: "updateMembers" }, options, surroundings)),
+  );
 
   add("undrain", "return a drained node to service").action((options: { admin: string }) =>
     report(undrain(options, surroundings)),
@@ -65,6 +73,12 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
   addKeysCommands(program, surroundings, report);
   addProvisionCommands(program, surroundings, report);
   addAutoscaleCommand(program, surroundings, report);
+}
+
+/** The node checks the range. */
+function parseReplicas(text: string): number {
+  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError("It must be a whole number.");
+  return Number(text);
 }
 
 /** Prints why a command failed, in one line, and sets the exit code. A bug keeps its stack. */

@@ -1,11 +1,11 @@
-/** `covey decommission`, `recommission` and `rebalance`: shows a plan, commits it, and waits until the last partition has moved. */
+/** The commands that change the topology: each shows a plan, commits it, and waits until the last partition has moved. */
 import { AdminError, type MemberChange } from "./admin/admin-client.js";
 import { AnyNode } from "./admin/any-node.js";
 import type { Plan, TopologyView } from "./admin/admin-views.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
 import { counted, formatBytes } from "./figures.js";
-import { describeMoves } from "./status.js";
+import { describeMoves, describeWarnings } from "./status.js";
 import { CommandError, EXIT_TIMEOUT, type Surroundings } from "./surroundings.js";
 
 export interface ChangeOptions extends ConnectionOptions {
@@ -28,11 +28,10 @@ export async function changeMembers(
   // The node that was named may be the one that leaves.
   await cluster.meetOthers();
   const { members, epoch } = await cluster.ask((node) => node.topology());
-  const member =
-    change.change === "rebalance"
-      ? undefined
-      : members.find(({ name, nodeId }) => nodeId === change.node || name === change.node);
-  const leaving = change.change === "decommission" ? member : undefined;
+  const leaving =
+    change.change === "decommission"
+      ? members.find(({ name, nodeId }) => nodeId === change.node || name === change.node)
+      : undefined;
   const isAgreed = options.yes === true;
   let sinceEpoch: number | undefined = epoch;
   if (leaving?.state === "leaving") surroundings.print(`${leaving.name} is already leaving\n`);
@@ -61,15 +60,19 @@ async function commitPlan(
 ): Promise<number | undefined> {
   const plan = await cluster.ask((node) => node.plan(change));
   print(describePlan(plan, members));
-  if (change.change === "rebalance" && plan.partitions === 0) return undefined;
+  // Even a plan without moves makes a joining member active.
+  const changesMembers = "node" in change || members.some(({ state }) => state === "joining");
+  if (!changesMembers && plan.summary.length === 0 && plan.partitions === 0) return undefined;
   if (!isAgreed && !(await confirm("Commit this plan?"))) throw new CommandError("not committed");
   return cluster.ask((node) => node.commit(change, plan.planId));
 }
 
-export function describePlan({ partitions, bytes, moves }: Plan, members: TopologyView["members"]): string {
+function describePlan(plan: Plan, members: TopologyView["members"]): string {
+  const { summary, partitions, bytes, moves, warnings } = plan;
   const nameOf = (nodeId: string): string =>
     members.find((member) => member.nodeId === nodeId)?.name ?? nodeId;
-  const lines = [`${counted(partitions, "partition")} to move, ${formatBytes(bytes)} to copy\n`];
+  const lines = summary.map((line) => `${line}\n`);
+  lines.push(`${counted(partitions, "partition")} to move, ${formatBytes(bytes)} to copy\n`);
   const copies = new Map<string, { count: number; bytes: number }>();
   for (const { to, bytes } of moves) {
     if (to === undefined) continue;
@@ -78,7 +81,9 @@ export function describePlan({ partitions, bytes, moves }: Plan, members: Topolo
   }
   for (const [to, { count, bytes }] of copies)
     lines.push(`  to ${nameOf(to)}: ${counted(count, "replica")}, ${formatBytes(bytes)}\n`);
-  return lines.join("");
+  const dropped = moves.filter(({ to }) => to === undefined).length;
+  if (dropped > 0) lines.push(`  ${counted(dropped, "replica")} to delete\n`);
+  return lines.join("") + describeWarnings(warnings.map((warning) => `After this change: ${warning}`));
 }
 
 /** Whether nothing moves or is about to. */

@@ -8,6 +8,8 @@ import type { Surroundings } from "./surroundings.js";
 
 /** How many partitions are named in a line. */
 const NAMED_MAX = 10;
+/** How many reasons for waiting are printed. */
+const REASONS_MAX = 10;
 
 export async function showStatus(
   { admin, json, ...options }: ConnectionOptions & { readonly admin: string; readonly json?: true },
@@ -26,13 +28,16 @@ export async function showStatus(
 export type Overview = ReturnType<typeof overviewOf>;
 
 export function overviewOf(status: NodeStatus, topology: TopologyView) {
-  const { clusterId, epoch, replicationFactor, progress, waiting, lostMajority } = topology;
+  const { clusterId, epoch, replicationFactor, progress, waiting, lostMajority, warnings } = topology;
+  const replicaCounts = topology.partitions.map(({ replicas }) => replicas.length);
   const gossiped = new Map(status.members.map((member) => [member.nodeId, member]));
   return {
     clusterId,
     epoch,
     replicationFactor,
     partitions: topology.partitions.length,
+    /** How many replicas the partitions have now. */
+    replicas: { min: Math.min(...replicaCounts), max: Math.max(...replicaCounts) },
     members: topology.members.map((member) => {
       const { state = "dead", draining = false } = gossiped.get(member.nodeId) ?? {};
       return { ...member, health: state, draining };
@@ -40,11 +45,12 @@ export function overviewOf(status: NodeStatus, topology: TopologyView) {
     progress,
     waiting,
     lostMajority,
+    warnings,
   };
 }
 
 export function describe(overview: Overview): string {
-  const { clusterId, epoch, replicationFactor, partitions, members, waiting } = overview;
+  const { clusterId, epoch, partitions, members } = overview;
   const rows = members.map(({ name, zone, state, health, draining, partitions, votes }) => [
     name,
     zone,
@@ -55,12 +61,44 @@ export function describe(overview: Overview): string {
   ]);
   const head = ["NODE", "ZONE", "HEALTH", "MEMBERSHIP", "REPLICAS", "SYSTEM GROUP"];
   return [
-    `cluster ${clusterId}, epoch ${epoch}: ${counted(partitions, "partition")} with ${counted(replicationFactor, "replica")}\n\n`,
+    `cluster ${clusterId}, epoch ${epoch}: ${counted(partitions, "partition")} with ${describeReplicas(overview)}\n\n`,
     table([head, ...rows]),
     `\n${describeMoves(overview.progress)}\n`,
-    ...waiting.map(({ partition, reason }) => `partition ${partition} waits: ${reason}\n`),
+    describeWaiting(overview.waiting),
+    describeWarnings(overview.warnings),
     describeLoss(overview.lostMajority),
   ].join("");
+}
+
+export function describeWarnings(warnings: readonly string[]): string {
+  return warnings.map((warning) => `WARNING: ${warning}\n`).join("");
+}
+
+function describeReplicas({ replicas: { min, max }, replicationFactor }: Overview): string {
+  const now = min === max ? counted(max, "replica") : `${min} to ${max} replicas`;
+  return min === max && max === replicationFactor ? now : `${now} (replication factor ${replicationFactor})`;
+}
+
+/** One line for each reason. Moves in progress are listed first, so a stuck one is shown before those queued behind it. */
+function describeWaiting(waiting: TopologyView["waiting"]): string {
+  const byReason = new Map<string, number[]>();
+  for (const { partition, reason } of waiting) {
+    if (!byReason.has(reason)) byReason.set(reason, []);
+    byReason.get(reason)!.push(partition);
+  }
+  const groups = [...byReason];
+  const lines = groups
+    .slice(0, REASONS_MAX)
+    .map(([reason, partitions]) => `  ${named(partitions)}: ${reason}\n`);
+  const others = groups.slice(REASONS_MAX).flatMap(([, partitions]) => partitions);
+  if (others.length > 0) lines.push(`  ${named(others)}: other reasons, which --json lists\n`);
+  return lines.join("");
+}
+
+/** "3 partitions (0, 4, 7)" */
+function named(partitions: readonly number[]): string {
+  const list = partitions.slice(0, NAMED_MAX).join(", ") + (partitions.length > NAMED_MAX ? ", …" : "");
+  return `${counted(partitions.length, "partition")} (${list})`;
 }
 
 export function describeMoves(progress: TopologyView["progress"]): string {
@@ -72,8 +110,7 @@ export function describeMoves(progress: TopologyView["progress"]): string {
 }
 
 function describeLoss({ systemGroup, partitions }: TopologyView["lostMajority"]): string {
-  const named = partitions.slice(0, NAMED_MAX).join(", ") + (partitions.length > NAMED_MAX ? ", …" : "");
-  const lost = partitions.length === 0 ? [] : [`${counted(partitions.length, "partition")} (${named})`];
+  const lost = partitions.length === 0 ? [] : [named(partitions)];
   if (systemGroup) lost.unshift("the system group");
   return lost.length === 0 ? "" : `WITHOUT A MAJORITY: ${lost.join(" and ")}\n`;
 }

@@ -45,7 +45,6 @@ import { createStoresService } from "./peer/store-questions.js";
 import { StartError, type StartProblem } from "../core/start-error.js";
 import { storageProblem } from "./storage-problem.js";
 import { RECOVERY_TOPIC } from "../cluster/topology/recovery-message.js";
-import { TopologyAdmin } from "../cluster/topology/topology-admin.js";
 import { TOPOLOGY_TOPIC } from "../cluster/topology/topology-message.js";
 import { readStoredTopology } from "../cluster/topology/topology-record.js";
 
@@ -99,7 +98,6 @@ class CoveyNode implements RunningNode {
   #memberIds: ReadonlySet<NodeId> = new Set();
   /** Present once it has read its replicas. */
   #participant: Participant | undefined;
-  #topologyAdmin: TopologyAdmin | undefined;
   /** How each started part ends, in the order of their start. */
   readonly #endings: (() => Promise<void>)[] = [];
   #serving: Promise<void> | undefined;
@@ -178,7 +176,7 @@ class CoveyNode implements RunningNode {
         context.tls?.certificates,
       ),
       illness: () => (this.#disk?.hung === true ? this.#disk.complaint : ""),
-      topology: () => this.#topologyAdmin,
+      topology: () => this.#participant?.admin,
     });
     this.#membership = new Membership({
       ...context,
@@ -422,7 +420,6 @@ class CoveyNode implements RunningNode {
     this.#endings.push(() => participant.stop());
     await participant.start();
     this.#participant = participant;
-    this.#topologyAdmin = new TopologyAdmin(participant.topology, participant.recovery);
     this.#gossip!.updateSelf({ status: { formatted: true, epoch: participant.topology.topology.epoch } });
     // Links come up from here on. Sooner, what peers say first would reach nobody, and they say it once.
     this.#transport.setClusterId(clusterId);

@@ -25,7 +25,8 @@ import { CommandError } from "../surroundings.js";
 
 /** A change of the members; `node` is an id or a name. */
 export type MemberChange =
-  | { readonly change: "rebalance" }
+  | { readonly change: "rebalance" | "updateMembers" }
+  | { readonly change: "setReplicationFactor"; readonly replicationFactor: number }
   | { readonly change: "decommission" | "recommission"; readonly node: string };
 
 /** For replies that take no work. */

@@ -73,11 +73,16 @@ export const topologySchema = z.object({
   }),
   waiting: z.array(z.object({ partition: count, reason: z.string() })),
   lostMajority: z.object({ systemGroup: z.boolean(), partitions: z.array(count) }),
-  partitions: z.array(z.object({ phase: z.string(), target: z.unknown().optional() })),
+  warnings: z.array(z.string()),
+  partitions: z.array(
+    z.object({ phase: z.string(), replicas: z.array(z.string()), target: z.unknown().optional() }),
+  ),
 });
 
 export const planSchema = z.object({
   planId: z.string(),
+  summary: z.array(z.string()),
+  warnings: z.array(z.string()),
   partitions: count,
   bytes: count,
   moves: z.array(

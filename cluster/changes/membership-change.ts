@@ -1,6 +1,6 @@
 /**
- * Who belongs to the cluster, and who votes in the system group. No change here moves data: a member that joins or
- * leaves changes what the next plan says (move-plan.ts), and only a plan that was committed moves partitions.
+ * Who belongs to the cluster, how many replicas it keeps, and who votes in the system group. No change here moves data:
+ * it changes what the next plan says (move-plan.ts), and only a plan that was committed moves partitions.
  */
 import type { NodeId, StoreId } from "../../core/ids.js";
 import { refused, type Refused } from "./refusal.js";
@@ -14,6 +14,8 @@ import {
   type Topology,
   type TopologyMember,
 } from "../../ring/topology.js";
+
+export type MemberUpdate = Pick<MemberDescription, "nodeId" | "name" | "zone">;
 
 export type MembershipChange =
   /** A new node asks for its share. */
@@ -40,6 +42,10 @@ export type MembershipChange =
   | { readonly kind: "drop"; readonly nodeId: NodeId }
   /** A store may never take part again (R16). */
   | { readonly kind: "fence"; readonly storeId: StoreId }
+  /** Members get new names or zones, all at once, so that two of them can swap names. */
+  | { readonly kind: "updateMembers"; readonly updates: readonly MemberUpdate[] }
+  /** It may exceed the number of members: each of them then holds every partition. */
+  | { readonly kind: "setReplicationFactor"; readonly replicationFactor: number }
   | { readonly kind: "addVoter"; readonly nodeId: NodeId }
   | { readonly kind: "removeVoter"; readonly nodeId: NodeId };
 
@@ -47,6 +53,8 @@ export type MembershipChange =
 export function changeMembership(topology: Topology, change: MembershipChange): Topology | Refused {
   if (change.kind === "join") return join(topology, change.member);
   if (change.kind === "fence") return fence(topology, change.storeId);
+  if (change.kind === "updateMembers") return updateMembers(topology, change.updates);
+  if (change.kind === "setReplicationFactor") return setReplicationFactor(topology, change.replicationFactor);
   const member = memberOf(topology, change.nodeId);
   if (member === undefined) return refused("unknownMember", `${change.nodeId} is not a member`);
   switch (change.kind) {
@@ -97,6 +105,40 @@ function join(topology: Topology, description: MemberDescription, replaces?: Nod
   };
 }
 
+function updateMembers(topology: Topology, updates: readonly MemberUpdate[]): Topology | Refused {
+  let updated = topology;
+  for (const { nodeId, name, zone } of updates) {
+    const member = memberOf(updated, nodeId);
+    if (member === undefined) return refused("unknownMember", `${nodeId} is not a member`);
+    if (member.name === name && member.zone === zone)
+      return refused("wrongState", `${nodeId} already has this name and zone`);
+    const invalid = describeInvalidMember({ ...member, name, zone });
+    if (invalid !== undefined) return refused("invalidMember", invalid);
+    updated = withMember(updated, { ...member, name, zone });
+  }
+  for (const { nodeId, name } of updates) {
+    const namesake = updated.members.find((other) => other.name === name && other.nodeId !== nodeId);
+    if (namesake !== undefined && name !== memberOf(topology, nodeId)!.name)
+      return refused(
+        "nameTaken",
+        `${nodeId} cannot have the name ${name}, which belongs to ${namesake.nodeId}: choose another name`,
+      );
+  }
+  return updated;
+}
+
+function setReplicationFactor(topology: Topology, replicationFactor: number): Topology | Refused {
+  const max = TOPOLOGY_LIMITS.replicationFactor;
+  if (!Number.isInteger(replicationFactor) || replicationFactor < 1 || replicationFactor > max)
+    return refused(
+      "invalidReplicas",
+      `the replication factor must be from 1 to ${max}, not ${replicationFactor}`,
+    );
+  if (replicationFactor === topology.replicationFactor)
+    return refused("wrongState", `the replication factor is already ${replicationFactor}`);
+  return { ...topology, replicationFactor };
+}
+
 function activate(topology: Topology, member: TopologyMember): Topology | Refused {
   if (member.state !== "joining") return refused("wrongState", `${member.nodeId} is ${member.state}`);
   const awaits = topology.partitions.some(
@@ -114,7 +156,7 @@ function decommission(topology: Topology, member: TopologyMember): Topology | Re
   if (staying <= topology.replicationFactor) {
     return refused(
       "tooFewMembers",
-      `each partition has ${topology.replicationFactor} replicas, but only ${staying - 1} members would remain without ${member.name}: add a member first, or replace ${member.name}`,
+      `the replication factor is ${topology.replicationFactor}, but only ${staying - 1} of ${staying} members would remain without ${member.name}: add a member first, replace ${member.name}, or lower the factor`,
     );
   }
   return withMember(topology, { ...member, state: "leaving" });

@@ -18,6 +18,7 @@ import {
   stayingMembers,
   type PartitionConfiguration,
   type Topology,
+  type TopologyMember,
 } from "../../ring/topology.js";
 
 export interface MoveTarget {
@@ -100,10 +101,13 @@ function commitPlan(topology: Topology, basedOn: Epoch, targets: readonly MoveTa
     }
     wanted.set(partition, replicas);
   }
-  return {
-    ...topology,
-    partitions: topology.partitions.map((partition, id) => withTarget(partition, wanted.get(id))),
-  };
+  const partitions = topology.partitions.map((partition, id) => withTarget(partition, wanted.get(id)));
+  // A joining member that gets no partition has nothing to wait for. The others become active when theirs have arrived.
+  const used = new Set(partitions.flatMap(({ replicas, target }) => target ?? replicas));
+  const members = topology.members.map((member): TopologyMember =>
+    member.state === "joining" && !used.has(member.nodeId) ? { ...member, state: "active" } : member,
+  );
+  return { ...topology, members, partitions };
 }
 
 function withTarget(

@@ -35,15 +35,16 @@ export function nextVoterChange(
   const isVoter = (nodeId: NodeId): boolean => topology.voters.includes(nodeId);
   const voters = staying.filter(({ nodeId }) => isVoter(nodeId));
   const wanted = voterCountFor(staying.length);
-  if (voters.length < wanted) {
-    const candidates = staying.filter(({ nodeId }) => !isVoter(nodeId) && reachable.has(nodeId));
-    const voter = nextVoter(voters, candidates);
-    return voter && { kind: "addVoter", nodeId: voter.nodeId };
-  }
+  const candidates = staying.filter(({ nodeId }) => !isVoter(nodeId) && reachable.has(nodeId));
+  const candidate = nextVoter(voters, candidates);
+  if (voters.length < wanted) return candidate && { kind: "addVoter", nodeId: candidate.nodeId };
   const leaving = topology.voters.find((nodeId) => !staying.some((member) => member.nodeId === nodeId));
   if (leaving !== undefined) return { kind: "removeVoter", nodeId: leaving };
-  if (voters.length === wanted) return undefined;
   const inZone = (zone: string): number => voters.filter((voter) => voter.zone === zone).length;
   const surplus = voters.reduce((worst, voter) => (inZone(voter.zone) >= inZone(worst.zone) ? voter : worst));
-  return { kind: "removeVoter", nodeId: surplus.nodeId };
+  if (voters.length > wanted) return { kind: "removeVoter", nodeId: surplus.nodeId };
+  // Spread the voters over the zones: add one in the emptiest zone, and the next change removes one from the fullest.
+  const isUneven = candidate !== undefined && inZone(surplus.zone) - inZone(candidate.zone) > 1;
+  const isHealthy = voters.every(({ nodeId }) => reachable.has(nodeId));
+  return isUneven && isHealthy ? { kind: "addVoter", nodeId: candidate.nodeId } : undefined;
 }

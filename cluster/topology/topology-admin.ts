@@ -7,8 +7,10 @@ import type { Epoch } from "../../core/ids.js";
 import { commitmentOf, type MovePlan } from "../changes/move-plan.js";
 import type { Refused } from "../changes/refusal.js";
 import { refused } from "../changes/refusal.js";
-import type { ChangeOutcome, TopologyChange } from "../changes/topology-change.js";
-import { partitionsOf } from "../../ring/topology.js";
+import { applyChanges, type ChangeOutcome, type TopologyChange } from "../changes/topology-change.js";
+import { currentWarnings, lastingWarnings } from "../changes/topology-warnings.js";
+import { partitionsOf, type Topology } from "../../ring/topology.js";
+import { describeUpdate, pendingUpdates, updateWarning } from "./member-updates.js";
 import { planIdOf, recoveryIdOf } from "./plan-id.js";
 import type { Recovery } from "./recovery.js";
 import { confirmationOf, recoveryView, type RecoveryView } from "./recovery-view.js";
@@ -17,7 +19,13 @@ import { planOf, type TopologyRequest } from "./topology-request.js";
 import type { Decide } from "./topology-writer.js";
 
 /** A plan, and the name by which it is committed. */
-export type NamedPlan = MovePlan & { readonly planId: string };
+export interface NamedPlan extends MovePlan {
+  readonly planId: string;
+  /** One line for each change of the replication factor or of a member's name or zone. */
+  readonly summary: readonly string[];
+  /** What will still need attention when the plan is complete. */
+  readonly warnings: readonly string[];
+}
 
 /** What is committed: the plan of that name, or whatever the request means at that epoch. */
 export type Basis = { readonly planId: string } | { readonly basedOn: Epoch };
@@ -25,8 +33,11 @@ export type Basis = { readonly planId: string } | { readonly basedOn: Epoch };
 export class TopologyAdmin {
   readonly #driver: TopologyDriver;
   readonly #recovery: Recovery;
+  readonly #localWarnings: () => readonly string[];
 
-  constructor(driver: TopologyDriver, recovery: Recovery) {
+  /** `localWarnings` are about this node's own settings. */
+  constructor(driver: TopologyDriver, recovery: Recovery, localWarnings: () => readonly string[]) {
+    this.#localWarnings = localWarnings;
     this.#driver = driver;
     this.#recovery = recovery;
   }
@@ -35,6 +46,7 @@ export class TopologyAdmin {
   view() {
     const { self, topology, progress, moves, onDuty, leftovers } = this.#driver;
     const without = this.#driver.withoutMajority();
+    const updates = pendingUpdates(topology, this.#driver.surroundings().runningAs);
     return {
       /** The node that was asked. */
       nodeId: self,
@@ -65,6 +77,12 @@ export class TopologyAdmin {
         systemGroup: without.includes(topology.partitionCount),
         partitions: without.filter((partition) => partition < topology.partitionCount),
       },
+      /** What needs an operator's attention, as whole sentences. */
+      warnings: [
+        ...currentWarnings(topology),
+        ...updates.map((update) => updateWarning(topology, update)),
+        ...this.#localWarnings(),
+      ],
       partitions: topology.partitions,
     };
   }
@@ -72,8 +90,13 @@ export class TopologyAdmin {
   /** What the request would move. Changes nothing. */
   async plan(request: TopologyRequest): Promise<NamedPlan | Refused> {
     const bytesOf = await this.#driver.estimateSizes();
-    const plan = planOf(this.#driver.topology, request, { ...this.#driver.surroundings(), bytesOf });
-    return plan.kind === "plan" ? { ...plan, planId: planIdOf(plan) } : plan;
+    const { topology } = this.#driver;
+    const plan = planOf(topology, request, { ...this.#driver.surroundings(), bytesOf });
+    if (plan.kind === "refused") return plan;
+    const outcome = applyChanges(topology, commitmentOf(plan));
+    if (outcome.kind === "refused") return outcome;
+    const warnings = lastingWarnings(outcome.topology);
+    return { ...plan, planId: planIdOf(plan), summary: summaryOf(topology, plan), warnings };
   }
 
   /**
@@ -141,4 +164,12 @@ export class TopologyAdmin {
     if (outcome.kind === "changed") await this.#driver.take(outcome.topology);
     return outcome;
   }
+}
+
+function summaryOf(topology: Topology, { changes }: MovePlan): string[] {
+  return changes.flatMap((change) => {
+    if (change.kind === "setReplicationFactor")
+      return [`replication factor ${topology.replicationFactor} -> ${change.replicationFactor}`];
+    return change.kind === "updateMembers" ? change.updates.map((one) => describeUpdate(topology, one)) : [];
+  });
 }

@@ -17,6 +17,7 @@ import { isQuorum, majorityOf } from "../../ring/configuration.js";
 import { memberOf, takesPart, type MemberDescription, type Topology } from "../../ring/topology.js";
 import type { Store } from "../../storage/store.js";
 import { admissionOf, type JoinSurroundings } from "./admission.js";
+import type { RunningAs } from "./member-updates.js";
 import { Moves } from "./moves.js";
 import { MoveProgress } from "./move-progress.js";
 import { Newcomers } from "./newcomers.js";
@@ -55,6 +56,7 @@ export interface TopologyDriverOptions {
   /** What replication was started with. */
   readonly topology: Topology;
   readonly joining: Omit<JoinSurroundings, "bytesOf">;
+  readonly runningAs: RunningAs;
   /** What else goes into the system group with the first record of a lineage (R33). */
   readonly lineageChanges?: () => readonly SystemChange[];
   /** A newer topology is in force on this node. */
@@ -201,8 +203,9 @@ export class TopologyDriver {
 
   /** What an operator's request is weighed against. */
   surroundings(): Omit<RequestSurroundings, "bytesOf"> {
-    const { self, transport, clock, joining } = this.#options;
+    const { self, transport, clock, joining, runningAs } = this.#options;
     return {
+      runningAs,
       isDead: joining.isDead,
       isReachable: (nodeId) => nodeId === self || transport.isLinked(nodeId),
       newcomers: this.#newcomers.list(clock.monotonicMs()),

@@ -5,11 +5,16 @@ import type { MembershipChange } from "../changes/membership-change.js";
 import { planMoves, type MovePlan } from "../changes/move-plan.js";
 import { refused, type Refused } from "../changes/refusal.js";
 import type { MemberDescription, Topology, TopologyMember } from "../../ring/topology.js";
+import { pendingUpdates, type RunningAs } from "./member-updates.js";
 
 /** A node is named by its id or, when that is unambiguous, by its name. */
 export type TopologyRequest =
   /** Moves partitions so that every member has its share. */
   | { readonly change: "rebalance" }
+  /** Keeps this many replicas of each partition from now on. */
+  | { readonly change: "setReplicationFactor"; readonly replicationFactor: number }
+  /** Adopts the names and zones that the members run with. */
+  | { readonly change: "updateMembers" }
   /** A live member gives everything away and leaves. */
   | { readonly change: "decommission"; readonly node: string }
   /** A decommission is taken back. */
@@ -25,6 +30,7 @@ export interface RequestSurroundings {
   readonly isDead: (member: TopologyMember) => boolean;
   /** Nodes that have asked to join and were not admitted. */
   readonly newcomers: readonly MemberDescription[];
+  readonly runningAs: RunningAs;
   readonly bytesOf: (partition: number) => number;
 }
 
@@ -56,9 +62,20 @@ export function planOf(
 function changesOf(
   topology: Topology,
   request: TopologyRequest,
-  { isDead, newcomers }: RequestSurroundings,
+  { isDead, newcomers, runningAs }: RequestSurroundings,
 ): readonly MembershipChange[] | Refused {
   if (request.change === "rebalance") return [];
+  // When one of these two is repeated, it plans the moves that are still missing.
+  if (request.change === "setReplicationFactor") {
+    const { replicationFactor } = request;
+    return replicationFactor === topology.replicationFactor
+      ? []
+      : [{ kind: request.change, replicationFactor }];
+  }
+  if (request.change === "updateMembers") {
+    const updates = pendingUpdates(topology, runningAs);
+    return updates.length === 0 ? [] : [{ kind: request.change, updates }];
+  }
   const member = findMember(topology.members, request.node);
   if (member === undefined)
     return refused("unknownMember", `${request.node} does not match exactly one member`);

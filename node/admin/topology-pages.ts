@@ -17,6 +17,7 @@ import { CoveyError, quoted } from "../../core/errors.js";
 import type { Refused } from "../../cluster/changes/refusal.js";
 import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { NamedPlan, TopologyAdmin } from "../../cluster/topology/topology-admin.js";
+import { replicationFactorSchema } from "../../ring/topology-codec.js";
 import { checkJson, failure, readJson, requestFailure, type JsonAnswer } from "./json-request.js";
 
 const METHODS: Readonly<Record<string, string>> = {
@@ -31,6 +32,8 @@ const METHODS: Readonly<Record<string, string>> = {
 const node = z.string().min(1).max(255);
 const requestSchema = z.discriminatedUnion("change", [
   z.strictObject({ change: z.literal("rebalance") }),
+  z.strictObject({ change: z.literal("setReplicationFactor"), replicationFactor: replicationFactorSchema }),
+  z.strictObject({ change: z.literal("updateMembers") }),
   z.strictObject({ change: z.literal("decommission"), node }),
   z.strictObject({ change: z.literal("recommission"), node }),
   z.strictObject({ change: z.literal("removeDead"), node }),
@@ -92,10 +95,10 @@ export async function answerTopology(
 
 function answerPlan(plan: NamedPlan | Refused): JsonAnswer {
   if (plan.kind === "refused") return refusal(plan);
-  const { planId: id, basedOn, changes, moves, bytes } = plan;
+  const { planId: id, basedOn, changes, summary, warnings, moves, bytes } = plan;
   return {
     status: 200,
-    body: { planId: id, basedOn, changes, partitions: plan.targets.length, bytes, moves },
+    body: { planId: id, basedOn, changes, summary, warnings, partitions: plan.targets.length, bytes, moves },
   };
 }
 

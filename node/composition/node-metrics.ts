@@ -35,7 +35,7 @@ export function registerParticipantMetrics(
   const { replication, topology } = participant;
   registerReplicationMetrics(registry, { replication, transport });
   registerProposerMetrics(registry, { replication, transport });
-  registerTopologyMetrics(registry, topology);
+  registerTopologyMetrics(registry, topology, () => participant.unappliedSettings.length);
   registerDatabaseMetrics(registry, participant);
   registerFeedMetrics(registry, participant);
 }

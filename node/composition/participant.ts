@@ -29,6 +29,10 @@ import type { NodeConfig } from "../config/settings.js";
 import type { ProcessContext } from "./process-context.js";
 import { StartupCatchUp } from "./startup-catch-up.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
+import { ignoredSettings, refoundingWarnings } from "./founding-settings.js";
+import { lastingWarnings } from "../../cluster/changes/topology-warnings.js";
+import { pendingUpdates, updateWarning } from "../../cluster/topology/member-updates.js";
+import { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { Recovery } from "../../cluster/topology/recovery.js";
 import { TopologyDriver } from "../../cluster/topology/topology-driver.js";
 import { configurationsOf } from "../../cluster/topology/topology-keeper.js";
@@ -74,6 +78,7 @@ export class Participant {
   readonly replication: ReplicationDriver;
   readonly topology: TopologyDriver;
   readonly recovery: Recovery;
+  readonly admin: TopologyAdmin;
   readonly feed: FeedDriver;
   readonly startupCatchUp: StartupCatchUp;
   /** From `start` on. */
@@ -85,6 +90,7 @@ export class Participant {
   #database: Database | undefined;
   #expirer: Expirer | undefined;
   #indexFaults = 0;
+  #loggedWarnings: readonly string[] = [];
 
   constructor(options: ParticipantOptions) {
     this.#options = options;
@@ -125,6 +131,10 @@ export class Participant {
       isDead: ({ nodeId }) => this.#isDead(nodeId),
       log: (what, message) => options.logger.warn(what, message),
     });
+    this.admin = new TopologyAdmin(this.topology, this.recovery, () => [
+      ...ignoredSettings(options.config, this.topology.topology),
+      ...refoundingWarnings(options.config, this.topology.topology),
+    ]);
   }
 
   /** Resolves when this node's replicas were read from its disk. Only then may peers speak to it. */
@@ -133,7 +143,19 @@ export class Participant {
     await this.#systemGroup.start();
     this.#options.identities?.attach(this.#systemGroup);
     await this.topology.start();
+    this.#logWarnings();
     this.#openCatalog();
+  }
+
+  /** One warning for each of this node's settings that the cluster does not follow. */
+  get unappliedSettings(): string[] {
+    const { config, directory } = this.#options;
+    const { topology } = this.topology;
+    const updates = pendingUpdates(topology, (nodeId) => (nodeId === directory.nodeId ? config : undefined));
+    return [
+      ...updates.map((update) => updateWarning(topology, update)),
+      ...ignoredSettings(config, topology),
+    ];
   }
 
   /** Why this node is not ready although it has started, or "". */
@@ -204,6 +226,19 @@ export class Participant {
     // Background work may wait for a majority that is gone, as when all nodes stop: replication ends that wait.
     await Promise.all([this.#database?.stop(), this.#expirer?.stop(), this.replication.stop()]);
     await this.topology.stop();
+  }
+
+  /** Logs each warning when it first applies. A node that runs alone, as in development, is not told to add nodes. */
+  #logWarnings(): void {
+    const { config, logger } = this.#options;
+    const { topology } = this.topology;
+    const warnings = [
+      ...(topology.members.length > 1 ? lastingWarnings(topology) : []),
+      ...this.unappliedSettings,
+      ...refoundingWarnings(config, topology),
+    ];
+    for (const warning of warnings) if (!this.#loggedWarnings.includes(warning)) logger.warn(warning);
+    this.#loggedWarnings = warnings;
   }
 
   #openCatalog(): void {
@@ -332,7 +367,12 @@ export class Participant {
         isDead: ({ nodeId }) => this.#isDead(nodeId),
       },
       lineageChanges: () => skipLostNumbers(this.#systemGroup),
-      onChange: onTopology,
+      runningAs: (nodeId) =>
+        this.#options.gossip.members().find((one) => one.nodeId === nodeId && isLive(one)),
+      onChange: (after, before) => {
+        onTopology(after, before);
+        this.#logWarnings();
+      },
       log: (what, message) => logger.info(what, message),
       fail,
     });

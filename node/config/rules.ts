@@ -11,11 +11,6 @@ const REQUESTS_HELD_MIN = 10;
 /** One line for each rule that is broken. */
 export function brokenRules(config: NodeConfig): string[] {
   const problems: string[] = [];
-  if (config.expect > 0 && config.replicationFactor > config.expect) {
-    problems.push(
-      `replicationFactor = ${config.replicationFactor} must not exceed expect = ${config.expect}: each replica needs a node of its own`,
-    );
-  }
   if (EVERYWHERE.has(config.advertiseHost)) {
     problems.push(`advertiseHost is required: other nodes cannot reach gossipHost = "${config.gossipHost}"`);
   }

@@ -57,15 +57,16 @@ export const settings = z.strictObject({
     ...NAME_WORDS,
     summary: "Name of the node in logs and on admin pages",
     defaultText: "the machine's host name",
+    cost: "After you change it on a member, run `covey update-members`.",
   }),
   clusterName: setting(z.string().regex(NAME).default("covey"), {
     ...NAME_WORDS,
-    summary: "Name of the cluster; nodes with another cluster name are ignored",
+    summary: "Name of the cluster; a node can join only through a member with the same cluster name",
   }),
   zone: setting(z.string().regex(NAME).default("default"), {
     ...NAME_WORDS,
     summary: "Failure domain of the node, such as a rack or an availability zone",
-    cost: "The replicas of a partition are spread over as many zones as possible.",
+    cost: "The replicas of a partition are spread over as many zones as possible. After you change it on a member, run `covey update-members`.",
   }),
   seeds: setting(z.array(address).max(SEEDS_MAX).readonly().default([]), {
     kind: "list",
@@ -79,7 +80,7 @@ export const settings = z.strictObject({
     range: [0, 1_000],
     summary: "Number of nodes that form a new cluster; 0: only join an existing cluster",
     defaultText: "1 without seeds, 0 with seeds",
-    cost: "All nodes of a new cluster need the same value. They wait until all of them are running.",
+    cost: "All nodes of a new cluster need the same value. They wait until all of them are running. When a cluster of one node grows, give that node `seeds` and set this to 0.",
   }),
   partitions: setting(
     z
@@ -100,8 +101,8 @@ export const settings = z.strictObject({
   replicationFactor: optionalCount({
     range: [1, 7],
     summary: "Number of replicas of each partition in a new cluster",
-    defaultText: "3, or `expect` if that is lower",
-    cost: "3 replicas survive the loss of one node, 5 the loss of two. Each replica costs disk space, and CPU for every write.",
+    defaultText: "3",
+    cost: "3 replicas survive the loss of one node, 5 the loss of two. Each replica costs disk space, and CPU for every write. A cluster with fewer nodes keeps one replica on each, and adds more as nodes join. To change it later, run `covey set-replication-factor`.",
   }),
   joinPolicy: choice(["automatic", "manual"], "automatic", {
     summary: "Whether a node that joins receives its share of the partitions at once",
@@ -289,6 +290,7 @@ export const settings = z.strictObject({
 export type SettingName = keyof typeof settings.shape;
 export const settingNames = Object.keys(settings.shape) as SettingName[];
 
+const REPLICATION_FACTOR = 3;
 const PARTITIONS = 128;
 /** Of a cluster that begins with one node: most are for development, where a stream with 128 shards is a burden. */
 const PARTITIONS_ALONE = 8;
@@ -299,7 +301,10 @@ type Given = z.output<typeof settings>;
 type Derived = "name" | "expect" | "partitions" | "replicationFactor" | "advertiseHost" | "tls" | "auth";
 
 /** A complete and valid configuration. Hosts and ports are as asked for: port 0 is still 0 here. */
-export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: NonNullable<Given[K]> }>;
+export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: NonNullable<Given[K]> }> & {
+  /** As the operator set them, without defaults. */
+  readonly explicit: Readonly<Pick<Given, "partitions" | "replicationFactor">>;
+};
 
 /** Fills in what follows from other settings. */
 export function withDerivedSettings(given: Given, hostName: string): NodeConfig {
@@ -312,7 +317,8 @@ export function withDerivedSettings(given: Given, hostName: string): NodeConfig 
     expect,
     partitions: given.partitions ?? (expect === 1 ? PARTITIONS_ALONE : PARTITIONS),
     name: given.name ?? (NAME.test(hostName) ? hostName : "covey"),
-    replicationFactor: given.replicationFactor ?? Math.min(3, Math.max(1, expect)),
+    replicationFactor: given.replicationFactor ?? REPLICATION_FACTOR,
+    explicit: { partitions: given.partitions, replicationFactor: given.replicationFactor },
     advertiseHost: given.advertiseHost ?? given.gossipHost,
   };
 }

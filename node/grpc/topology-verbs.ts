@@ -8,6 +8,8 @@ import { covey } from "../../proto/generated/covey.js";
 import { ERROR_METADATA } from "../../proto/services.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import type { TopologyRequest } from "../../cluster/topology/topology-request.js";
+import { replicationFactorSchema } from "../../ring/topology-codec.js";
+import { TOPOLOGY_LIMITS } from "../../ring/topology.js";
 import { serviceError } from "./status.js";
 
 const v1 = covey.v1;
@@ -48,11 +50,11 @@ export function topologyVerbs(
     PlanTopology: verb(async (admin, { change }: covey.v1.PlanTopologyRequest.$Properties) => {
       const plan = await admin.plan(requestOf(change));
       if (plan.kind === "refused") return plan;
-      const { planId, basedOn, targets, bytes, moves } = plan;
+      const { planId, basedOn, targets, bytes, moves, summary, warnings } = plan;
       const rows = moves.map(({ partition, from = "", to = "", bytes: size }) => {
         return { partition, fromNodeId: from, toNodeId: to, bytes: size };
       });
-      return { planId, basedOn, partitions: targets.length, bytes, moves: rows };
+      return { planId, basedOn, partitions: targets.length, bytes, moves: rows, summary, warnings };
     }),
     CommitTopology: verb(async (admin, request: covey.v1.CommitTopologyRequest.$Properties) => {
       const planId = textOf("plan_id", request.planId);
@@ -107,6 +109,10 @@ function requestOf(change: covey.v1.TopologyChange.$Properties | null | undefine
   switch (change?.kind) {
     case KINDS.TOPOLOGY_CHANGE_KIND_REBALANCE:
       return { change: "rebalance" };
+    case KINDS.TOPOLOGY_CHANGE_KIND_SET_REPLICATION_FACTOR:
+      return { change: "setReplicationFactor", replicationFactor: factorOf(change.replicationFactor) };
+    case KINDS.TOPOLOGY_CHANGE_KIND_UPDATE_MEMBERS:
+      return { change: "updateMembers" };
     case KINDS.TOPOLOGY_CHANGE_KIND_DECOMMISSION:
       return { change: "decommission", node: node() };
     case KINDS.TOPOLOGY_CHANGE_KIND_RECOMMISSION:
@@ -124,6 +130,13 @@ function textOf(field: string, value: string | null | undefined): string {
   if (value === undefined || value === null || value === "" || value.length > NAME_LENGTH_MAX)
     throw new CoveyError("ValidationException", `${field} must have 1 to ${NAME_LENGTH_MAX} characters`);
   return value;
+}
+
+function factorOf(value: number | null | undefined): number {
+  const factor = replicationFactorSchema.safeParse(value);
+  if (factor.success) return factor.data;
+  const max = TOPOLOGY_LIMITS.replicationFactor;
+  throw new CoveyError("ValidationException", `change.replication_factor must be from 1 to ${max}`);
 }
 
 function namesOf(lost: readonly string[] | null | undefined): string[] {

@@ -8,7 +8,11 @@ import { figuresOf } from "./figures.js";
 const STATES: readonly OwnershipState[] = ["joining", "active", "leaving"];
 const PHASES: readonly MoveView["phase"][] = ["waiting", "learners", "joint"];
 
-export function registerTopologyMetrics(registry: Registry, driver: TopologyDriver): void {
+export function registerTopologyMetrics(
+  registry: Registry,
+  driver: TopologyDriver,
+  unappliedSettings: () => number,
+): void {
   const gauge = figuresOf(registry, "gauge");
   gauge("covey_topology_epoch", "Epoch of the topology in force on this node.", () => driver.topology.epoch);
   gauge(
@@ -25,6 +29,11 @@ export function registerTopologyMetrics(registry: Registry, driver: TopologyDriv
     "covey_topology_groups_at_risk",
     "Partitions, including the system group, that would lose their majority if one more node failed.",
     () => driver.atRisk().length,
+  );
+  gauge(
+    "covey_topology_settings_unapplied",
+    "Above 0 while this node's name, zone, partitions or replicationFactor differs from what the cluster uses.",
+    unappliedSettings,
   );
   gauge(
     "covey_topology_partitions_moved",

@@ -5340,11 +5340,14 @@ export namespace covey {
             /** TopologyChange kind. */
             kind: covey.v1.TopologyChangeKind;
 
-            /** All kinds but REBALANCE. */
+            /** DECOMMISSION, RECOMMISSION, REMOVE_DEAD and REPLACE. */
             node: string;
 
             /** REPLACE: the node that waits to join and takes the place of `node`. */
             successor: string;
+
+            /** SET_REPLICATION_FACTOR: from 1 to 7. */
+            replicationFactor: number;
 
             /**
              * Creates a new TopologyChange instance using the specified properties.
@@ -5381,11 +5384,14 @@ export namespace covey {
                 /** TopologyChange kind */
                 kind?: (covey.v1.TopologyChangeKind|null);
 
-                /** All kinds but REBALANCE. */
+                /** DECOMMISSION, RECOMMISSION, REMOVE_DEAD and REPLACE. */
                 node?: (string|null);
 
                 /** REPLACE: the node that waits to join and takes the place of `node`. */
                 successor?: (string|null);
+
+                /** SET_REPLICATION_FACTOR: from 1 to 7. */
+                replicationFactor?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -5414,7 +5420,13 @@ export namespace covey {
             TOPOLOGY_CHANGE_KIND_REMOVE_DEAD = 4,
 
             /** One member takes another one's place. */
-            TOPOLOGY_CHANGE_KIND_REPLACE = 5
+            TOPOLOGY_CHANGE_KIND_REPLACE = 5,
+
+            /** Keeps `replication_factor` replicas of each partition from now on. */
+            TOPOLOGY_CHANGE_KIND_SET_REPLICATION_FACTOR = 6,
+
+            /** Adopts the names and zones that the members run with. */
+            TOPOLOGY_CHANGE_KIND_UPDATE_MEMBERS = 7
         }
 
         /**
@@ -5516,6 +5528,12 @@ export namespace covey {
             /** PlanTopologyResponse moves. */
             moves: covey.v1.PlannedMove.$Properties[];
 
+            /** One line for each change of the replication factor or of a member's name or zone. */
+            summary: string[];
+
+            /** What will still need attention when the plan is complete, such as too few replicas. */
+            warnings: string[];
+
             /**
              * Creates a new PlanTopologyResponse instance using the specified properties.
              * @param [properties] Properties to set
@@ -5562,6 +5580,12 @@ export namespace covey {
 
                 /** PlanTopologyResponse moves */
                 moves?: (covey.v1.PlannedMove.$Properties[]|null);
+
+                /** One line for each change of the replication factor or of a member's name or zone. */
+                summary?: (string[]|null);
+
+                /** What will still need attention when the plan is complete, such as too few replicas. */
+                warnings?: (string[]|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

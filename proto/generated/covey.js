@@ -7697,6 +7697,7 @@ export const covey = $root.covey = (() => {
             TopologyChange.prototype.kind = 0;
             TopologyChange.prototype.node = "";
             TopologyChange.prototype.successor = "";
+            TopologyChange.prototype.replicationFactor = 0;
 
             TopologyChange.create = function(properties) {
                 return new TopologyChange(properties);
@@ -7715,6 +7716,8 @@ export const covey = $root.covey = (() => {
                     writer.uint32(18).string(message.node);
                 if (message.successor != null && $Object.hasOwnProperty.call(message, "successor") && message.successor !== "")
                     writer.uint32(26).string(message.successor);
+                if (message.replicationFactor != null && $Object.hasOwnProperty.call(message, "replicationFactor") && message.replicationFactor !== 0)
+                    writer.uint32(32).uint32(message.replicationFactor);
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -7775,6 +7778,15 @@ export const covey = $root.covey = (() => {
                                 delete message.successor;
                             continue;
                         }
+                    case 4: {
+                            if (wireType !== 0)
+                                break;
+                            if (value = reader.uint32())
+                                message.replicationFactor = value;
+                            else
+                                delete message.replicationFactor;
+                            continue;
+                        }
                     }
                     reader.skipType(wireType, _depth, tag);
                     if (!reader.discardUnknown) {
@@ -7803,6 +7815,8 @@ export const covey = $root.covey = (() => {
             values[valuesById[3] = "TOPOLOGY_CHANGE_KIND_RECOMMISSION"] = 3;
             values[valuesById[4] = "TOPOLOGY_CHANGE_KIND_REMOVE_DEAD"] = 4;
             values[valuesById[5] = "TOPOLOGY_CHANGE_KIND_REPLACE"] = 5;
+            values[valuesById[6] = "TOPOLOGY_CHANGE_KIND_SET_REPLICATION_FACTOR"] = 6;
+            values[valuesById[7] = "TOPOLOGY_CHANGE_KIND_UPDATE_MEMBERS"] = 7;
             return values;
         })();
 
@@ -7893,6 +7907,8 @@ export const covey = $root.covey = (() => {
 
             const PlanTopologyResponse = function (properties) {
                 this.moves = [];
+                this.summary = [];
+                this.warnings = [];
                 if (properties)
                     for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                         if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -7904,6 +7920,8 @@ export const covey = $root.covey = (() => {
             PlanTopologyResponse.prototype.partitions = 0;
             PlanTopologyResponse.prototype.bytes = 0;
             PlanTopologyResponse.prototype.moves = $util.emptyArray;
+            PlanTopologyResponse.prototype.summary = $util.emptyArray;
+            PlanTopologyResponse.prototype.warnings = $util.emptyArray;
 
             PlanTopologyResponse.create = function(properties) {
                 return new PlanTopologyResponse(properties);
@@ -7927,6 +7945,12 @@ export const covey = $root.covey = (() => {
                 if (message.moves != null && message.moves.length)
                     for (let i = 0; i < message.moves.length; ++i)
                         $root.covey.v1.PlannedMove.encode(message.moves[i], writer.uint32(42).fork(), _depth + 1).ldelim();
+                if (message.summary != null && message.summary.length)
+                    for (let i = 0; i < message.summary.length; ++i)
+                        writer.uint32(50).string(message.summary[i]);
+                if (message.warnings != null && message.warnings.length)
+                    for (let i = 0; i < message.warnings.length; ++i)
+                        writer.uint32(58).string(message.warnings[i]);
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -8002,6 +8026,22 @@ export const covey = $root.covey = (() => {
                             if (!(message.moves && message.moves.length))
                                 message.moves = [];
                             message.moves.push($root.covey.v1.PlannedMove.decode(reader, reader.size(), $undefined, _depth + 1));
+                            continue;
+                        }
+                    case 6: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.summary && message.summary.length))
+                                message.summary = [];
+                            message.summary.push(reader.stringVerify());
+                            continue;
+                        }
+                    case 7: {
+                            if (wireType !== 2)
+                                break;
+                            if (!(message.warnings && message.warnings.length))
+                                message.warnings = [];
+                            message.warnings.push(reader.stringVerify());
                             continue;
                         }
                     }

@@ -87,7 +87,10 @@ export class AdminStandIn {
       progress: { partitionsDone: 0, partitionsLeft: 0, bytesDone: 0, bytesLeft: 0 },
       waiting: [],
       lostMajority: { systemGroup: false, partitions: [] },
-      partitions: [{ phase: isMoving ? "joint" : "stable" }],
+      warnings: [],
+      partitions: [
+        { phase: isMoving ? "joint" : "stable", replicas: members.slice(0, 3).map(({ name }) => name) },
+      ],
     };
   }
 }

@@ -87,6 +87,30 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
+    name: "voters stay where they are when zones change",
+    rule: "R29",
+    foundBy: "topology",
+    patches: [
+      {
+        file: "cluster/changes/voters.ts",
+        from: "inZone(candidate.zone) > 1;",
+        to: "inZone(candidate.zone) > 9;",
+      },
+    ],
+  },
+  {
+    name: "a member that gets no partition never becomes active",
+    rule: "R30",
+    foundBy: "topology",
+    patches: [
+      {
+        file: "cluster/changes/topology-change.ts",
+        from: "&& !used.has(member.nodeId)",
+        to: "&& used.size === 0",
+      },
+    ],
+  },
+  {
     name: "a node founds a cluster with whoever is there",
     rule: "R34",
     foundBy: "founding",

@@ -1,5 +1,7 @@
 /** Small topologies for tests, and what all of them must satisfy. */
 import { expect } from "vitest";
+import type { MembershipChange } from "../../cluster/changes/membership-change.js";
+import { commitmentOf, planMoves } from "../../cluster/changes/move-plan.js";
 import { applyChanges, type TopologyChange } from "../../cluster/changes/topology-change.js";
 import { decodeTopology, encodeTopology } from "../../ring/topology-codec.js";
 import { initialTopology, type MemberDescription, type Topology } from "../../ring/topology.js";
@@ -25,6 +27,13 @@ export function changed(topology: Topology, ...changes: readonly TopologyChange[
   // Decoding checks every invariant of the document.
   expect(decodeTopology(encodeTopology(outcome.topology))).toEqual(outcome.topology);
   return outcome.topology;
+}
+
+/** The next document, with the changes and their plan committed; nothing has moved yet. */
+export function planned(topology: Topology, ...changes: readonly MembershipChange[]): Topology {
+  const plan = planMoves(topology, changes, () => 1);
+  if (plan.kind === "refused") throw new Error(`${plan.code}: ${plan.reason}`);
+  return changed(topology, ...commitmentOf(plan));
 }
 
 /** The code with which a change is refused, or "changed". */

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { commitmentOf, planMoves, type MovePlan } from "../../../cluster/changes/move-plan.js";
 import type { MembershipChange } from "../../../cluster/changes/membership-change.js";
-import { partitionsOf, type Topology } from "../../../ring/topology.js";
-import { changed, codeOf, describeMember, topologyOf } from "../../ring/topologies.js";
+import { memberOf, partitionsOf, type Topology } from "../../../ring/topology.js";
+import { changed, codeOf, describeMember, planned, topologyOf } from "../../ring/topologies.js";
 
 function planOf(topology: Topology, ...changes: MembershipChange[]): MovePlan {
   const plan = planMoves(topology, changes, (partition) => 1_000 + partition);
@@ -41,6 +41,33 @@ describe("a plan", () => {
     });
     const plan = planOf(four, replace("d", "e"), replace("e", "f"));
     expect(new Set(plan.moves.map(({ from, to }) => `${from} ${to}`))).toEqual(new Set(["d f"]));
+  });
+
+  test("makes a joining member active at once if it gets no partition, but not before there is a plan", () => {
+    const join = { kind: "join", member: describeMember("e") } as const;
+    const joined = changed(topologyOf([..."abc"], { partitionCount: 1 }), join);
+    expect(memberOf(joined, "e")?.state).toBe("joining");
+    expect(memberOf(planned(joined), "e")?.state).toBe("active");
+    expect(memberOf(planned(four, join), "e")?.state).toBe("joining");
+  });
+
+  test("for another replication factor adds or deletes replicas", () => {
+    const factor = (replicationFactor: number) =>
+      ({ kind: "setReplicationFactor", replicationFactor }) as const;
+    const raised = planOf(four, factor(4)).moves;
+    expect(raised.map(({ from }) => from)).toEqual(Array(64).fill(undefined));
+    expect(planned(four, factor(2)).partitions.map(({ target }) => target?.length)).toEqual(
+      Array(64).fill(2),
+    );
+    expect([0, 8, 2.5].map((wrong) => codeOf(four, factor(wrong)))).toEqual(Array(3).fill("invalidReplicas"));
+    expect(codeOf(four, factor(3))).toBe("wrongState");
+  });
+
+  test("for new zones puts the replicas of each partition in different ones", () => {
+    const updates = four.members.map((member, i) => ({ ...member, zone: "xyzz"[i]! }));
+    const after = planned(four, { kind: "updateMembers", updates });
+    for (const { replicas, target = replicas } of after.partitions)
+      expect(target.map((nodeId) => memberOf(after, nodeId)!.zone).toSorted()).toEqual(["x", "y", "z"]);
   });
 
   test("for nothing at all is empty where all is well", () => {

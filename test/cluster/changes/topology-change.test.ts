@@ -81,6 +81,19 @@ describe("membership", () => {
     expect(codeOf(changed(topology, namesake), { kind: "recommission", nodeId: "a" })).toBe("wrongState");
   });
 
+  test("members may swap their names, but not share one", () => {
+    const rename = (...pairs: (readonly [string, string])[]) =>
+      ({
+        kind: "updateMembers",
+        updates: pairs.map(([nodeId, name]) => ({ nodeId, name, zone: "" })),
+      }) as const;
+    expect(memberOf(changed(topology, rename(["a", "name-b"], ["b", "name-a"])), "a")?.name).toBe("name-b");
+    expect(codeOf(topology, rename(["a", "name-b"]))).toBe("nameTaken");
+    expect(codeOf(topology, rename(["a", "name-a"]))).toBe("wrongState");
+    expect(codeOf(topology, rename(["a", ""]))).toBe("invalidMember");
+    expect(codeOf(topology, rename(["z", "new"]))).toBe("unknownMember");
+  });
+
   test("a member is dropped only when it holds nothing and does not vote", () => {
     const leaving = changed(topology, { kind: "decommission", nodeId: "a" });
     expect(codeOf(leaving, { kind: "drop", nodeId: "a" })).toBe("stillNeeded");

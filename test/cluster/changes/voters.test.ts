@@ -45,6 +45,14 @@ test("no voter changes before the last change is on disk at a majority and an en
   expect(nextVoterChange(topology, observe(topology, { reachable: new Set(["a", "c"]) }))).toBeUndefined();
 });
 
+test("voters spread over new zones, but not while one of them is unreachable", () => {
+  const five = topologyOf([..."abcde"]);
+  const updates = five.members.map((member, i) => ({ ...member, zone: "xxxyz"[i]! }));
+  const zoned = changed(five, { kind: "updateMembers", updates });
+  expect(follow(zoned)).toEqual(["addVoter d", "removeVoter c", "addVoter e", "removeVoter b"]);
+  expect(nextVoterChange(zoned, observe(zoned, { reachable: new Set("bcde") }))).toBeUndefined();
+});
+
 test("where all is well nothing changes", () => {
   expect(follow(topologyOf(["a", "b", "c", "d", "e"]))).toEqual([]);
 });

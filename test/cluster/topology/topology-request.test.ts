@@ -13,6 +13,7 @@ function plan(
     isReachable: (nodeId) => !unreachable.includes(nodeId),
     isDead: ({ nodeId }) => dead.includes(nodeId),
     newcomers: [describeMember("e")],
+    runningAs: () => undefined,
     bytesOf: () => 10,
   });
 }

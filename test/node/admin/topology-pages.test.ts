@@ -65,6 +65,7 @@ it.each([
   ["/topology/cancel", '{"planId":"3-x"}', 400, "ValidationException"],
   ["/topology/plan", '{"change":"nuke"}', 400, "ValidationException"],
   ["/topology/plan", '{"change":"rebalance","node":"a"}', 400, "ValidationException"],
+  ["/topology/plan", '{"change":"setReplicationFactor","replicationFactor":8}', 400, "ValidationException"],
   ["/topology/commit", "null", 400, "ValidationException"],
   ["/topology/commit", '{"change":"rebalance"}', 400, "ValidationException"],
   ["/topology/recovery/plan", '{"lost":[]}', 400, "ValidationException"],

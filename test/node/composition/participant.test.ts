@@ -10,7 +10,7 @@ import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { CACHED_KEYS } from "../../../database/records/cached-keys.js";
 import { Participant, type ParticipantOptions } from "../../../node/composition/participant.js";
-import { settings } from "../../../node/config/settings.js";
+import { settings, withDerivedSettings } from "../../../node/config/settings.js";
 import { SecretKeeper } from "../../../node/security/secret-keeper.js";
 import { initialTopology, type Topology } from "../../../ring/topology.js";
 import { CachedStore } from "../../../storage/cache/cached-store.js";
@@ -38,7 +38,7 @@ async function start(nodeId: string, secrets: ClusterSecret[]) {
   write(secrets);
   const clock = new SimulatedClock(world, new Skew(world, { wallOffsetMs: 0, rate: 1 }));
   const options = {
-    config: settings.parse({ dataDirectory: root, clusterSecretFile }),
+    config: withDerivedSettings(settings.parse({ dataDirectory: root, clusterSecretFile }), nodeId),
     directory: {
       nodeId,
       startId: startIdOf(1),

@@ -50,10 +50,10 @@ describe("precedence", () => {
 });
 
 describe("defaults that follow from others", () => {
-  it("a node alone forms a cluster of one with one replica", () => {
+  it("a node alone forms a cluster of one that gets three replicas when it grows", () => {
     const { config } = resolve({});
     expect(config.expect).toBe(1);
-    expect(config.replicationFactor).toBe(1);
+    expect(config.replicationFactor).toBe(3);
     expect(config.partitions).toBe(8);
     expect(config.advertiseHost).toBe("127.0.0.1");
   });
@@ -62,13 +62,13 @@ describe("defaults that follow from others", () => {
     expect(resolve({ seeds: "a:7946" }).config).toMatchObject({ expect: 0, partitions: 128 });
   });
 
-  it.each([
-    [2, 2],
-    [3, 3],
-    [5, 3],
-  ])("of %d new nodes each partition gets %d", (expectNodes, replicas) => {
-    expect(resolve({ expect: String(expectNodes) }).config.replicationFactor).toBe(replicas);
-  });
+  it.each([2, 3, 5])(
+    "a cluster of %d new nodes has a replication factor of 3, or the one that is set",
+    (nodes) => {
+      expect(resolve({ expect: String(nodes) }).config.replicationFactor).toBe(3);
+      expect(resolve({ expect: String(nodes), replicationFactor: "5" }).config.replicationFactor).toBe(5);
+    },
+  );
 
   it("as many partitions as were asked for, of however many nodes", () => {
     expect(resolve({ partitions: "32" }).config.partitions).toBe(32);
@@ -138,7 +138,6 @@ describe("what is wrong is said in one line", () => {
   });
 
   it.each<[ConfigSources["flags"], RegExp]>([
-    [{ expect: "2", replicationFactor: "3" }, /^replicationFactor = 3 must not exceed expect = 2/],
     [{ gossipHost: "0.0.0.0" }, /^advertiseHost is required: .* gossipHost = "0.0.0.0"/],
     [{ gossipHost: "::" }, /^advertiseHost is required/],
     [

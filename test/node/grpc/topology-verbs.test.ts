@@ -22,7 +22,9 @@ class FakeAdmin {
   plan(request: TopologyRequest): Promise<unknown> {
     this.asked.push(request);
     const plan = planMoves(topology, [{ kind: "decommission", nodeId: "d" }], () => 100);
-    return Promise.resolve(plan.kind === "plan" ? { ...plan, planId: planIdOf(plan) } : plan);
+    return Promise.resolve(
+      plan.kind === "plan" ? { ...plan, planId: planIdOf(plan), summary: ["s"], warnings: ["w"] } : plan,
+    );
   }
 
   commit(request: TopologyRequest, basis: Basis): Promise<unknown> {
@@ -95,6 +97,20 @@ it("plans a change and commits the plan by its id", async () => {
     { change: "decommission", node: "d", planId: plan.planId },
   ]);
   expect(await callUnary(fixture.client, clusterService.CancelTopology, {})).toMatchObject({ epoch: 1 });
+});
+
+it("plans another replication factor and the members' new zones, with summary and warnings", async () => {
+  const admin = await start();
+  const kinds = covey.v1.TopologyChangeKind;
+  const plan = (change: object) => callUnary(fixture.client, clusterService.PlanTopology, { change });
+  const kind = kinds.TOPOLOGY_CHANGE_KIND_SET_REPLICATION_FACTOR;
+  expect(await plan({ kind, replicationFactor: 5 })).toMatchObject({ summary: ["s"], warnings: ["w"] });
+  await expect(plan({ kind })).rejects.toThrow("replication_factor must be from 1 to 7");
+  await plan({ kind: kinds.TOPOLOGY_CHANGE_KIND_UPDATE_MEMBERS });
+  expect(admin.asked).toEqual([
+    { change: "setReplicationFactor", replicationFactor: 5 },
+    { change: "updateMembers" },
+  ]);
 });
 
 it("tells how far each move is, and all together", async () => {

@@ -15,6 +15,7 @@ test.each(FRESH_SEEDS)("%s: %s, in %d fresh seeds", async (simulation, _, seeds)
   if (simulation === "founding") return expect(tally.sum("founders that formed")).toBeGreaterThan(seeds);
   expect(tally.sum("configurations")).toBeGreaterThan(10 * seeds);
   expect(tally.sum("transfers")).toBeGreaterThan(3 * seeds);
+  expect(tally.sum("ended with another factor") + tally.sum("ended with zones")).toBeGreaterThan(seeds / 4);
   expect(tally.faults("left behind")).toBeGreaterThan(seeds / 4);
 });
 

@@ -1,10 +1,12 @@
 /**
  * One seeded run in which everything happens at once: clients write and read, an operator adds, decommissions and
- * replaces nodes and changes his mind, and nodes crash, lose what was not synced, and are cut off, most of all those that
- * take part in a move. Then the faults end, and the run must come to rest with nothing lost.
+ * replaces nodes, changes zones and the replication factor, and cancels plans. Nodes crash, lose what was not synced, and
+ * are cut off, most of all those that take part in a move. Some clusters begin with one node. Then the faults end, and
+ * the run must come to rest with nothing lost.
  *
  * Checked: no epoch, of the document or of a partition, ever has two values (I11); every register is linearizable (I1);
- * no acknowledged increment is lost, none counts twice (I5); replicas hold the same (I6); all comes to rest (I14).
+ * no acknowledged increment is lost, none counts twice (I5); replicas hold the same (I6); all comes to rest (I14),
+ * with replicas and voters where they belong.
  */
 import { checkLinearizable } from "../../checkers/linearizability.js";
 import { InvariantViolation } from "../../checkers/violation.js";
@@ -13,6 +15,7 @@ import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/ra
 import type { MembershipChange } from "../../../cluster/changes/membership-change.js";
 import { commitmentOf, planMoves } from "../../../cluster/changes/move-plan.js";
 import type { TopologyChange } from "../../../cluster/changes/topology-change.js";
+import { pendingUpdates } from "../../../cluster/topology/member-updates.js";
 import { takesPart, type Topology } from "../../../ring/topology.js";
 import { History, printHistory } from "../history.js";
 import {
@@ -23,6 +26,7 @@ import {
   type RegisterCommand,
 } from "../world/register-machine.js";
 import type { SeedReport } from "../seeds/tally.js";
+import { misplacement } from "./final-placement.js";
 import { TopologyCluster, type TopologyNode } from "./topology-cluster.js";
 import { TopologyNemesis } from "./topology-nemesis.js";
 import { TopologyWatch } from "./topology-watch.js";
@@ -32,6 +36,9 @@ const PARTITIONS = 4;
 const REGISTERS = 2;
 const CLIENTS = 5;
 const MEMBERS_MAX = 7;
+const FOUNDERS = [1, 1, 2, 3, 3, 3, 4, 4, 6, 6];
+const FACTORS = [1, 2, 3, 3, 4, 5, 5];
+const ZONES = ["x", "y", "z"];
 const CHAOS_MS = 15_000;
 const REST_MS = 60_000;
 
@@ -56,8 +63,11 @@ class TopologyChaos {
     this.#world = new World(seed);
     this.#operator = this.#world.stream("operator");
     this.#watch = new TopologyWatch(this.#world, PARTITIONS);
+    const founders = FOUNDERS[nextInteger(this.#operator, FOUNDERS.length)]!;
     this.#cluster = new TopologyCluster(this.#world, {
-      founders: [3, 3, 4, 6][nextInteger(this.#operator, 4)]!,
+      founders,
+      // Small clusters may also begin with one replica, and get more by a plan.
+      replicationFactor: founders < 3 && this.#operator.next() < 0.3 ? 1 : 3,
       partitionCount: PARTITIONS,
       // Small bounds, so that trimming and transfers happen within a run.
       settings: { logBytesKept: 4_000, requestTimeoutMs: 4_000 },
@@ -86,6 +96,7 @@ class TopologyChaos {
     await this.#finalReads();
     this.#check();
     const { ok, failed, unknown } = this.#history.counts;
+    const { founding, newest } = this.#cluster;
     return {
       seed: world.seed,
       traceHash: world.traceHash(),
@@ -96,6 +107,9 @@ class TopologyChaos {
         documents: this.#watch.documents,
         configurations: this.#watch.configurations,
         transfers: this.#watch.transfers,
+        "grown from one node": Number(founding.members.length === 1 && newest.members.length >= 3),
+        "ended with another factor": Number(newest.replicationFactor !== founding.replicationFactor),
+        "ended with zones": Number(newest.members.some(({ zone }) => zone !== "")),
         "members at the end": this.#cluster.newest.members.length,
       },
       faults: this.#nemesis.bitten,
@@ -194,15 +208,35 @@ class TopologyChaos {
     const random = this.#operator;
     while (this.#chaos) {
       await this.#world.sleep(nextBetween(random, 200, 3_000));
+      if (this.#chaos && random.next() < 0.3) await this.#changeSettings(random);
       if (this.#chaos) await this.#oneChange(random);
     }
+  }
+
+  /** Sets another replication factor, or moves some nodes to other zones. */
+  async #changeSettings(random: Random): Promise<void> {
+    if (random.next() < 0.5) {
+      const replicationFactor = FACTORS[nextInteger(random, FACTORS.length)]!;
+      // A node that is lost for good must not be needed for a majority.
+      if (replicationFactor < 3 && this.#isMemberGone()) return;
+      return this.#commit([{ kind: "setReplicationFactor", replicationFactor }]);
+    }
+    const { nodes, newest } = this.#cluster;
+    for (const node of nodes) if (random.next() < 0.6) node.zone = ZONES[nextInteger(random, ZONES.length)]!;
+    const updates = pendingUpdates(newest, (nodeId) => this.#cluster.runningAs(nodeId));
+    await this.#commit([{ kind: "updateMembers", updates }]);
+  }
+
+  #isMemberGone(): boolean {
+    const { members } = this.#cluster.newest;
+    return [...this.#nemesis.gone].some(({ nodeId }) => members.some((member) => member.nodeId === nodeId));
   }
 
   async #oneChange(random: Random): Promise<void> {
     const { members } = this.#cluster.newest;
     const staying = members.filter(({ state }) => state !== "leaving");
     const dice = random.next();
-    if (dice < 0.4 && members.length < MEMBERS_MAX && this.#newcomers() < 2) {
+    if (dice < (members.length < 3 ? 0.8 : 0.4) && members.length < MEMBERS_MAX && this.#newcomers() < 2) {
       const node = this.#cluster.add(`node-${this.#cluster.nodes.length + 1}`);
       this.#log(`operator adds ${node.nodeId}`);
       node.start();
@@ -232,7 +266,8 @@ class TopologyChaos {
     const { newest, nodes, serving } = this.#cluster;
     const isMember = ({ nodeId }: TopologyNode): boolean =>
       newest.members.some((member) => member.nodeId === nodeId);
-    if ([...this.#nemesis.gone].some(isMember) || newest.members.length < 3 || !isAtRest(newest)) return;
+    const groups = [newest.voters, ...newest.partitions.map(({ replicas }) => replicas)];
+    if (this.#isMemberGone() || groups.some(({ length }) => length < 3) || !isAtRest(newest)) return;
     const victim = serving[nextInteger(random, serving.length)];
     if (victim === undefined || !isMember(victim)) return;
     if (nodes.some((node) => isMember(node) && !node.isUp)) return;
@@ -306,6 +341,8 @@ class TopologyChaos {
     // A node that joined late may begin a move only now.
     await this.#world.run(this.#world.nowMs + 5_000);
     await this.#untilResting();
+    const problem = misplacement(this.#cluster.newest);
+    if (problem !== undefined) throw this.#violation("I14", `${problem}\n${this.#describe()}`);
   }
 
   async #untilResting(): Promise<void> {

@@ -25,6 +25,29 @@ describe("a cluster whose topology changes", () => {
     expect(await sums(world, cluster)).toEqual(Array(PARTITIONS).fill(5));
   });
 
+  test.each([3, 1])(
+    "grows from one node with a factor of %d to four with 3, and survives the first",
+    async (factor) => {
+      const { world, cluster } = await founded(5, 1, factor);
+      await addToAll(world, cluster, 2);
+      for (const size of [2, 3, 4]) {
+        cluster.add(`node-${size}`).start();
+        await settled(world, cluster, size);
+      }
+      if (factor !== 3)
+        await change(world, cluster, [{ kind: "setReplicationFactor", replicationFactor: 3 }]);
+      await settled(world, cluster, 4);
+      expect(cluster.newest.partitions.map(({ replicas }) => replicas.length)).toEqual(
+        Array(PARTITIONS).fill(3),
+      );
+      cluster.nodes[0]!.crash({ powerCut: true });
+      await world.run(world.nowMs + 3_000);
+      await change(world, cluster, [{ kind: "removeDead", nodeId: "n1" }]);
+      await settled(world, cluster, 3);
+      expect(await sums(world, cluster)).toEqual(Array(PARTITIONS).fill(2));
+    },
+  );
+
   test("has newcomers copy from the replicas that the schedule counts, which spares the proposers", async () => {
     const { world, cluster } = await founded(4);
     await addToAll(world, cluster, 5);
@@ -69,9 +92,13 @@ describe("a cluster whose topology changes", () => {
   });
 });
 
-async function founded(seed: number, founders = 3): Promise<{ world: World; cluster: TopologyCluster }> {
+async function founded(
+  seed: number,
+  founders = 3,
+  replicationFactor = 3,
+): Promise<{ world: World; cluster: TopologyCluster }> {
   const world = new World(seed);
-  const cluster = new TopologyCluster(world, { founders, partitionCount: PARTITIONS });
+  const cluster = new TopologyCluster(world, { founders, partitionCount: PARTITIONS, replicationFactor });
   if (process.env["SIM_LOG"] !== undefined)
     cluster.log = (nodeId, message, what) =>
       console.log(world.nowMs.toFixed(0), nodeId, message, JSON.stringify(what).slice(0, 400));

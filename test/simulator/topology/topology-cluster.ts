@@ -52,6 +52,8 @@ const CLUSTER_NAME = "simulated";
 export class TopologyNode {
   readonly member: MemberDescription;
   readonly disk: SimulatedDisk;
+  /** The zone in its settings, which the others see while it runs. */
+  zone: string;
   readonly #cluster: TopologyCluster;
   readonly #skew: Skew;
   readonly #random: Random;
@@ -64,6 +66,7 @@ export class TopologyNode {
     const { world, options } = cluster;
     this.#cluster = cluster;
     this.member = member;
+    this.zone = member.zone;
     this.#random = world.stream(member.nodeId);
     this.#skew = new Skew(world, {
       wallOffsetMs: nextBetween(this.#random, -2_000, 2_000),
@@ -147,7 +150,7 @@ export class TopologyNode {
     if (founding.members.some(({ nodeId }) => nodeId === this.nodeId))
       return this.#serve(clock, transport, store, founding);
     const join = new Join({
-      self: this.member,
+      self: { ...this.member, zone: this.zone },
       clusterName: CLUSTER_NAME,
       clock,
       transport,
@@ -211,6 +214,7 @@ export class TopologyNode {
         policy: { rebalance: "automatic", replace: "automatic" },
         isDead: ({ nodeId }) => !transport.isLinked(nodeId) && nodeId !== this.nodeId,
       },
+      runningAs: (nodeId) => this.#cluster.runningAs(nodeId),
       onChange: (after) => {
         options.onTopology?.(this, after);
         world.trace(`${this.nodeId} at epoch ${after.epoch}`);
@@ -256,6 +260,12 @@ export class TopologyCluster {
     const node = new TopologyNode(this, describe(`n${this.nodes.length + 1}`, name));
     this.nodes.push(node);
     return node;
+  }
+
+  /** What gossip would say about a node. */
+  runningAs(nodeId: NodeId): { readonly name: string; readonly zone: string } | undefined {
+    const node = this.nodes.find((one) => one.nodeId === nodeId && one.isUp);
+    return node && { name: node.member.name, zone: node.zone };
   }
 
   /** Members that serve. */

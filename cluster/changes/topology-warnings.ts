@@ -1,0 +1,95 @@
+/** What an operator should know about a topology: which failures it does not survive, and how to fix that. */
+import type { NodeId } from "../../core/ids.js";
+import { majorityOf } from "../../ring/configuration.js";
+import { memberOf, stayingMembers, type PartitionConfiguration, type Topology } from "../../ring/topology.js";
+import { zoneBounds, zonesOf } from "../../ring/zones.js";
+
+/** The fewest replicas, voters or zones that keep a majority when one of them fails. */
+const FAULT_TOLERANT = 3;
+const NAMED_MAX = 10;
+
+/** Warnings about the topology as it is now, as whole sentences. Empty when all is well. */
+export function currentWarnings(topology: Topology): string[] {
+  return [...placementWarnings(topology), ...voterWarnings(topology)];
+}
+
+/** The warnings that will remain when all committed moves are complete. */
+export function lastingWarnings(topology: Topology): string[] {
+  const partitions = topology.partitions.map(({ epoch, replicas, target }): PartitionConfiguration => ({
+    epoch,
+    replicas: target ?? replicas,
+    phase: "stable",
+  }));
+  return placementWarnings({ ...topology, partitions });
+}
+
+function placementWarnings(topology: Topology): string[] {
+  return [...replicaWarnings(topology), ...zoneWarnings(topology), ...idleWarnings(topology)];
+}
+
+function replicaWarnings(topology: Topology): string[] {
+  const { partitions, replicationFactor } = topology;
+  const fewest = Math.min(...partitions.map(({ replicas }) => replicas.length));
+  const wanted = Math.max(replicationFactor, FAULT_TOLERANT);
+  if (fewest >= wanted) return [];
+  const affected = partitions.filter(({ replicas }) => replicas.length === fewest);
+  const subject = affected.length === 1 ? "1 partition has" : `${affected.length} partitions have`;
+  const risk =
+    fewest === 1
+      ? "only 1 replica: if a node's disk is lost, so is its data."
+      : fewest === 2
+        ? "only 2 replicas, and both are needed for a majority: while either node is down, writes and strong reads fail, and losing one for good takes an unsafe recovery."
+        : `only ${fewest} of ${replicationFactor} replicas.`;
+  const missing = wanted - stayingMembers(topology).length;
+  const remedies = [
+    ...(missing > 0 ? [`Add ${missing} ${missing === 1 ? "node" : "nodes"}.`] : []),
+    ...(replicationFactor < wanted ? [`Run "covey set-replication-factor ${wanted}".`] : []),
+  ];
+  return [`${subject} ${risk} ${remedies.length > 0 ? remedies.join(" ") : moveRemedy(affected)}`];
+}
+
+/** A cluster in one zone does not expect to survive the loss of it, and gets no warning. */
+function zoneWarnings(topology: Topology): string[] {
+  const { sizes } = zonesOf(stayingMembers(topology));
+  if (sizes.length < 2) return [];
+  const zoneOf = new Map(topology.members.map(({ nodeId, zone }) => [nodeId, zone]));
+  const dependsOnOneZone = (replicas: readonly NodeId[]): boolean =>
+    replicas.some((one) => {
+      const elsewhere = replicas.filter((other) => zoneOf.get(other) !== zoneOf.get(one));
+      return elsewhere.length < majorityOf(replicas.length);
+    });
+  const affected = topology.partitions.filter(
+    ({ replicas }) => replicas.length >= FAULT_TOLERANT && dependsOnOneZone(replicas),
+  );
+  if (affected.length === 0) return [];
+  const count = Math.min(topology.replicationFactor, stayingMembers(topology).length);
+  const canSpread = zoneBounds(sizes, count).every(({ high }) => count - high >= majorityOf(count));
+  const remedy = canSpread ? moveRemedy(affected) : "Spread the nodes over more zones.";
+  const subject = affected.length === 1 ? "1 partition" : `${affected.length} partitions`;
+  return [`${subject} would be without a majority if one zone failed. ${remedy}`];
+}
+
+function moveRemedy(affected: readonly PartitionConfiguration[]): string {
+  const isPlanned = affected.every(({ target }) => target !== undefined);
+  return isPlanned ? "Wait for the moves in progress." : 'Run "covey rebalance".';
+}
+
+function idleWarnings({ members, partitions }: Topology): string[] {
+  const used = new Set(partitions.flatMap(({ replicas, target = [] }) => [...replicas, ...target]));
+  const idle = members.filter(({ nodeId, state }) => state === "active" && !used.has(nodeId));
+  if (idle.length === 0) return [];
+  const names = idle.slice(0, NAMED_MAX).map(({ name }) => name);
+  const list = names.join(", ") + (idle.length > NAMED_MAX ? ", …" : "");
+  return [
+    `No replica is placed on ${list}. The cluster's partition count is ${partitions.length} and cannot be changed.`,
+  ];
+}
+
+/** The only node of a cluster is its only voter, which goes without saying. */
+function voterWarnings(topology: Topology): string[] {
+  if (topology.members.length === 1 || topology.voters.length >= FAULT_TOLERANT) return [];
+  const names = topology.voters.map((nodeId) => memberOf(topology, nodeId)!.name).join(" or ");
+  return [
+    `While ${names} is down, tables, identities and the topology cannot be changed: the system group needs 3 running nodes to survive a failure.`,
+  ];
+}
