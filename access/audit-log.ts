@@ -1,7 +1,7 @@
 /** One JSON line, with CloudTrail's member names, for each change and each refusal (W4, docs/security/audit-log.md). */
 import { randomUUID } from "node:crypto";
 import type { Clock } from "../core/clock.js";
-import { ACCOUNT_ID, type Principal } from "./principal.js";
+import type { Principal } from "./principal.js";
 
 export interface AuditEvent {
   /** `dynamodb`, `iam`, `sts` or `covey`. */
@@ -31,13 +31,15 @@ const OTHERS: AuditEvent = { service: "covey", name: "OtherRefusals" };
 export class AuditLog {
   readonly #clock: Clock;
   readonly #write: (line: string) => void;
+  readonly #accountId: () => string;
   readonly #stop: () => void;
   readonly #refusals = new Map<string, { readonly event: AuditEvent; repeats: number }>();
   #others = 0;
 
-  constructor(clock: Clock, write: (line: string) => void) {
+  constructor(clock: Clock, write: (line: string) => void, accountId: () => string) {
     this.#clock = clock;
     this.#write = write;
+    this.#accountId = accountId;
     this.#stop = clock.every(REPEATS_MS, () => this.#writeRepeats());
   }
 
@@ -95,7 +97,7 @@ export class AuditLog {
       additionalEventData: (repeats ?? wasServed) && { repeats, wasServed },
       requestID: event.requestId,
       eventID: randomUUID(),
-      recipientAccountId: ACCOUNT_ID,
+      recipientAccountId: this.#accountId(),
     };
     this.#write(`${JSON.stringify(record)}\n`);
   }

@@ -10,7 +10,7 @@ export interface Need {
   readonly resource: string;
   /** By condition key in lower case, such as `dynamodb:leadingkeys`. Called only if a policy asks. */
   readonly values?: Readonly<Record<string, () => ConditionValue>> | undefined;
-  /** As JSON. */
+  /** As JSON, with principals named by their unique ids (P8). */
   readonly resourcePolicy?: string | undefined;
   /** Of a role, as JSON. Unlike a resource policy, it must allow the request. */
   readonly trustPolicy?: string | undefined;

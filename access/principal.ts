@@ -1,15 +1,12 @@
 /** Who sends a request. */
 
-/** A cluster is one account. */
-export const ACCOUNT_ID = "000000000000";
-
 /** Immutable, and the same object until something about it changes, so that it can be the key of a cache (P3). */
 export interface Principal {
   /** The administrator may do everything, whatever policies say. */
   readonly kind: "administrator" | "user" | "session";
   /** `arn:aws:iam::…:root`, `arn:aws:iam::…:user/alice` or `arn:aws:sts::…:assumed-role/role/session`. */
   readonly arn: string;
-  /** `aws:userid`. */
+  /** `aws:userid`: the account id, a user's unique id, or `<id of the role>:<session name>`. */
   readonly id: string;
   /** Of a user. */
   readonly userName?: string | undefined;
@@ -24,6 +21,11 @@ export interface Principal {
   readonly sessionPolicies?: readonly string[] | undefined;
   /** The ids of the managed session policies, then the inline one. Fixed for the life of a session (A5). */
   readonly sessionPolicySources?: readonly string[] | undefined;
+}
+
+/** A cluster is one account, so this is also the account of every resource. */
+export function accountIdOf({ arn }: Principal): string {
+  return arn.split(":", 5)[4]!;
 }
 
 /** Immutable, and the same object until something about it changes. */

@@ -53,3 +53,13 @@ export function firstIdOf(boot: BootId): number {
 export function isRecentId(id: number, latest: number): boolean {
   return id <= latest && latest - id < BOOT_SPACING / 2;
 }
+
+/** The region and account in all ARNs of a cluster. They are chosen when it is created, and never change. */
+export interface ArnScope {
+  readonly region: string;
+  readonly accountId: string;
+}
+
+export const DEFAULT_ARN_SCOPE: ArnScope = { region: "us-east-1", accountId: "000000000000" };
+export const REGION_PATTERN = /^[a-z][a-z0-9-]{0,31}$/;
+export const ACCOUNT_ID_PATTERN = /^\d{12}$/;

@@ -2,6 +2,8 @@
  * Builds the database over the partitions of the cluster. One database is one coordinator: it validates requests, sends
  * commands to the partitions they concern, and builds the answers. What the commands mean there is machine.ts.
  */
+import { Account } from "../access/identities/account.js";
+import { checkArnScope } from "./operations/resource-arn.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError, type ErrorCode } from "../core/errors.js";
 import type { Epoch, PartitionId } from "../core/ids.js";
@@ -52,6 +54,8 @@ export interface DatabaseDependencies {
   /** Names this life of this node, for transactions: no other has the same. */
   readonly coordinator: TransactionsOptions["coordinator"];
   readonly isLinked?: TransactionsOptions["isLinked"];
+  /** The users and roles that resource policies can name. Default: there are none. */
+  readonly account?: Services["account"] | undefined;
   readonly config?: Partial<DatabaseConfig>;
 }
 
@@ -109,6 +113,7 @@ class Coordinator implements Database {
       sweeper,
       transactions,
       meter,
+      account: dependencies.account ?? (() => new Account([], this.#services.config)),
       config: { ...DEFAULT_CONFIG, ...config },
     };
     this.#byName = new Map(OPERATIONS.map((operation) => [operation.name, operation]));
@@ -154,10 +159,9 @@ class Coordinator implements Database {
     };
     // Nobody has checked them if the request was refused.
     const members = (input ?? {}) as Readonly<Record<string, unknown>>;
-    const { TableName: one, RequestItems: several } = members;
+    const { TableName: one } = members;
     if (typeof one === "string") countFor(one);
-    else if (typeof several === "object" && several !== null) Object.keys(several).forEach(countFor);
-    else operation.tablesIn?.(members).forEach(countFor);
+    else severalTablesOf(operation, members).forEach(countFor);
   }
 
   async #run(operation: Operation, input: unknown, context: RequestContext): Promise<Uint8Array> {
@@ -165,7 +169,13 @@ class Coordinator implements Database {
     const request = checkTypes(operation.shape, input);
     checkConstraints(operation.shape, request);
     const { TableName: table } = request;
-    if (typeof table === "string") request["TableName"] = tableNameOf(table);
+    if (typeof table === "string") {
+      checkArnScope(table, operation.name, this.#services);
+      request["TableName"] = tableNameOf(table);
+    } else {
+      for (const one of severalTablesOf(operation, request))
+        checkArnScope(one, operation.name, this.#services);
+    }
     if (operation.describesCatalog === true) await this.#freshness.current();
     let services = this.#services;
     if (context.authorize !== undefined) {
@@ -188,4 +198,14 @@ class Coordinator implements Database {
       return await operation.run(request, context, services);
     }
   }
+}
+
+/** The names or ARNs of tables in a request without `TableName`. `members` may be invalid. */
+function severalTablesOf(
+  operation: Operation,
+  members: Readonly<Record<string, unknown>>,
+): readonly string[] {
+  const { RequestItems: byTable } = members;
+  if (typeof byTable === "object" && byTable !== null) return Object.keys(byTable);
+  return operation.tablesIn?.(members) ?? [];
 }

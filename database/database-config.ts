@@ -1,17 +1,9 @@
 /** What responses say about where the database is. */
-import { ACCOUNT_ID } from "../access/principal.js";
+import { DEFAULT_ARN_SCOPE, type ArnScope } from "../core/ids.js";
 
-export interface DatabaseConfig {
-  /** In ARNs. Default "us-east-1", which every client accepts. */
-  readonly region: string;
-  /** In ARNs: 12 digits. Default "000000000000". */
-  readonly accountId: string;
+export interface DatabaseConfig extends ArnScope {
   /** What DescribeEndpoints returns: the address under which clients reach the cluster. */
   readonly endpoint: string;
 }
 
-export const DEFAULT_CONFIG: DatabaseConfig = {
-  region: "us-east-1",
-  accountId: ACCOUNT_ID,
-  endpoint: "localhost:8000",
-};
+export const DEFAULT_CONFIG: DatabaseConfig = { ...DEFAULT_ARN_SCOPE, endpoint: "localhost:8000" };

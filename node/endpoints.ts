@@ -69,7 +69,9 @@ export class Endpoints {
   async start(): Promise<Ports> {
     const stopWatching = this.#options.tls?.operator?.watch(this.#options.clock);
     this.#endings.push(async () => stopWatching?.());
-    const { gate, close } = await openGate(this.#options, this.#options.metrics.registry);
+    const { config, metrics, participant } = this.#options;
+    const accountId = (): string => (participant()?.topology.topology.arnScope ?? config).accountId;
+    const { gate, close } = await openGate(this.#options, metrics.registry, accountId);
     this.#endings.push(close);
     const grpcPort = await this.#startGrpc(gate);
     const httpPort = await this.#startHttp(gate);

@@ -5,7 +5,7 @@
  * Decoding trusts nothing: whatever it returns satisfies every invariant of topology.ts, or it throws.
  */
 import { z } from "zod";
-import type { NodeId } from "../core/ids.js";
+import { ACCOUNT_ID_PATTERN, REGION_PATTERN, type NodeId } from "../core/ids.js";
 import { FormatError, list, parseDocument, row, text } from "../core/json-document.js";
 import { TOPOLOGY_LIMITS, type OwnershipState, type MovePhase, type Topology } from "./topology.js";
 
@@ -22,6 +22,10 @@ export const partitionIdSchema = z
   .min(0)
   .max(TOPOLOGY_LIMITS.partitions - 1);
 export const replicationFactorSchema = z.int().min(1).max(TOPOLOGY_LIMITS.replicationFactor);
+export const arnScopeSchema = z.object({
+  region: z.string().regex(REGION_PATTERN),
+  accountId: z.string().regex(ACCOUNT_ID_PATTERN),
+});
 export const memberSchema = z.object({
   nodeId: nameSchema,
   storeId: nameSchema,
@@ -33,6 +37,7 @@ export const memberSchema = z.object({
 const documentSchema = z.object({
   version: z.literal(VERSION),
   clusterId: nameSchema,
+  arnScope: arnScopeSchema,
   epoch: epochSchema,
   replicationFactor: replicationFactorSchema,
   members: list(
@@ -77,6 +82,7 @@ export function encodeTopology(topology: Topology): Uint8Array {
   const document = {
     version: VERSION,
     clusterId,
+    arnScope: topology.arnScope,
     epoch,
     replicationFactor,
     members: topology.members.map(({ nodeId, storeId, name, zone, weight, state, replaces }) => {
@@ -119,6 +125,7 @@ export function decodeTopology(bytes: Uint8Array): Topology {
     });
   return {
     clusterId,
+    arnScope: document.arnScope,
     epoch,
     partitionCount: partitions.length,
     replicationFactor,

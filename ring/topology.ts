@@ -6,7 +6,15 @@
  * partition has an epoch of its own, which requests carry (R31): were it the document's, every unrelated change would
  * stall all traffic.
  */
-import type { ClusterId, Epoch, NodeId, PartitionId, StoreId } from "../core/ids.js";
+import {
+  DEFAULT_ARN_SCOPE,
+  type ArnScope,
+  type ClusterId,
+  type Epoch,
+  type NodeId,
+  type PartitionId,
+  type StoreId,
+} from "../core/ids.js";
 import { place } from "./placement.js";
 
 /** `joining`: takes its first partitions; `leaving`: gives its last ones away and is dropped when it holds none. */
@@ -61,6 +69,7 @@ export interface Lineage {
 
 export interface Topology {
   readonly clusterId: ClusterId;
+  readonly arnScope: ArnScope;
   readonly epoch: Epoch;
   /** Q: a power of two, fixed for ever. */
   readonly partitionCount: number;
@@ -101,6 +110,8 @@ export const TOPOLOGY_LIMITS = {
 /** What the founders agreed on at bootstrap. */
 export interface TopologyInputs {
   readonly clusterId: ClusterId;
+  /** Default: DEFAULT_ARN_SCOPE. */
+  readonly arnScope?: ArnScope | undefined;
   readonly members: readonly MemberDescription[];
   readonly partitionCount: number;
   readonly replicationFactor: number;
@@ -115,6 +126,7 @@ export function initialTopology(inputs: TopologyInputs): Topology {
   const placement = place({ members, partitionCount, replicationFactor });
   return {
     clusterId,
+    arnScope: inputs.arnScope ?? DEFAULT_ARN_SCOPE,
     epoch: 1,
     partitionCount,
     replicationFactor,

@@ -1,6 +1,6 @@
 /** What an action is, and how it finds the entity that it is about. It authorizes before it tells what exists. */
 import type { Account } from "../identities/account.js";
-import { arnOf, type Entity, type EntityOf, type Kind, type User } from "../identities/entity.js";
+import type { Entity, EntityOf, Kind, User } from "../identities/entity.js";
 import type { Change } from "../identities/identity-catalog.js";
 import type { Need } from "../need.js";
 import type { Principal } from "../principal.js";
@@ -39,7 +39,7 @@ export function target<K extends Kind>(call: Call, kind: K, need: Partial<Need> 
   const name = parameters.required(isPolicy ? "PolicyArn" : `${kind}Name`);
   const entity = isPolicy ? account.byArn(kind, name) : account.byName(kind, name);
   if (entity !== undefined) return authorized(call, entity, need);
-  call.authorize(isPolicy ? name : arnOf({ kind, path: "/", name }), need);
+  call.authorize(isPolicy ? name : account.arnOf({ kind, path: "/", name }), need);
   throw notFound(kind, name);
 }
 
@@ -52,7 +52,7 @@ export function targetOrSelf(call: Call): User {
 }
 
 export function authorized<T extends Entity>(call: Call, entity: T, need: Partial<Need> = {}): T {
-  call.authorize(arnOf(entity), { ...need, resourceTags: () => new Map(entity.tags) });
+  call.authorize(call.account.arnOf(entity), { ...need, resourceTags: () => new Map(entity.tags) });
   return entity;
 }
 

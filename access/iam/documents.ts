@@ -1,10 +1,12 @@
 /** Policy documents in requests and responses. */
+import { missingPrincipalProblem } from "../policies/principal-ids.js";
+import type { Account } from "../identities/account.js";
 import { policyProblem } from "../policies/policy.js";
 import { IamError } from "./iam-error.js";
 
 /** Throws IamError MalformedPolicyDocument. */
-export function checkDocument(document: string, kind: "identity" | "trust"): void {
-  const problem = policyProblem(document, kind);
+export function checkDocument(document: string, kind: "identity" | "trust", account: Account): void {
+  const problem = policyProblem(document, kind, account.scope) ?? missingPrincipalProblem(document, account);
   if (problem !== undefined) throw new IamError("MalformedPolicyDocument", problem);
 }
 

@@ -3,9 +3,8 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError, quoted } from "../../core/errors.js";
 import type { Account } from "../identities/account.js";
 import type { Identities } from "../identities/identities.js";
-import { ADMINISTRATOR } from "../identities/principals.js";
 import type { Authorize } from "../need.js";
-import { ACCOUNT_ID, type Caller } from "../principal.js";
+import { accountIdOf, type Caller } from "../principal.js";
 import type { Call, ActionResult } from "./action.js";
 import { ACTIONS } from "./actions/index.js";
 import { IamError } from "./iam-error.js";
@@ -90,10 +89,10 @@ export class IamApi {
   }
 
   async #run(name: string, parameters: Parameters, { caller, authorize }: IamRequest): Promise<ActionResult> {
-    const principal = caller?.principal ?? ADMINISTRATOR;
+    const principal = caller?.principal ?? this.#identities.administrator;
     // As at AWS, no policy can deny it: the refusal would tell the same.
     if (name === "GetCallerIdentity")
-      return { result: { Arn: principal.arn, UserId: principal.id, Account: ACCOUNT_ID } };
+      return { result: { Arn: principal.arn, UserId: principal.id, Account: accountIdOf(principal) } };
     const action = ACTIONS.get(name);
     if (action === undefined)
       throw new IamError("InvalidAction", `Covey does not support the action ${quoted(name)}.`);

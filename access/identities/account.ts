@@ -1,21 +1,25 @@
 /** All entities at one moment, with the indexes that requests need. Immutable. */
+import type { ArnScope } from "../../core/ids.js";
+import type { Principal } from "../principal.js";
 import {
-  arnOf,
   type Entity,
   type EntityOf,
   type Kind,
   type ManagedPolicy,
   type PolicyHolder,
+  type Role,
   type User,
 } from "./entity.js";
 
 export class Account {
+  readonly scope: ArnScope;
   readonly #byId = new Map<string, Entity>();
   readonly #byName = new Map<string, Entity>();
   readonly #byAccessKey = new Map<string, User>();
   readonly #holders = new Map<string, PolicyHolder[]>();
 
-  constructor(entities: Iterable<Entity>) {
+  constructor(entities: Iterable<Entity>, scope: ArnScope) {
+    this.scope = scope;
     for (const entity of entities) {
       this.#byId.set(entity.id, entity);
       this.#byName.set(nameKey(entity.kind, entity.name), entity);
@@ -46,7 +50,18 @@ export class Account {
   /** Only by the exact ARN: another spelling would get past a policy that names this one. */
   byArn<K extends Kind>(kind: K, arn: string): EntityOf<K> | undefined {
     const entity = this.byName(kind, arn.slice(arn.lastIndexOf("/") + 1));
-    return entity !== undefined && arnOf(entity) === arn ? entity : undefined;
+    return entity !== undefined && this.arnOf(entity) === arn ? entity : undefined;
+  }
+
+  arnOf({ kind, path, name }: Pick<Entity, "kind" | "path" | "name">): string {
+    return `arn:aws:iam::${this.scope.accountId}:${kind.toLowerCase()}${path}${name}`;
+  }
+
+  sessionNames(role: Role, sessionName: string): Pick<Principal, "arn" | "id"> {
+    return {
+      arn: `arn:aws:sts::${this.scope.accountId}:assumed-role/${role.name}/${sessionName}`,
+      id: `${role.id}:${sessionName}`,
+    };
   }
 
   ownerOf(accessKeyId: string): User | undefined {

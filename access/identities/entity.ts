@@ -1,6 +1,5 @@
 /** Users, groups, roles and managed policies, as they are stored. They refer to each other by id, which is never used again. */
 import { randomBytes } from "node:crypto";
-import { ACCOUNT_ID } from "../principal.js";
 
 export type Tag = readonly [key: string, value: string];
 
@@ -41,6 +40,7 @@ export interface Group extends HolderBase {
 export interface Role extends HolderBase {
   readonly kind: "Role";
   readonly description?: string | undefined;
+  /** It names principals by their unique ids (P8). */
   readonly trustPolicy: string;
   readonly sessionSecondsMax: number;
 }
@@ -66,10 +66,6 @@ export type Entity = PolicyHolder | ManagedPolicy;
 /** Spelled as in the names of IAM's actions and parameters. */
 export type Kind = Entity["kind"];
 export type EntityOf<K extends Kind> = Extract<Entity, { kind: K }>;
-
-export function arnOf({ kind, path, name }: Pick<Entity, "kind" | "path" | "name">): string {
-  return `arn:aws:iam::${ACCOUNT_ID}:${kind.toLowerCase()}${path}${name}`;
-}
 
 const BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 

@@ -1,14 +1,15 @@
 /** Tells whose an access key is: the administrator's (I2), a user's (I1, I3) or a session's (I4). */
 import { isDeepStrictEqual } from "node:util";
+import { DEFAULT_ARN_SCOPE, type ArnScope } from "../../core/ids.js";
 import { CoveyError, validationError } from "../../core/errors.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
-import type { AccessKey, AccessKeys } from "../principal.js";
+import type { AccessKey, AccessKeys, Principal } from "../principal.js";
 import { administratorKey } from "../secret/administrator.js";
 import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../secret/cluster-secrets.js";
 import type { Account } from "./account.js";
 import type { StoredKey } from "./entity.js";
 import { IdentityCatalog } from "./identity-catalog.js";
-import { ADMINISTRATOR, sessionPrincipal, userPrincipal } from "./principals.js";
+import { administratorOf, sessionPrincipal, userPrincipal } from "./principals.js";
 import { openSession } from "./session-token.js";
 
 const CACHED_KEYS_MAX = 10_000;
@@ -16,6 +17,8 @@ const CACHED_KEYS_MAX = 10_000;
 export interface IdentitiesOptions {
   readonly secrets: ClusterSecrets;
   readonly hasAdministrator: boolean;
+  /** The administrator's account until `attach` gives the cluster's. Default: that of DEFAULT_ARN_SCOPE. */
+  readonly accountId?: string;
 }
 
 interface CachedKey {
@@ -29,20 +32,27 @@ export class Identities implements AccessKeys, WrappedKeys {
   readonly secrets: ClusterSecrets;
   readonly #hasAdministrator: boolean;
   readonly #cache = new Map<string, CachedKey>();
+  #administrator: Principal;
   #catalog: IdentityCatalog | undefined;
   #account: Account | undefined;
   /** Rises when the account or the secrets change. */
   #generation = 0;
 
-  constructor({ secrets, hasAdministrator }: IdentitiesOptions) {
+  constructor({ secrets, hasAdministrator, accountId = DEFAULT_ARN_SCOPE.accountId }: IdentitiesOptions) {
+    this.#administrator = administratorOf(accountId);
     this.secrets = secrets;
     this.#hasAdministrator = hasAdministrator;
     secrets.onChange(() => this.#generation++);
   }
 
   /** Until this is called, only the administrator is known. */
-  attach(group: SystemGroup): void {
-    this.#catalog = new IdentityCatalog(group);
+  attach(group: SystemGroup, scope: ArnScope = DEFAULT_ARN_SCOPE): void {
+    this.#catalog = new IdentityCatalog(group, scope);
+    this.#administrator = administratorOf(scope.accountId);
+  }
+
+  get administrator(): Principal {
+    return this.#administrator;
   }
 
   get isAttached(): boolean {
@@ -125,7 +135,7 @@ export class Identities implements AccessKeys, WrappedKeys {
   #administratorKey(accessKeyId: string): AccessKey | undefined {
     if (!this.#hasAdministrator) return undefined;
     const key = this.secrets.all.map(administratorKey).find((one) => one.accessKeyId === accessKeyId);
-    return key && { secretAccessKey: key.secretAccessKey, principal: ADMINISTRATOR };
+    return key && { secretAccessKey: key.secretAccessKey, principal: this.#administrator };
   }
 
   #userKey(account: Account, accessKeyId: string): AccessKey | undefined {

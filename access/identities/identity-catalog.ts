@@ -4,6 +4,7 @@
  * Every change also rewrites one guard record, so it commits only if no other change came between its reads and its write (I6).
  * That keeps names unique, quotas exact and references intact, whichever nodes the changes go through.
  */
+import { DEFAULT_ARN_SCOPE, type ArnScope } from "../../core/ids.js";
 import { CoveyError, throttled } from "../../core/errors.js";
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
 import { Account } from "./account.js";
@@ -27,6 +28,7 @@ export interface Change {
 
 export class IdentityCatalog {
   readonly #group: SystemGroup;
+  readonly #scope: ArnScope;
   readonly #entries = new Map<string, { readonly entity: Entity; readonly bytes: number }>();
   #account: Account | undefined;
   #totalBytes = 0;
@@ -37,7 +39,8 @@ export class IdentityCatalog {
   #failures = 0;
 
   /** Follows `group` for as long as the group lives. */
-  constructor(group: SystemGroup) {
+  constructor(group: SystemGroup, scope: ArnScope = DEFAULT_ARN_SCOPE) {
+    this.#scope = scope;
     this.#group = group;
     for (const { key } of group.list(ENTITY_PREFIX)) this.#load(key);
     group.onChange((keys) => {
@@ -47,7 +50,10 @@ export class IdentityCatalog {
 
   /** This node's copy: the same object until an entity changes. */
   get account(): Account {
-    return (this.#account ??= new Account(Array.from(this.#entries.values(), ({ entity }) => entity)));
+    return (this.#account ??= new Account(
+      Array.from(this.#entries.values(), ({ entity }) => entity),
+      this.#scope,
+    ));
   }
 
   /** Resolves to an account with everything that was committed before the call. Throws CoveyError. */

@@ -1,16 +1,13 @@
 /** Gathers what policies need to know of a user or session. Without all of its policies there is no principal: a missing one may deny. */
-import { ACCOUNT_ID, type Principal } from "../principal.js";
+import type { Principal } from "../principal.js";
 import type { Account } from "./account.js";
-import { arnOf, type PolicyHolder, type User } from "./entity.js";
+import type { PolicyHolder, User } from "./entity.js";
 import type { RoleSession } from "./session-token.js";
 
-export const ADMINISTRATOR: Principal = {
-  kind: "administrator",
-  arn: `arn:aws:iam::${ACCOUNT_ID}:root`,
-  id: ACCOUNT_ID,
-  tags: new Map(),
-  policies: [],
-};
+export function administratorOf(accountId: string): Principal {
+  const arn = `arn:aws:iam::${accountId}:root`;
+  return { kind: "administrator", arn, id: accountId, tags: new Map(), policies: [] };
+}
 
 export function userPrincipal(account: Account, user: User): Principal | undefined {
   const groups = user.groupIds.map((id) => account.byId("Group", id));
@@ -19,7 +16,7 @@ export function userPrincipal(account: Account, user: User): Principal | undefin
   if (!isComplete(policies)) return undefined;
   return {
     kind: "user",
-    arn: arnOf(user),
+    arn: account.arnOf(user),
     id: user.id,
     userName: user.name,
     tags: new Map(user.tags),
@@ -37,20 +34,13 @@ export function sessionPrincipal(account: Account, session: RoleSession): Princi
   if (!isComplete(policies) || !isComplete(sessionPolicies)) return undefined;
   return {
     kind: "session",
-    ...sessionNames(role, session.name),
-    roleArn: arnOf(role),
+    ...account.sessionNames(role, session.name),
+    roleArn: account.arnOf(role),
     issuedAtMs: session.issuedAtMs,
     tags: new Map(role.tags),
     policies,
     sessionPolicies: sessionPolicies.length === 0 ? undefined : sessionPolicies,
     sessionPolicySources: session.policyIds.concat(session.policy ?? []),
-  };
-}
-
-export function sessionNames(role: PolicyHolder, sessionName: string): Pick<Principal, "arn" | "id"> {
-  return {
-    arn: `arn:aws:sts::${ACCOUNT_ID}:assumed-role/${role.name}/${sessionName}`,
-    id: `${role.id}:${sessionName}`,
   };
 }
 

@@ -10,6 +10,8 @@ export interface Condition {
   readonly key: string;
   /** As written, such as `ForAllValues:StringEquals`. */
   readonly operator: string;
+  /** As written. */
+  readonly values: readonly string[];
   readonly holdsWhenAbsent: boolean;
   readonly holds: (request: PolicyRequest) => boolean;
 }
@@ -54,7 +56,7 @@ function nullCheck(key: string, texts: readonly string[], { isDeny }: Place): Co
     if (value === null) return isDeny;
     return typeof value === "string" || value?.length ? holdsWhenPresent : holdsWhenAbsent;
   };
-  return { key, operator: "Null", holdsWhenAbsent, holds };
+  return { key, operator: "Null", values: texts, holdsWhenAbsent, holds };
 }
 
 function comparison(
@@ -84,5 +86,5 @@ function comparison(
     if (value === undefined || value.length === 0) return holdsWhenAbsent;
     return needsAll ? value.every((one) => fits(one, request)) : value.some((one) => fits(one, request));
   };
-  return { key, operator, holdsWhenAbsent, holds };
+  return { key, operator, values: texts, holdsWhenAbsent, holds };
 }

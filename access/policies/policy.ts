@@ -1,6 +1,8 @@
 /** Reads a document in the IAM policy language. Anything unknown in it makes it malformed: nothing is skipped. */
-import { ACCOUNT_ID, type Principal } from "../principal.js";
-import { compileConditions, type Condition } from "./condition.js";
+import type { ArnScope } from "../../core/ids.js";
+import { unmatchableArnProblem, type StatementArns } from "./unmatchable-arns.js";
+import type { Principal } from "../principal.js";
+import { compileConditions } from "./condition.js";
 import { listOf, MalformedPolicy, objectOf, stringsOf } from "./grammar.js";
 import type { PolicyRequest } from "./request-keys.js";
 import { compileTemplate, matchesAny } from "./variables.js";
@@ -12,14 +14,13 @@ export type PolicyKind = "identity" | "resource" | "trust";
 /** How a statement names a principal. An Allow for its account leaves the decision to its identity policies. */
 type Naming = "itself" | "account" | "not";
 
-export interface Statement {
+export interface Statement extends StatementArns {
   readonly isDeny: boolean;
   readonly names: (principal: Principal) => Naming;
   readonly coversAction: (action: string) => boolean;
   readonly coversResource: (request: PolicyRequest) => boolean;
   /** `coversResource` depends on more than the resource. */
   readonly hasVariableResource: boolean;
-  readonly conditions: readonly Condition[];
 }
 
 type Members = Readonly<Record<string, unknown>>;
@@ -34,12 +35,23 @@ const ELEMENTS: Readonly<Record<PolicyKind, readonly string[]>> = {
 const LENGTH_MAX = 131_072;
 const ACTION = /^(\*|[\w*-]+:[\w*?-]+)$/;
 const RESOURCE = /^(\*$|arn:([^:]*:){4}.|arn:.*\*$)/;
-const PRINCIPAL = /^(\*|\d{12}|arn:aws[a-z-]*:(iam|sts)::\d{12}:(root|(user|role|assumed-role)\/[^*?]+))$/;
+const ACCOUNT = /^(\d{12}|arn:aws[a-z-]*:iam::\d{12}:root)$/;
+const PRINCIPAL = /^(\*|arn:aws[a-z-]*:(iam::\d{12}:(user|role)|sts::\d{12}:assumed-role)\/[^*?]+)$/;
+/** Of a user, role or session. Stored policies have these in place of ARNs (P8). */
+const PRINCIPAL_ID = /^(AIDA\w+|AROA\w+(:.+)?)$/;
 
-/** What is wrong with the document, in a sentence; undefined if it is valid. */
-export function policyProblem(json: string, kind: PolicyKind): string | undefined {
+/**
+ * Why a cluster with this scope cannot store the document, in a sentence; undefined if it can. `attachedTo` is the ARN of
+ * the table or stream that a resource policy is for.
+ */
+export function policyProblem(
+  json: string,
+  kind: PolicyKind,
+  scope: ArnScope,
+  attachedTo?: string,
+): string | undefined {
   const policy = compilePolicy(json, kind);
-  return typeof policy === "string" ? policy : undefined;
+  return typeof policy === "string" ? policy : unmatchableArnProblem(policy, scope, attachedTo);
 }
 
 /** The statements in order, or what is wrong with the document. */
@@ -81,7 +93,8 @@ function compileStatement(members: Members, kind: PolicyKind, hasVariables: bool
   const isDeny = effect === "Deny";
   return {
     isDeny,
-    names: kind === "identity" ? () => "itself" : compilePrincipal(members, isDeny),
+    hasVariables,
+    ...(kind === "identity" ? { principals: [], names: () => "itself" } : compilePrincipal(members, isDeny)),
     coversAction: compileAction(members),
     ...compileResource(kind === "trust" ? { Resource: "*" } : members, isDeny, hasVariables),
     conditions: compileConditions(members["Condition"], { isDeny, hasVariables }),
@@ -111,7 +124,7 @@ function compileResource(
   members: Members,
   isDeny: boolean,
   hasVariables: boolean,
-): Pick<Statement, "coversResource" | "hasVariableResource"> {
+): Pick<Statement, "resources" | "isNotResource" | "coversResource" | "hasVariableResource"> {
   const { value, isNot } = either(members, "Resource");
   const texts = stringsOf(value, "Resource");
   const templates = texts.map((text) => {
@@ -119,6 +132,8 @@ function compileResource(
     return compileTemplate(text, hasVariables, arnMatcher);
   });
   return {
+    resources: texts,
+    isNotResource: isNot,
     hasVariableResource: texts.some((text) => text.includes("${")),
     coversResource(request) {
       const isMatch = matchesAny(templates, request.need.resource, request);
@@ -128,7 +143,7 @@ function compileResource(
 }
 
 /** Services and federated users may be named, but never call Covey. */
-function compilePrincipal(members: Members, isDeny: boolean): Statement["names"] {
+function compilePrincipal(members: Members, isDeny: boolean): Pick<Statement, "principals" | "names"> {
   const { value, isNot } = either(members, "Principal");
   if (isNot && !isDeny) throw new MalformedPolicy("NotPrincipal can only be used with Deny.");
   const byType =
@@ -136,15 +151,21 @@ function compilePrincipal(members: Members, isDeny: boolean): Statement["names"]
       ? { AWS: "*" }
       : objectOf(value, "Principal", ["AWS", "Service", "Federated", "CanonicalUser"]);
   stringsOf(Object.values(byType).flat(), "Principal");
-  const named = new Set<string | undefined>();
-  for (const text of byType.AWS === undefined ? [] : stringsOf(byType.AWS, "Principal")) {
-    if (!PRINCIPAL.test(text)) throw new MalformedPolicy(`Invalid principal in policy: ${text}.`);
-    named.add(text);
-  }
-  const namesAccount = named.has(ACCOUNT_ID) || named.has(`arn:aws:iam::${ACCOUNT_ID}:root`);
-  return ({ arn, roleArn }) => {
-    const isNamed = named.has("*") || named.has(arn) || named.has(roleArn);
-    if (isNamed !== isNot) return "itself";
-    return namesAccount && !isNot ? "account" : "not";
+  const principals = byType.AWS === undefined ? [] : stringsOf(byType.AWS, "Principal");
+  const invalid = principals.find(
+    (text) => ![ACCOUNT, PRINCIPAL, PRINCIPAL_ID].some((form) => form.test(text)),
+  );
+  if (invalid !== undefined) throw new MalformedPolicy(`Invalid principal in policy: ${invalid}.`);
+  const named = new Set(principals);
+  // A policy that names another account is never stored (P7).
+  const namesAccount = principals.some((text) => ACCOUNT.test(text));
+  return {
+    principals,
+    names({ id }) {
+      const userOrRoleId = id.split(":", 1)[0]!;
+      const isNamed = named.has("*") || named.has(id) || named.has(userOrRoleId);
+      if (isNamed !== isNot) return "itself";
+      return namesAccount && !isNot ? "account" : "not";
+    },
   };
 }

@@ -1,6 +1,6 @@
 /** The values that condition keys and policy variables have in one request. */
 import type { ConditionValue, Need } from "../need.js";
-import { ACCOUNT_ID, type Caller } from "../principal.js";
+import { accountIdOf, type Caller } from "../principal.js";
 
 export interface PolicyRequest {
   readonly caller: Caller;
@@ -25,8 +25,8 @@ const GLOBAL_KEYS = new Map<string, KeyReader>([
   ["aws:userid", ({ caller }) => caller.principal.id],
   ["aws:principalarn", ({ caller }) => caller.principal.roleArn ?? caller.principal.arn],
   ["aws:principaltype", ({ caller }) => PRINCIPAL_TYPES[caller.principal.kind]],
-  ["aws:principalaccount", () => ACCOUNT_ID],
-  ["aws:resourceaccount", () => ACCOUNT_ID],
+  ["aws:principalaccount", ({ caller }) => accountIdOf(caller.principal)],
+  ["aws:resourceaccount", ({ caller }) => accountIdOf(caller.principal)],
   // Policies that deny by address often exempt AWS's services with these. Without them they would deny nothing.
   ["aws:viaawsservice", () => "false"],
   ["aws:principalisawsservice", () => "false"],

@@ -1,5 +1,4 @@
 /** Finds what is valid in a policy, but probably not what its author meant (P4). */
-import { ACCOUNT_ID } from "../principal.js";
 import type { Condition } from "./condition.js";
 import type { Statement } from "./policy.js";
 import { globalKeyReader } from "./request-keys.js";
@@ -11,8 +10,6 @@ const OTHER_KEYS =
 const READS = ["GetItem", "BatchGetItem", "Query", "Scan", "PartiQLSelect"];
 const UPDATES = ["UpdateItem", "PartiQLUpdate", "ConditionCheckItem"];
 const WHOLE_ITEMS = ["PutItem", "DeleteItem", "BatchWriteItem", "PartiQLDelete", "GetRecords"];
-/** That of every table's ARN. */
-const REGION = "us-east-1";
 
 /** Sentences about `json`, whose statements are given. Each statement is judged by itself. */
 export function policyWarnings(json: string, statements: readonly Statement[]): readonly string[] {
@@ -30,15 +27,6 @@ function* documentWarnings(json: string): Generator<string> {
     if (version !== "2012-10-17") yield 'variables are plain text unless Version is "2012-10-17"';
     else if (!isKnown(key!.trim().toLowerCase())) yield `the variable ${key} never has a value in Covey`;
   }
-  for (const [prefix, region, account] of json.matchAll(/arn:aws:dynamodb:([\w*?-]*):([\d*?]*):/g)) {
-    if (differs(region!, REGION) || differs(account!, ACCOUNT_ID)) {
-      yield `${prefix} matches nothing: tables are in arn:aws:dynamodb:${REGION}:${ACCOUNT_ID}:`;
-    }
-  }
-}
-
-function differs(pattern: string, text: string): boolean {
-  return pattern !== text && !/[*?]/.test(pattern);
 }
 
 function conditionWarnings({ key, operator }: Condition): readonly string[] {

@@ -1,5 +1,4 @@
 /** The commands of `covey role`. They return the text to print, and reject with CommandError. */
-import { arnOf } from "../../access/identities/entity.js";
 import { CommandError } from "../surroundings.js";
 import { credentialLines, deleteWithPolicies, documentOf, readDocument, showPolicies } from "./holders.js";
 import { textOf, type IamClient } from "./iam-client.js";
@@ -41,7 +40,7 @@ export async function showRole(iam: IamClient, RoleName: string): Promise<string
 /** `role` is a name or an ARN. */
 export async function assumeRole(iam: IamClient, role: string, options: AssumeOptions): Promise<string> {
   const parameters = {
-    RoleArn: role.startsWith("arn:") ? role : arnOf({ kind: "Role", path: "/", name: role }),
+    RoleArn: role.startsWith("arn:") ? role : `arn:aws:iam::${await accountIdOf(iam)}:role/${role}`,
     RoleSessionName: options.sessionName,
     DurationSeconds: seconds(options.duration),
     Policy: options.policy === undefined ? undefined : await readDocument(options.policy),
@@ -64,6 +63,11 @@ export async function revokeSessions(iam: IamClient, role: string, beforeMs: num
 export async function deleteRole(iam: IamClient, role: string): Promise<string> {
   await putRevocation(iam, role, DENY_ALL);
   return await deleteWithPolicies(iam, "Role", role, REVOCATION_POLICY);
+}
+
+/** This needs no permission, unlike GetRole. */
+async function accountIdOf(iam: IamClient): Promise<string> {
+  return textOf(await iam.call("GetCallerIdentity", {}, "sts"), "Account");
 }
 
 async function putRevocation(iam: IamClient, RoleName: string, statement: object): Promise<void> {

@@ -5,7 +5,12 @@
 import { z } from "zod";
 import { BALLOT_NONE, type Ballot } from "../../core/ballot.js";
 import { list, parseDocument, text } from "../../core/json-document.js";
-import { memberSchema, nameSchema, replicationFactorSchema } from "../../ring/topology-codec.js";
+import {
+  arnScopeSchema,
+  memberSchema,
+  nameSchema,
+  replicationFactorSchema,
+} from "../../ring/topology-codec.js";
 import { TOPOLOGY_LIMITS } from "../../ring/topology.js";
 
 const BYTES_MAX = 1024 * 1024;
@@ -25,6 +30,7 @@ const partitionCount = z
 /** What all founders must agree on beforehand, from their configuration. */
 const settings = z.object({
   clusterName: nameSchema,
+  arnScope: arnScopeSchema.optional(),
   expect: z.int().min(1).max(TOPOLOGY_LIMITS.members),
   partitionCount,
   replicationFactor: replicationFactorSchema,
@@ -32,6 +38,7 @@ const settings = z.object({
 
 const cluster = z.object({
   clusterId: nameSchema,
+  arnScope: arnScopeSchema.optional(),
   members: list(memberSchema, 1, TOPOLOGY_LIMITS.members).refine(
     (members) => new Set(members.map(({ nodeId }) => nodeId)).size === members.length,
     "two members have the same node id",

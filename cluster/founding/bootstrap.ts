@@ -335,6 +335,7 @@ export class Bootstrap {
       const { self, settings, newId } = this.#options;
       const proposed: TopologyInputs = {
         clusterId: newId(),
+        arnScope: settings.arnScope,
         members: [...promised].sort((a, b) => (a.nodeId < b.nodeId ? -1 : 1)),
         partitionCount: settings.partitionCount,
         replicationFactor: settings.replicationFactor,
@@ -407,7 +408,10 @@ function pledgedTo(names: readonly string[]): string {
 /** The first setting in which two nodes differ. */
 function differenceOf(a: FoundingSettings, b: FoundingSettings): string | undefined {
   const fields = ["clusterName", "expect", "partitionCount", "replicationFactor"] as const;
-  return fields.find((field) => a[field] !== b[field]);
+  return (
+    fields.find((field) => a[field] !== b[field]) ??
+    (["region", "accountId"] as const).find((field) => a.arnScope?.[field] !== b.arnScope?.[field])
+  );
 }
 
 function send(to: NodeId, message: BootstrapMessage): BootstrapEffect {

@@ -1,4 +1,5 @@
 /** What every operation is, and what it works with. */
+import type { Account } from "../../access/identities/account.js";
 import type { Need } from "../../access/need.js";
 import type { Clock } from "../../core/clock.js";
 import type { Partitions } from "../../replication/partitions.js";
@@ -44,6 +45,8 @@ export interface Services {
   readonly clock: Clock;
   /** A random UUID in text. */
   readonly newUuid: () => string;
+  /** This node's copy of the users and roles. `tables.refresh` updates it, too. */
+  readonly account: () => Account;
   readonly config: DatabaseConfig;
 }
 

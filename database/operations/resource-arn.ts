@@ -1,9 +1,11 @@
 /** The ARNs of tables and streams in requests, with DynamoDB's errors for invalid ones. */
+import { tableNameOf } from "../validation/table-name.js";
+import { tableArn } from "../tables/table-description.js";
 import { CoveyError, validationError } from "../../core/errors.js";
 import type { CatalogEntry } from "../tables/table-catalog.js";
 import type { Operation, Services } from "./operation.js";
 
-const TABLE_ARN = /^arn:aws[a-z-]*:dynamodb:([a-z0-9-]+):(\d{12}):table\/([a-zA-Z0-9_.-]{3,255})$/;
+const TABLE_ARN = /^arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\d{12}:table\/([a-zA-Z0-9_.-]{3,255})$/;
 const STREAM_ARN = /^arn:[^:]+:dynamodb:[^:]+:[^:]+:table\/([a-zA-Z0-9_.-]{3,255})\/stream\/([^/]+)$/;
 
 /** The ARN, and the name of its table. Throws ValidationException, or AccessDeniedException for another account's. */
@@ -16,17 +18,31 @@ export function tableNameOfArn(
   if (!arn.startsWith("arn:")) {
     throw validationError(`One or more parameter values were invalid: ARNs must start with 'arn:': ${arn}`);
   }
-  const [, , account, name] = TABLE_ARN.exec(arn) ?? [];
+  const [, name] = TABLE_ARN.exec(arn) ?? [];
   if (name === undefined) {
     throw validationError(`Invalid TableArn: Invalid ResourceArn provided as input ${arn}`);
   }
-  if (account !== services.config.accountId) {
-    throw new CoveyError(
-      "AccessDeniedException",
-      `User: arn:aws:iam::${services.config.accountId}:root is not authorized to perform: dynamodb:${operation} on resource: ${arn}`,
-    );
-  }
+  checkArnScope(arn, operation, services);
   return { name, arn };
+}
+
+/**
+ * Refuses the ARN of a table elsewhere, so that it does not reach this cluster's table of the same name. Throws
+ * AccessDeniedException for another account, and ValidationException for another region or partition.
+ */
+export function checkArnScope(nameOrArn: string, operation: Operation["name"], { config }: Services): void {
+  if (!nameOrArn.startsWith("arn:")) return;
+  const name = tableNameOf(nameOrArn);
+  // Without a table in it, it is left to the operation to refuse.
+  if (name === nameOrArn || nameOrArn.startsWith(tableArn(config, ""))) return;
+  if (nameOrArn.split(":")[4] === config.accountId)
+    throw validationError(
+      `Invalid TableArn: ${nameOrArn} is not in this cluster: use ${tableArn(config, name)}`,
+    );
+  throw new CoveyError(
+    "AccessDeniedException",
+    `User: arn:aws:iam::${config.accountId}:root is not authorized to perform: dynamodb:${operation} on resource: ${nameOrArn}`,
+  );
 }
 
 /** The table. Throws ResourceNotFoundException. */

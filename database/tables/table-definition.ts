@@ -22,6 +22,7 @@ export interface Tag {
 }
 
 export interface ResourcePolicy {
+  /** It names principals by their unique ids (P8). */
   /** As it was given. */
   readonly json: string;
   readonly revisionId: string;

@@ -60,10 +60,16 @@ export class Membership {
 
   async #startFounding({ mayFound }: { mayFound: boolean }): Promise<void> {
     const { config, clock, transport, directory, members, fail } = this.#options;
-    const { clusterName, expect, partitions, replicationFactor, seeds } = config;
+    const { clusterName, expect, partitions, replicationFactor, seeds, region, accountId } = config;
     const founding = await Founding.open({
       self: this.#description(),
-      settings: { clusterName, expect, partitionCount: partitions, replicationFactor },
+      settings: {
+        clusterName,
+        expect,
+        partitionCount: partitions,
+        replicationFactor,
+        arnScope: { region, accountId },
+      },
       newId,
       clock,
       transport,
@@ -111,7 +117,19 @@ export class Membership {
 
   #enter(topology: Topology): void {
     this.#joining?.stop();
+    this.#warnOfIgnoredSettings(topology);
     this.#options.onEnter(topology);
+  }
+
+  #warnOfIgnoredSettings({ arnScope }: Topology): void {
+    const { config, logger } = this.#options;
+    for (const setting of ["region", "accountId"] as const) {
+      if (config[setting] === arnScope[setting]) continue;
+      logger.warn(
+        { setting, configured: config[setting], used: arnScope[setting] },
+        "setting ignored: the cluster was created with another value, which cannot be changed",
+      );
+    }
   }
 
   #description(): MemberDescription {

@@ -11,10 +11,11 @@ import { Gate, type Authentication } from "../security/gate.js";
 export async function openGate(
   { config, clock, logger, identities }: ProcessContext,
   registry: Registry,
+  accountId: () => string,
 ): Promise<{ readonly gate: Gate | undefined; readonly close: () => Promise<void> }> {
   const { auth, auditLogFile } = config;
   const file = auditLogFile === undefined ? undefined : await AuditFile.open(auditLogFile, logger);
-  const audit = file && new AuditLog(clock, (line) => file.write(line));
+  const audit = file && new AuditLog(clock, (line) => file.write(line), accountId);
   const freshness = new Freshness(async () => await identities?.refresh(), clock);
   const gate = new Gate({ authentication: auth, keys: identities, freshness, audit, clock, logger });
 

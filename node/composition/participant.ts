@@ -141,7 +141,7 @@ export class Participant {
   async start(): Promise<void> {
     await this.replication.start();
     await this.#systemGroup.start();
-    this.#options.identities?.attach(this.#systemGroup);
+    this.#options.identities?.attach(this.#systemGroup, this.#options.topology.arnScope);
     await this.topology.start();
     this.#logWarnings();
     this.#openCatalog();
@@ -165,7 +165,7 @@ export class Participant {
 
   /** What answers requests. To be called once, after `start`. */
   startDatabase(): Database {
-    const { clock, random, directory, endpoint, logger, meter } = this.#options;
+    const { clock, random, directory, endpoint, identities, logger, meter, topology } = this.#options;
     this.#database = createDatabase({
       partitions: this.replication,
       local: this.replication,
@@ -183,7 +183,8 @@ export class Participant {
       newUuid: randomUUID,
       coordinator: { nodeId: directory.nodeId, startId: directory.startId, bootCount: directory.bootCount },
       isLinked: (nodeId) => this.#options.transport.isLinked(nodeId),
-      config: { endpoint },
+      account: identities && (() => identities.catalog.account),
+      config: { ...topology.arnScope, endpoint },
     });
     this.#database.start();
     this.#expirer = new Expirer({
@@ -301,6 +302,7 @@ export class Participant {
           hasIssued: (id) => this.#tables!.hasIssued(id),
         },
         outboxes: { fullness: (itemToken, rowToken) => this.feed.fullness(itemToken, rowToken) },
+        config: topology.arnScope,
       }),
       systemMachine: new SystemMachine(),
       configurations: configurationsOf(topology),

@@ -56,7 +56,8 @@ export async function createContext(
 }
 
 function createIdentities(keeper: SecretKeeper, config: NodeConfig): Identities {
-  const identities = new Identities({ secrets: keeper.secrets, hasAdministrator: config.administrator });
+  const { administrator: hasAdministrator, accountId } = config;
+  const identities = new Identities({ secrets: keeper.secrets, hasAdministrator, accountId });
   keeper.protect(identities);
   return identities;
 }

@@ -3,6 +3,7 @@
  * help text and docs/configuration.md all follow from this table.
  */
 import { z } from "zod";
+import { ACCOUNT_ID_PATTERN, DEFAULT_ARN_SCOPE, REGION_PATTERN } from "../../core/ids.js";
 import { HOST_PATTERN } from "../known-hosts.js";
 import { isOrigin } from "../page-guard.js";
 import { exposedHost } from "./exposure.js";
@@ -62,6 +63,20 @@ export const settings = z.strictObject({
   clusterName: setting(z.string().regex(NAME).default("covey"), {
     ...NAME_WORDS,
     summary: "Name of the cluster; a node can join only through a member with the same cluster name",
+  }),
+  region: setting(z.string().regex(REGION_PATTERN).default(DEFAULT_ARN_SCOPE.region), {
+    kind: "text",
+    placeholder: "name",
+    expected: "1 to 32 lower-case letters, digits or dashes, starting with a letter",
+    summary: "Region in the ARNs and stream records of a new cluster; cannot be changed later",
+    cost: "All nodes of a new cluster need the same value. A node of an existing cluster uses the cluster's, and logs a warning if its own differs. Clients may sign for any region.",
+  }),
+  accountId: setting(z.string().regex(ACCOUNT_ID_PATTERN).default(DEFAULT_ARN_SCOPE.accountId), {
+    kind: "text",
+    placeholder: "digits",
+    expected: "a string of 12 digits",
+    summary: "Account id in the ARNs of a new cluster; cannot be changed later",
+    cost: "The same rules apply as for `region`. Set both to those of your AWS account to use its policies unchanged.",
   }),
   zone: setting(z.string().regex(NAME).default("default"), {
     ...NAME_WORDS,

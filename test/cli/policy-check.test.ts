@@ -33,6 +33,12 @@ describe("covey policy check", () => {
     await expect(check(json, "--kind", "resource")).rejects.toThrow("not a valid resource policy");
   });
 
+  it("fails on an ARN of another region than the cluster's", async () => {
+    const json = policy(deny("*")).replace("us-east-1", "us-west-2");
+    await expect(check(json)).rejects.toThrow("can never match here: use arn:aws:dynamodb:us-east-1:");
+    expect(await check(json, "--region", "us-west-2")).toContain("is a valid");
+  });
+
   it.each([
     ["does not restrict Scan, GetRecords", policy(allow("*", "T", keys))],
     ["does not restrict Scan", policy(deny("Scan", "T", { "ForAnyValue:StringNotEquals": own }))],
@@ -43,7 +49,6 @@ describe("covey policy check", () => {
     ["dynamodb:leadingkey never", policy(allow("*", "T", { StringLike: { "dynamodb:LeadingKey": "a" } }))],
     ["variable aws:name never", policy(allow("*", "${aws:name}"))],
     ["plain text", JSON.stringify({ Statement: allow("Query", "T", keys) })],
-    ["matches nothing", policy(deny("*")).replace("us-east-1", "us-west-2")],
   ])("warns: %s", async (warning, json) => {
     expect(await check(json)).toContain(warning);
     await expect(check(json, "--strict")).rejects.toThrow("has warnings");

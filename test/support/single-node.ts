@@ -3,6 +3,8 @@
  * partition a queue. Tests of the database run against it, and so does the differential test.
  */
 import { randomUUID } from "node:crypto";
+import { Account } from "../../access/identities/account.js";
+import { DEFAULT_ARN_SCOPE } from "../../core/ids.js";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import { bytesToMapKey } from "../../core/bytes.js";
@@ -348,6 +350,8 @@ type Json = any;
 
 /** One node with everything a test may want to reach into. */
 export class SingleNode {
+  /** The users and roles that resource policies can name. */
+  account = new Account([], DEFAULT_ARN_SCOPE);
   readonly clock = new ManualClock();
   readonly group = new LocalSystemGroup();
   readonly secrets = new ClusterSecrets([new ClusterSecret()]);
@@ -396,6 +400,7 @@ export class SingleNode {
       random: new SeededRandom(1),
       newUuid: randomUUID,
       coordinator: { nodeId: "single", startId: "7fffffff", bootCount: 1 },
+      account: () => this.account,
       ...(options.config && { config: options.config }),
       ...(options.meter && { meter: options.meter }),
     });

@@ -1,7 +1,6 @@
 /** Issues temporary credentials (I4). */
 import { CoveyError } from "../../../core/errors.js";
 import { newCredentials, type Role } from "../../identities/entity.js";
-import { sessionNames } from "../../identities/principals.js";
 import { sealSession, type RoleSession } from "../../identities/session-token.js";
 import type { Call, ActionResult } from "../action.js";
 import { checkDocument } from "../documents.js";
@@ -30,7 +29,7 @@ export function assumeRole(call: Call): ActionResult {
     expiresAtMs: issuedAtMs + durationSeconds(call, role) * 1_000,
     ...sessionPolicies(call),
   };
-  const { arn, id } = sessionNames(role, name);
+  const { arn, id } = call.account.sessionNames(role, name);
   const Credentials = {
     AccessKeyId: accessKeyId,
     SecretAccessKey: secretAccessKey,
@@ -79,7 +78,7 @@ function durationSeconds({ parameters, principal }: Call, role: Role): number {
 
 function sessionPolicies({ parameters, account }: Call): Pick<RoleSession, "policy" | "policyIds"> {
   const policy = parameters.optional("Policy");
-  if (policy !== undefined) checkDocument(policy, "identity");
+  if (policy !== undefined) checkDocument(policy, "identity", account);
   const policyIds = parameters.members("PolicyArns", ".arn", MANAGED_POLICIES_MAX).map((name) => {
     const arn = parameters.required("PolicyArn", `${name}.arn`);
     const managed = account.byArn("Policy", arn);

@@ -1,6 +1,5 @@
 /** What users, groups, roles and managed policies have in common: how they are created, renamed, listed and deleted. */
 import {
-  arnOf,
   newIamId,
   type Entity,
   type EntityBase,
@@ -31,9 +30,10 @@ export function newEntity<K extends Kind>(call: Call, kind: K): EntityBase & { r
   const path = call.parameters.optional("Path") ?? "/";
   const tags = kind === "Group" ? [] : requestedTags(call, kind);
   const entity = { kind, id: newIamId(idPrefix, ID_LENGTH), name, path, createdAtMs: call.nowMs, tags };
-  call.authorize(arnOf(entity), tagNeed(tags));
+  call.authorize(call.account.arnOf(entity), tagNeed(tags));
   // Tags can grant access, so they need their own permission.
-  if (tags.length > 0) call.authorize(arnOf(entity), { ...tagNeed(tags), action: `iam:Tag${kind}` });
+  if (tags.length > 0)
+    call.authorize(call.account.arnOf(entity), { ...tagNeed(tags), action: `iam:Tag${kind}` });
   refuseTakenName(call, entity);
   checkQuota(`${plural}PerAccount`, call.account.all(kind).length + 1, countMax);
   return entity;
@@ -52,12 +52,12 @@ export function rename(call: Call, kind: "User" | "Group"): ActionResult {
 export function listEntities<K extends Kind>(
   call: Call,
   kind: K,
-  view: (entity: EntityOf<K>) => XmlMembers,
+  view: (call: Call, entity: EntityOf<K>) => XmlMembers,
   all: readonly EntityOf<K>[] = call.account.all(kind),
 ): ActionResult {
-  call.authorize(arnOf({ kind, path: call.parameters.optional("PathPrefix") ?? "/", name: "" }));
+  call.authorize(call.account.arnOf({ kind, path: call.parameters.optional("PathPrefix") ?? "/", name: "" }));
   const [entities, paging] = entityPage(call, all);
-  return { result: { [KINDS[kind].plural]: entities.map(view), ...paging } };
+  return { result: { [KINDS[kind].plural]: entities.map((entity) => view(call, entity)), ...paging } };
 }
 
 export function deleteHolder(holder: PolicyHolder): ActionResult {
@@ -72,11 +72,11 @@ export function refuseDeletion(dependents: readonly unknown[], remedy: string): 
     throw new IamError("DeleteConflict", `Cannot delete entity, must ${remedy} first.`);
 }
 
-export function entityView(entity: Entity): XmlMembers {
+export function entityView(call: Call, entity: Entity): XmlMembers {
   return {
     Path: entity.path,
     ...nameView(entity),
-    Arn: arnOf(entity),
+    Arn: call.account.arnOf(entity),
     CreateDate: new Date(entity.createdAtMs),
   };
 }

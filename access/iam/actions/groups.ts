@@ -18,13 +18,19 @@ const GROUPS_PER_USER_MAX = 10;
 export const groupActions: Actions = {
   CreateGroup(call) {
     const group = { ...newEntity(call, "Group"), ...NO_POLICIES };
-    return { put: group, result: { Group: entityView(group) } };
+    return { put: group, result: { Group: entityView(call, group) } };
   },
 
   GetGroup(call) {
     const group = target(call, "Group");
     const [users, paging] = entityPage(call, membersOf(call, group));
-    return { result: { Group: entityView(group), Users: users.map(entityView), ...paging } };
+    return {
+      result: {
+        Group: entityView(call, group),
+        Users: users.map((user) => entityView(call, user)),
+        ...paging,
+      },
+    };
   },
 
   ListGroups: (call) => listEntities(call, "Group", entityView),
@@ -54,7 +60,7 @@ export const groupActions: Actions = {
   ListGroupsForUser(call) {
     const all = target(call, "User").groupIds.flatMap((id) => call.account.byId("Group", id) ?? []);
     const [groups, paging] = entityPage(call, all);
-    return { result: { Groups: groups.map(entityView), ...paging } };
+    return { result: { Groups: groups.map((group) => entityView(call, group)), ...paging } };
   },
 };
 

@@ -1,5 +1,5 @@
 /** The policies of a user, group or role: inline ones, and attached managed ones. */
-import { arnOf, type ManagedPolicy, type PolicyHolder } from "../../identities/entity.js";
+import type { ManagedPolicy, PolicyHolder } from "../../identities/entity.js";
 import { notFound, target, type Actions, type Call } from "../action.js";
 import { checkDocument, documentSize } from "../documents.js";
 import { checkQuota, IamError } from "../iam-error.js";
@@ -27,7 +27,7 @@ export function inlinePolicyActions(kind: HolderKind): Actions {
           "LimitExceeded",
           `Maximum policy size of ${INLINE_SIZE_MAX[kind]} bytes exceeded for ${kind.toLowerCase()} ${holder.name}`,
         );
-      checkDocument(document, "identity");
+      checkDocument(document, "identity", call.account);
       return { put: { ...holder, inlinePolicies } };
     },
 
@@ -68,14 +68,17 @@ export function attachmentActions(kind: HolderKind): Actions {
     [`Detach${kind}Policy`](call: Call) {
       const [holder, policy] = holderAndPolicy(call, kind);
       if (!holder.policyIds.includes(policy.id))
-        throw new IamError("NoSuchEntity", `Policy ${arnOf(policy)} was not found.`);
+        throw new IamError("NoSuchEntity", `Policy ${call.account.arnOf(policy)} was not found.`);
       return { put: { ...holder, policyIds: holder.policyIds.filter((id) => id !== policy.id) } };
     },
 
     [`ListAttached${kind}Policies`](call: Call) {
       const all = target(call, kind).policyIds.flatMap((id) => call.account.byId("Policy", id) ?? []);
       const [policies, paging] = entityPage(call, all);
-      const AttachedPolicies = policies.map((one) => ({ PolicyName: one.name, PolicyArn: arnOf(one) }));
+      const AttachedPolicies = policies.map((one) => ({
+        PolicyName: one.name,
+        PolicyArn: call.account.arnOf(one),
+      }));
       return { result: { AttachedPolicies, ...paging } };
     },
   };

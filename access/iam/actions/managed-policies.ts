@@ -1,5 +1,5 @@
 /** Managed policies and their versions. */
-import { arnOf, type Kind, type ManagedPolicy, type PolicyVersion } from "../../identities/entity.js";
+import type { Kind, ManagedPolicy, PolicyVersion } from "../../identities/entity.js";
 import { target, type Actions, type Call } from "../action.js";
 import { checkDocument, documentSize } from "../documents.js";
 import { checkQuota, IamError } from "../iam-error.js";
@@ -32,7 +32,7 @@ export const managedPolicyActions: Actions = {
     const onlyAttached = parameters.flag("OnlyAttached");
     const all = asksForBoundaries(call) || scope === "AWS" ? [] : account.all("Policy");
     const policies = all.filter((policy) => !onlyAttached || account.holdersOf(policy).length > 0);
-    return listEntities(call, "Policy", (policy) => policyView(call, policy), policies);
+    return listEntities(call, "Policy", policyView, policies);
   },
 
   ListEntitiesForPolicy(call) {
@@ -101,18 +101,18 @@ export const managedPolicyActions: Actions = {
   },
 };
 
-function newVersion({ parameters, nowMs }: Call, number: number): PolicyVersion {
+function newVersion({ parameters, account, nowMs }: Call, number: number): PolicyVersion {
   const document = parameters.required("PolicyDocument");
   checkQuota("PolicySize", documentSize(document), POLICY_SIZE_MAX);
-  checkDocument(document, "identity");
+  checkDocument(document, "identity", account);
   return { id: `v${number}`, document, createdAtMs: nowMs };
 }
 
-function namedVersion({ parameters }: Call, policy: ManagedPolicy): PolicyVersion {
+function namedVersion({ parameters, account }: Call, policy: ManagedPolicy): PolicyVersion {
   const id = parameters.required("VersionId");
   const version = policy.versions.find((one) => one.id === id);
   if (version !== undefined) return version;
-  throw new IamError("NoSuchEntity", `Policy ${arnOf(policy)} version ${id} does not exist.`);
+  throw new IamError("NoSuchEntity", `Policy ${account.arnOf(policy)} version ${id} does not exist.`);
 }
 
 /** Covey has no permissions boundaries. */
@@ -125,11 +125,11 @@ function policyResult(call: Call, policy: ManagedPolicy): XmlMembers {
   return { Policy: { ...policyView(call, policy), Description: policy.description, ...tagsView(policy) } };
 }
 
-function policyView({ account }: Call, policy: ManagedPolicy): XmlMembers {
+function policyView(call: Call, policy: ManagedPolicy): XmlMembers {
   return {
-    ...entityView(policy),
+    ...entityView(call, policy),
     DefaultVersionId: policy.defaultVersionId,
-    AttachmentCount: account.holdersOf(policy).length,
+    AttachmentCount: call.account.holdersOf(policy).length,
     PermissionsBoundaryUsageCount: 0,
     IsAttachable: true,
     UpdateDate: new Date(policy.versions[0]!.createdAtMs),

@@ -1,4 +1,5 @@
 /** Roles and their trust policies. */
+import { bindPrincipals, withPrincipalArns } from "../../policies/principal-ids.js";
 import type { Role } from "../../identities/entity.js";
 import { target, type Actions, type Call } from "../action.js";
 import { checkDocument, documentSize } from "../documents.js";
@@ -16,13 +17,13 @@ export const roleActions: Actions = {
       ...newEntity(call, "Role"),
       ...NO_POLICIES,
       description: call.parameters.optional("Description"),
-      trustPolicy: checkedTrustPolicy(call.parameters.required("AssumeRolePolicyDocument")),
+      trustPolicy: checkedTrustPolicy(call, call.parameters.required("AssumeRolePolicyDocument")),
       sessionSecondsMax: requestedSecondsMax(call) ?? SESSION_SECONDS.default,
     };
-    return { put: role, result: roleResult(role) };
+    return { put: role, result: roleResult(call, role) };
   },
 
-  GetRole: (call) => ({ result: roleResult(target(call, "Role")) }),
+  GetRole: (call) => ({ result: roleResult(call, target(call, "Role")) }),
 
   ListRoles: (call) => listEntities(call, "Role", roleView),
 
@@ -35,35 +36,37 @@ export const roleActions: Actions = {
 
   UpdateRoleDescription(call) {
     const role = { ...target(call, "Role"), description: call.parameters.required("Description") };
-    return { put: role, result: roleResult(role) };
+    return { put: role, result: roleResult(call, role) };
   },
 
   UpdateAssumeRolePolicy(call) {
     const role = target(call, "Role");
-    return { put: { ...role, trustPolicy: checkedTrustPolicy(call.parameters.required("PolicyDocument")) } };
+    return {
+      put: { ...role, trustPolicy: checkedTrustPolicy(call, call.parameters.required("PolicyDocument")) },
+    };
   },
 
   DeleteRole: (call) => deleteHolder(target(call, "Role")),
 };
 
-function checkedTrustPolicy(document: string): string {
+function checkedTrustPolicy({ account }: Call, document: string): string {
   checkQuota("ACLSizePerRole", documentSize(document), TRUST_POLICY_SIZE_MAX);
-  checkDocument(document, "trust");
-  return document;
+  checkDocument(document, "trust", account);
+  return bindPrincipals(document, account);
 }
 
 function requestedSecondsMax({ parameters }: Call): number | undefined {
   return parameters.integer("MaxSessionDuration", SESSION_SECONDS.default, SESSION_SECONDS.max);
 }
 
-function roleResult(role: Role): XmlMembers {
-  return { Role: { ...roleView(role), ...tagsView(role) } };
+function roleResult(call: Call, role: Role): XmlMembers {
+  return { Role: { ...roleView(call, role), ...tagsView(role) } };
 }
 
-function roleView(role: Role): XmlMembers {
+function roleView(call: Call, role: Role): XmlMembers {
   return {
-    ...entityView(role),
-    AssumeRolePolicyDocument: encodeURIComponent(role.trustPolicy),
+    ...entityView(call, role),
+    AssumeRolePolicyDocument: encodeURIComponent(withPrincipalArns(role.trustPolicy, call.account)),
     Description: role.description,
     MaxSessionDuration: role.sessionSecondsMax,
   };

@@ -21,13 +21,13 @@ const KEYS_MAX = 2;
 export const userActions: Actions = {
   CreateUser(call) {
     const user = { ...newEntity(call, "User"), ...NO_POLICIES, groupIds: [], keys: [] };
-    return { put: user, result: userResult(user) };
+    return { put: user, result: userResult(call, user) };
   },
 
   GetUser(call) {
     const { principal, parameters } = call;
     if (principal.kind !== "administrator" || parameters.optional("UserName") !== undefined)
-      return { result: userResult(targetOrSelf(call)) };
+      return { result: userResult(call, targetOrSelf(call)) };
     call.authorize(principal.arn);
     return { result: { User: { UserId: principal.id, Arn: principal.arn, CreateDate: new Date(0) } } };
   },
@@ -87,8 +87,8 @@ function namedKey({ parameters }: Call, user: User): StoredKey {
   return key;
 }
 
-function userResult(user: User): XmlMembers {
-  return { User: { ...entityView(user), ...tagsView(user) } };
+function userResult(call: Call, user: User): XmlMembers {
+  return { User: { ...entityView(call, user), ...tagsView(user) } };
 }
 
 function keyView(user: User, { id, isInactive, createdAtMs }: StoredKey): XmlMembers {

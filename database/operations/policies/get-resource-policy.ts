@@ -1,3 +1,4 @@
+import { withPrincipalArns } from "../../../access/policies/principal-ids.js";
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import { structure } from "../../validation/shape.js";
 import type { Operation } from "../operation.js";
@@ -16,6 +17,9 @@ export const getResourcePolicy: Operation<{ readonly ResourceArn: string }> = {
     const { table, key } = policyPlace(NAME, arn, services);
     const policy = table.policies?.[key];
     if (policy === undefined) throw policyNotFound(arn);
-    return jsonAnswer({ Policy: policy.json, RevisionId: policy.revisionId });
+    return jsonAnswer({
+      Policy: withPrincipalArns(policy.json, services.account()),
+      RevisionId: policy.revisionId,
+    });
   },
 };

@@ -1,4 +1,9 @@
 /** What the operations on the resource policies of tables and streams have in common. */
+import {
+  bindPrincipals,
+  missingPrincipalProblem,
+  namesPrincipals,
+} from "../../../access/policies/principal-ids.js";
 import { policyProblem } from "../../../access/policies/policy.js";
 import { CoveyError } from "../../../core/errors.js";
 import { attachmentsOf } from "../../tables/attachments.js";
@@ -51,12 +56,26 @@ export function policyPlace(
   return { table: found.table, key: streamLabel(found.stream) };
 }
 
-/** Throws ValidationException. */
-export function checkPolicy(json: string): void {
+/** Checks all but the existence of principals. `arn` is that of the table or stream. Throws ValidationException. */
+export function checkPolicy(json: string, arn: string, services: Services): void {
   if (Buffer.byteLength(json) > POLICY_BYTES_MAX)
     throw invalid(`Maximum policy size of ${POLICY_BYTES_MAX} bytes exceeded`);
-  const problem = policyProblem(json, "resource");
-  if (problem !== undefined) throw invalid(`Invalid policy document: ${problem}`);
+  const problem = policyProblem(json, "resource", services.config, arn);
+  if (problem !== undefined) throw invalidPolicy(problem);
+}
+
+/** A checked policy as it is stored, with the ids of the principals that have its ARNs now (P8). Throws CoveyError. */
+export async function boundPolicy(json: string, services: Services): Promise<string> {
+  // A principal may just have been created, or created again, through another node.
+  if (namesPrincipals(json)) await services.tables.refresh();
+  const account = services.account();
+  const problem = missingPrincipalProblem(json, account);
+  if (problem !== undefined) throw invalidPolicy(problem);
+  return bindPrincipals(json, account);
+}
+
+function invalidPolicy(problem: string): CoveyError {
+  return invalid(`Invalid policy document: ${problem}`);
 }
 
 /** Its revision looks like DynamoDB's, a time, but does not depend on the clock to differ from earlier ones. */

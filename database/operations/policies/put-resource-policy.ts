@@ -1,7 +1,9 @@
+import { bindPrincipals } from "../../../access/policies/principal-ids.js";
 import { jsonAnswer } from "../../answers/json-bytes.js";
 import { structure } from "../../validation/shape.js";
 import type { Operation } from "../operation.js";
 import {
+  boundPolicy,
   changePolicy,
   checkPolicy,
   policyNeed,
@@ -33,12 +35,15 @@ export const putResourcePolicy: Operation<PutResourcePolicyRequest> = {
     const need = policyNeed(NAME, request.ResourceArn, services);
     if (request.ConfirmRemoveSelfResourceAccess === true) return [need];
     // A malformed policy would be reported as one that locks its author out.
-    checkPolicy(request.Policy);
-    return [need, { ...need, resourcePolicy: request.Policy, refusal: LOCKS_OUT }];
+    checkPolicy(request.Policy, need.resource, services);
+    // Missing principals are reported later: a caller without permission must not learn who exists.
+    const resourcePolicy = bindPrincipals(request.Policy, services.account());
+    return [need, { ...need, resourcePolicy, refusal: LOCKS_OUT }];
   },
 
   async run(request, _context, services) {
-    checkPolicy(request.Policy);
-    return jsonAnswer({ RevisionId: await changePolicy(NAME, request, request.Policy, services) });
+    checkPolicy(request.Policy, policyNeed(NAME, request.ResourceArn, services).resource, services);
+    const policy = await boundPolicy(request.Policy, services);
+    return jsonAnswer({ RevisionId: await changePolicy(NAME, request, policy, services) });
   },
 };

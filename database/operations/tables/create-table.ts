@@ -18,7 +18,7 @@ import { withFirstStream } from "../../validation/stream-specification.js";
 import { unsupported } from "../../validation/unsupported.js";
 import { tagMap } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
-import { checkPolicy, newPolicy } from "../policies/policy-members.js";
+import { boundPolicy, checkPolicy, newPolicy } from "../policies/policy-members.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
 
 interface CreateTableRequest extends TableSpec, TableSettings {
@@ -60,7 +60,8 @@ export const createTable: Operation<CreateTableRequest> = {
     const mode = request.BillingMode ?? "PROVISIONED";
     checkBilling(mode, request.ProvisionedThroughput);
     const keys = checkedKeys(request, mode);
-    if (request.ResourcePolicy !== undefined) checkPolicy(request.ResourcePolicy);
+    const { ResourcePolicy: json } = request;
+    if (json !== undefined) checkPolicy(json, tableArn(services.config, request.TableName), services);
     if (request.WarmThroughput !== undefined) throw unsupported("Warm throughput settings");
     const attachments = withFirstStream(
       firstAttachments(keys.globalIndexes),
@@ -78,7 +79,8 @@ export const createTable: Operation<CreateTableRequest> = {
         `Subscriber limit exceeded: There is a limit of ${TABLES_MAX} tables per subscriber`,
       );
     }
-    const table = definitionOf(request, { name, mode, keys, attachments, tags, services });
+    const policy = json && (await boundPolicy(json, services));
+    const table = definitionOf(request, { name, mode, keys, attachments, tags, policy, services });
     await services.tables.create(table);
     return jsonAnswer({ TableDescription: describeTable(services.config, table, "CREATING") });
   },
@@ -99,6 +101,7 @@ function definitionOf(
     readonly keys: TableKeys;
     readonly attachments: Attachments | undefined;
     readonly tags: readonly Tag[];
+    readonly policy: string | undefined;
     readonly services: Services;
   },
 ): TableProperties {
@@ -123,8 +126,8 @@ function definitionOf(
       writeUnits: throughput?.WriteCapacityUnits ?? 0,
     },
     tags: made.tags,
-    ...(request.ResourcePolicy !== undefined && {
-      policies: { [TABLE_POLICY]: newPolicy(request.ResourcePolicy, { createdAtMs, revision: 0 }) },
+    ...(made.policy !== undefined && {
+      policies: { [TABLE_POLICY]: newPolicy(made.policy, { createdAtMs, revision: 0 }) },
     }),
     ...(mode === "PAY_PER_REQUEST" && { onDemandSinceMs: createdAtMs }),
     ...definedSettings(request, services.tables.sealsNewTables),

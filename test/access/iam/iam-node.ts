@@ -1,6 +1,7 @@
 /** A node's identities and IAM API in process, behind the real SDK clients. Signatures are tested elsewhere. */
 import { IAM } from "@aws-sdk/client-iam";
 import { STS } from "@aws-sdk/client-sts";
+import type { ArnScope } from "../../../core/ids.js";
 import { IamApi, type IamResponse } from "../../../access/iam/iam-api.js";
 import { Identities } from "../../../access/identities/identities.js";
 import type { Need } from "../../../access/need.js";
@@ -53,9 +54,9 @@ export class IamNode {
   readonly agreedMs = () => (this.leadMs === undefined ? undefined : this.clock.nowMs - this.leadMs);
   readonly #api = new IamApi(this);
 
-  constructor(group: SystemGroup = new LocalSystemGroup()) {
+  constructor(group: SystemGroup = new LocalSystemGroup(), scope?: ArnScope) {
     this.group = group;
-    this.identities.attach(group);
+    this.identities.attach(group, scope);
   }
 
   iamAs(key: Key | undefined): IAM {
@@ -67,7 +68,7 @@ export class IamNode {
   }
 
   handle(form: string | Record<string, string>, key?: Key): Promise<IamResponse> {
-    const caller = key && this.#caller(key);
+    const caller = key && this.caller(key);
     const authorize = (need: Need): void => {
       const refusal = caller && refusalOf(caller, need, this.clock.nowMs);
       if (refusal !== undefined) throw new CoveyError("AccessDeniedException", refusal);
@@ -83,7 +84,7 @@ export class IamNode {
   permissions(key: Key): string[] {
     return ["Get", "Put", "Delete"].filter(
       (verb) =>
-        refusalOf(this.#caller(key), { action: `dynamodb:${verb}Item`, resource: "*" }, this.clock.nowMs) ===
+        refusalOf(this.caller(key), { action: `dynamodb:${verb}Item`, resource: "*" }, this.clock.nowMs) ===
         undefined,
     );
   }
@@ -99,7 +100,7 @@ export class IamNode {
     return (await this.iam.createPolicy({ PolicyName, PolicyDocument })).Policy!.Arn!;
   }
 
-  #caller(key: Key): Caller {
+  caller(key: Key): Caller {
     return {
       principal: this.find(key)!.principal,
       accessKeyId: key.AccessKeyId!,

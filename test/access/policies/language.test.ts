@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { DEFAULT_ARN_SCOPE } from "../../../core/ids.js";
 import type { ConditionValue, Need } from "../../../access/need.js";
 import { refusalOf } from "../../../access/policies/authorizer.js";
 import { policyProblem, type PolicyKind } from "../../../access/policies/policy.js";
@@ -144,18 +145,18 @@ describe("decisions", () => {
     const except = (arn: string) => ({
       resourcePolicy: policy({ ...deny("*"), NotPrincipal: { AWS: [arn, ROOT] } }),
     });
-    expect([ALICE, ROLE].map((arn) => may(caller, except(arn)))).toEqual([true, false]);
+    expect(["AIDA1", "AROA1"].map((arn) => may(caller, except(arn)))).toEqual([true, false]);
   });
 
   it("let a resource policy grant to whom it names, but not through the account", () => {
     const caller = alice([]);
-    expect([ALICE, ROOT, "*", ROLE].map((arn) => may(caller, naming(arn)))).toEqual([
+    expect(["AIDA1", ROOT, "*", "AROA1"].map((arn) => may(caller, naming(arn)))).toEqual([
       true,
       false,
       true,
       false,
     ]);
-    expect(may(alice([], { roleArn: ROLE }), naming(ROLE))).toBe(true);
+    expect(may(alice([], { id: "AROA1:job" }), naming("AROA1"))).toBe(true);
   });
 
   it("let session policies only narrow", () => {
@@ -170,7 +171,7 @@ describe("decisions", () => {
     const action = "sts:AssumeRole";
     const trust = (AWS: string) => policy({ Effect: "Allow", Action: action, Principal: { AWS } });
     const outcomes = (caller: Caller) =>
-      [ALICE, ROOT, ROLE].map((arn) => may(caller, { action, resource: ROLE, trustPolicy: trust(arn) }));
+      ["AIDA1", ROOT, "AROA1"].map((arn) => may(caller, { action, resource: ROLE, trustPolicy: trust(arn) }));
     expect(outcomes(alice([]))).toEqual([true, false, false]);
     expect(outcomes(alice([{ Effect: "Allow", Action: "*", Resource: "*" }]))).toEqual([true, true, false]);
   });
@@ -208,6 +209,6 @@ describe("malformed policies", () => {
     ["Date value", when({ DateEquals: { "x:key": "May 1" } })],
     ["Bool value", when({ Null: { "x:key": "yes" } })],
   ])("%s", (problem, json, kind = "identity") => {
-    expect(policyProblem(json, kind)).toContain(problem);
+    expect(policyProblem(json, kind, DEFAULT_ARN_SCOPE)).toContain(problem);
   });
 });

@@ -129,7 +129,12 @@ class Nodes {
 
   start(
     nodeId: string,
-    settings: { expect?: number; clusterName?: string; partitionCount?: number } = {},
+    settings: {
+      expect?: number;
+      clusterName?: string;
+      partitionCount?: number;
+      arnScope?: { region: string; accountId: string };
+    } = {},
   ): void {
     const known = this.#nodes.get(nodeId);
     const options: BootstrapOptions = {
@@ -276,6 +281,15 @@ describe("nodes that expect three", () => {
     sizes.run(2_000);
     expect(sizes.status("a")).toBe("waiting: c has a different partitionCount");
     expect([four, clash, foreign, expecting, sizes].flatMap(({ formed }) => [...formed])).toEqual([]);
+  });
+
+  test("do not form if they differ in region", () => {
+    const nodes = new Nodes();
+    const accountId = "123456789012";
+    for (const nodeId of ["a", "b"]) nodes.start(nodeId, { arnScope: { region: "eu-west-1", accountId } });
+    nodes.start("c", { arnScope: { region: "us-east-1", accountId } });
+    nodes.run(2_000);
+    expect(nodes.status("a")).toBe("waiting: c has a different region");
   });
 
   test("do not form without the node behind their first seed", () => {

@@ -264,16 +264,16 @@ describe("actions and resources", () => {
     );
   });
 
-  it("deny a table and its stream under any ARN or iterator", async () => {
+  it("deny a table and its stream under its ARN or any iterator", async () => {
     const context = asAlice({ Effect: "Allow", Action: "*", Resource: "*" }, deny("*", "Scores*"));
-    const arn = "arn:aws:dynamodb:eu-west-1:123456789012:table/Scores";
+    const arn = "arn:aws:dynamodb:us-east-1:000000000000:table/Scores";
     await game.refuses(
       context,
       keyed("GetItem", { TableName: arn }),
       transact("Delete", { TableName: arn }),
       sql(`SELECT * FROM "${arn}"`),
       ["BatchGetItem", { RequestItems: { [arn]: { Keys: [keyOf("bob")] } } }],
-      ["ListTagsOfResource", { ResourceArn: arn.replace("123456789012", "000000000000") }],
+      ["ListTagsOfResource", { ResourceArn: arn }],
       ["GetRecords", { ShardIterator: game.iterator }],
       ["GetRecords", { ShardIterator: game.iterator.replace("us-east-1", "eu-west-1") }],
     );

@@ -1,5 +1,7 @@
 /** A table of scores with indexes and a stream, and requests for it. */
 import { expect } from "vitest";
+import { Account } from "../../../../access/identities/account.js";
+import { DEFAULT_ARN_SCOPE } from "../../../../core/ids.js";
 import type { RequestContext } from "../../../../database/database.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
@@ -73,6 +75,9 @@ export class Game extends SingleNode {
 
   static async start(): Promise<Game> {
     const game = new Game();
+    const alice = { id: "AIDA1", name: "alice", path: "/", createdAtMs: 0 };
+    const empty = { tags: [], inlinePolicies: [], policyIds: [], groupIds: [], keys: [] };
+    game.account = new Account([{ kind: "User", ...alice, ...empty }], DEFAULT_ARN_SCOPE);
     await createTable(game, TableName, "player:S game:S", {
       localIndexes: ["ByScore score:N KEYS_ONLY"],
       globalIndexes: ["ByGame game:S player:S ALL", "ByBoth game:S,player:S - ALL"],

@@ -31,7 +31,11 @@ export class TestGate {
     { write: (line) => void this.logLines.push(line) },
   );
   readonly events: Record<string, unknown>[] = [];
-  readonly audit = new AuditLog(this.clock, (line) => this.events.push(JSON.parse(line)));
+  readonly audit = new AuditLog(
+    this.clock,
+    (line) => this.events.push(JSON.parse(line)),
+    () => "000000000000",
+  );
   readonly known = new Map<string, AccessKey & Credentials>();
   readonly keys = {
     isAttached: true,

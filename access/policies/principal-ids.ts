@@ -1,0 +1,71 @@
+/**
+ * Resource and trust policies are stored with the unique ids of the principals that they name, and shown with those
+ * principals' current ARNs (P8). All functions take a valid policy, and keep the rest of its text as it is.
+ */
+import type { Account } from "../identities/account.js";
+
+const STRING = String.raw`"(?:[^"\\]|\\.)*"`;
+const STRINGS = new RegExp(STRING, "g");
+/** Any string, and if it is a key, the string or list of strings that is its value. */
+const MEMBERS = new RegExp(String.raw`(${STRING})(\s*:\s*(?:${STRING}|\[(?:${STRING}|[\s,])*\]))?`, "g");
+const ACCOUNT_OR_ALL = /^(\*|\d+|arn:aws:iam::\d+:root)$/;
+const SESSION_ARN = /:assumed-role\/([^/]+)\/([^/]+)$/;
+
+/** Whether it names a user, role or session. */
+export function namesPrincipals(json: string): boolean {
+  return principalsIn(json).length > 0;
+}
+
+/** Why the policy cannot be stored, if it names a user or role that does not exist. */
+export function missingPrincipalProblem(json: string, account: Account): string | undefined {
+  const missing = principalsIn(json).find((arn) => idOf(arn, account) === undefined);
+  return missing && `Invalid principal in policy: ${missing} is not the ARN of an existing user or role.`;
+}
+
+/** The policy as it is stored and evaluated. The ARN of a missing principal stays, and matches nobody. */
+export function bindPrincipals(json: string, account: Account): string {
+  return mapPrincipals(json, (text) => idOf(text, account) ?? text);
+}
+
+/** A stored policy as clients see it. The id of a deleted principal stays, as at AWS. */
+export function withPrincipalArns(json: string, account: Account): string {
+  return mapPrincipals(json, (text) => arnOf(text, account) ?? text);
+}
+
+function principalsIn(json: string): string[] {
+  const principals: string[] = [];
+  mapPrincipals(json, (text) => {
+    if (!ACCOUNT_OR_ALL.test(text)) principals.push(text);
+    return text;
+  });
+  return principals;
+}
+
+function idOf(arn: string, account: Account): string | undefined {
+  const entity = account.byArn("User", arn) ?? account.byArn("Role", arn);
+  if (entity !== undefined) return entity.id;
+  const [, roleName = "", sessionName = ""] = SESSION_ARN.exec(arn) ?? [];
+  const role = account.byName("Role", roleName);
+  const session = role && account.sessionNames(role, sessionName);
+  return session?.arn === arn ? session.id : undefined;
+}
+
+function arnOf(id: string, account: Account): string | undefined {
+  const entity = account.byId("User", id) ?? account.byId("Role", id);
+  if (entity !== undefined) return account.arnOf(entity);
+  const colon = id.indexOf(":");
+  const role = account.byId("Role", id.slice(0, colon));
+  return role && account.sessionNames(role, id.slice(colon + 1)).arn;
+}
+
+/** In a valid policy, the key `AWS` occurs only in `Principal` and `NotPrincipal`. */
+function mapPrincipals(json: string, map: (text: string) => string): string {
+  const mapString = (literal: string): string => {
+    const text = JSON.parse(literal) as string;
+    const mapped = map(text);
+    return mapped === text ? literal : JSON.stringify(mapped);
+  };
+  return json.replace(MEMBERS, (member, key: string, value: string | undefined) =>
+    value !== undefined && JSON.parse(key) === "AWS" ? key + value.replace(STRINGS, mapString) : member,
+  );
+}

@@ -1,0 +1,119 @@
+/** Finds the ARNs and account ids in a policy that can never match in this cluster. A Deny with one would deny nothing (P7). */
+import type { ArnScope } from "../../core/ids.js";
+import type { Condition } from "./condition.js";
+import { arnMatcher, wildcardMatcher } from "./wildcard.js";
+
+/** The parts of a statement that can hold ARNs, as written. */
+export interface StatementArns {
+  /** Of `Resource` or `NotResource`. */
+  readonly resources: readonly string[];
+  readonly isNotResource: boolean;
+  /** The `AWS` member of `Principal` or `NotPrincipal`. */
+  readonly principals: readonly string[];
+  readonly conditions: readonly Condition[];
+  readonly hasVariables: boolean;
+}
+
+/** `arn`, partition, service, region and account. The resource follows them. */
+const PREFIX_FIELDS = 5;
+const ARN_KEYS = ["aws:principalarn", "iam:policyarn"];
+const ACCOUNT_KEYS = ["aws:principalaccount", "aws:resourceaccount"];
+const VARIABLE = /\$\{[^{}]*\}/g;
+
+/** The first such value and what to write instead, in a sentence; undefined if there is none. */
+export function unmatchableArnProblem(
+  statements: readonly StatementArns[],
+  scope: ArnScope,
+  attachedTo: string | undefined,
+): string | undefined {
+  for (const statement of statements) {
+    for (const [text, correction] of corrections(statement, scope, attachedTo)) {
+      if (correction !== undefined) return `${text} can never match here: use ${correction}`;
+    }
+  }
+  return undefined;
+}
+
+/** Each value, and its replacement if it needs one. */
+function* corrections(
+  { resources, isNotResource, principals, conditions, hasVariables }: StatementArns,
+  scope: ArnScope,
+  attachedTo: string | undefined,
+): Generator<readonly [text: string, correction: string | undefined]> {
+  // A variable may have any value.
+  const patternOf = (text: string): string => (hasVariables ? text.replace(VARIABLE, "*") : text);
+  const ofArn = (text: string): string | undefined => arnCorrection(text, patternOf(text), scope);
+  const ofAccount = (text: string): string | undefined =>
+    matches(patternOf(text), scope.accountId) ? undefined : scope.accountId;
+
+  for (const text of resources) yield [text, ofArn(text)];
+  if (
+    attachedTo !== undefined &&
+    !isNotResource &&
+    !resources.some((text) => canCover(patternOf(text), attachedTo))
+  )
+    yield [resources[0]!, attachedTo];
+  for (const text of principals) yield [text, /^\d+$/.test(text) ? ofAccount(text) : ofArn(text)];
+  for (const { key, operator, values } of conditions) {
+    if (operator === "Null") continue;
+    if (ACCOUNT_KEYS.includes(key)) for (const text of values) yield [text, ofAccount(text)];
+    if (!ARN_KEYS.includes(key)) continue;
+    for (const text of values) {
+      // In StringLike, a star can stand for several fields.
+      const hasAllFields = patternOf(text).split(":").length > PREFIX_FIELDS;
+      if (!hasAllFields && canStartWith(patternOf(text), `arn:aws:iam::${scope.accountId}:`)) continue;
+      // For a session, aws:PrincipalArn is the ARN of its role.
+      const [, role] = /^arn:[^:]*:sts:.*:assumed-role\/([^/]*)/.exec(text) ?? [];
+      yield [text, role === undefined ? ofArn(text) : `arn:aws:iam::${scope.accountId}:role/${role}`];
+    }
+  }
+}
+
+/** Undefined if the pattern can match, or is about a service or feature that Covey does not have. */
+function arnCorrection(text: string, pattern: string, { region, accountId }: ArnScope): string | undefined {
+  const fields = pattern.split(":");
+  const prefixes = [
+    `arn:aws:dynamodb:${region}:${accountId}:table/`,
+    `arn:aws:iam::${accountId}:`,
+    `arn:aws:sts::${accountId}:`,
+  ].filter((prefix) => fields[0] === "arn" && matches(fields[2]?.toLowerCase() ?? "", prefix.split(":")[2]!));
+  if (prefixes.length === 0 || prefixes.some((prefix) => canStartWithFields(pattern, prefix)))
+    return undefined;
+  const resource = resourceOf(text);
+  if (resource.startsWith("global-table/")) return undefined;
+  return prefixes[0]! + resource.replace(/^tables?[/:]/i, "");
+}
+
+/** What follows the account; the last field, if some are missing. Colons inside variables separate nothing. */
+function resourceOf(arn: string): string {
+  const fields = arn.split(/:(?![^{}]*\})/);
+  return fields.slice(Math.min(PREFIX_FIELDS, fields.length - 1)).join(":");
+}
+
+/** A table's policy also applies to its indexes. */
+function canCover(pattern: string, arn: string): boolean {
+  if (arnMatcher([{ text: pattern, isLiteral: false }])(arn)) return true;
+  return !arn.includes("/stream/") && canStartWithFields(pattern, `${arn}/index/`);
+}
+
+/** Like `canStartWith`, but field by field, as `arnMatcher` compares. */
+function canStartWithFields(pattern: string, prefix: string): boolean {
+  const [fields, wanted] = [pattern.split(":"), prefix.split(":")];
+  const last = Math.min(PREFIX_FIELDS, fields.length - 1);
+  return (
+    fields.slice(0, last).every((field, i) => matches(field, wanted[i]!)) &&
+    canStartWith(fields.slice(last).join(":"), wanted.slice(last).join(":"))
+  );
+}
+
+/** Whether the pattern matches some text that begins with `prefix`. */
+function canStartWith(pattern: string, prefix: string): boolean {
+  for (let i = 0; i < prefix.length && pattern[i] !== "*"; i++) {
+    if (pattern[i] !== "?" && pattern[i] !== prefix[i]) return false;
+  }
+  return true;
+}
+
+function matches(pattern: string, text: string): boolean {
+  return wildcardMatcher([{ text: pattern, isLiteral: false }])(text);
+}
