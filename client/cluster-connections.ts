@@ -11,7 +11,7 @@ import { covey } from "../proto/generated/covey.js";
 import { clusterService } from "../proto/services.js";
 import type { CredentialsSource } from "./call-signer.js";
 import { NodeConnection } from "./node-connection.js";
-import { RouteTable, type Topology } from "./route-table.js";
+import { RouteTable, type Route, type Topology } from "./route-table.js";
 import { Session } from "./session.js";
 
 export interface ClusterConnectionsOptions {
@@ -42,6 +42,8 @@ export class ClusterConnections {
   readonly #connections = new Map<string, NodeConnection>();
   #refreshing: Promise<void> | undefined;
   #refreshedMs = -Infinity;
+  /** The address that returned this cluster's topology last: a node or a seed. */
+  #topologySource: string | undefined;
   #closed = false;
 
   constructor(options: ClusterConnectionsOptions) {
@@ -52,14 +54,36 @@ export class ClusterConnections {
     return this.#closed;
   }
 
-  /** Requests that wait for a node; `undefined` while it counts as unreachable. */
-  readonly loadOf = (nodeId: NodeId): number | undefined => {
+  /** Requests that wait for a node; `undefined` while it counts as unreachable, which also starts a probe. */
+  readonly #loadOf = (nodeId: NodeId): number | undefined => {
     const address = this.routes.addressOf(nodeId);
-    return address === undefined ? undefined : this.connection(address).load;
+    if (address === undefined) return undefined;
+    const connection = this.#connection(address);
+    connection.probe();
+    return connection.load;
   };
 
+  /**
+   * Chooses the connection for a request; `undefined` while no topology is known. If no node is reachable at its own
+   * address, this falls back to a seed that has returned this cluster's topology. `nodeId` is then absent.
+   */
+  choose(
+    route: Route,
+    avoid: ReadonlySet<NodeId>,
+  ): { connection: NodeConnection; nodeId?: NodeId } | undefined {
+    const node = this.routes.choose(route, this.#loadOf, avoid);
+    if (node === undefined) return undefined;
+    const connection = this.#connection(node.address);
+    if (connection.isSuspect && this.#topologySource !== undefined) {
+      this.refreshSoon();
+      const fallback = this.#connection(this.#topologySource);
+      if (!fallback.isSuspect) return { connection: fallback };
+    }
+    return { connection, nodeId: node.nodeId };
+  }
+
   /** The connection to a node; made when there is none. */
-  connection(address: string): NodeConnection {
+  #connection(address: string): NodeConnection {
     let connection = this.#connections.get(address);
     if (!connection) {
       connection = new NodeConnection({
@@ -81,10 +105,9 @@ export class ClusterConnections {
     if (this.routes.epoch === 0) await this.refresh();
     else this.refreshWhenOld();
     const route = { partition: undefined, purpose: "replica" } as const;
-    const node = this.routes.choose(route, this.loadOf, new Set());
-    if (this.#closed || node === undefined)
-      throw new CoveyError("ServiceUnavailable", "there is no node to ask");
-    return this.connection(node.address);
+    const chosen = this.#closed ? undefined : this.choose(route, new Set());
+    if (chosen === undefined) throw new CoveyError("ServiceUnavailable", "there is no node to ask");
+    return chosen.connection;
   }
 
   /** Fetches the topology; calls that come meanwhile share the one fetch. Rejects with CoveyError when nobody answers. */
@@ -122,17 +145,17 @@ export class ClusterConnections {
     let cause: unknown;
     for (const address of this.#askable()) {
       if (this.#closed) break;
+      const connection = this.#connection(address);
+      connection.probe();
       try {
-        const answer = await this.connection(address).callUnary(
-          clusterService.GetTopology,
-          {},
-          TOPOLOGY_TIMEOUT_MS,
-        );
+        const answer = await connection.callUnary(clusterService.GetTopology, {}, TOPOLOGY_TIMEOUT_MS);
         if (this.#closed) break;
         this.routes.update(topologyOf(answer.topology ?? {}));
+        this.#topologySource = address;
         this.#dropForeign();
         return;
       } catch (error) {
+        if (this.#topologySource === address) this.#topologySource = undefined;
         if (!isAccessRefusal(cause)) cause = error;
       }
     }
@@ -157,7 +180,7 @@ export class ClusterConnections {
   #dropForeign(): void {
     const addresses = new Set(this.routes.nodes.map(({ address }) => address));
     for (const [address, connection] of this.#connections) {
-      if (addresses.has(address) || connection.load) continue;
+      if (addresses.has(address) || address === this.#topologySource || connection.load) continue;
       connection.close();
       this.#connections.delete(address);
     }

@@ -93,10 +93,10 @@ export class Dispatcher {
     else cluster.refreshWhenOld();
     const { operation, body, operationId, token, purpose } = request;
     const partition = token === undefined ? undefined : cluster.routes.partitionOf(token);
-    const node = cluster.routes.choose({ partition, purpose }, cluster.loadOf, avoid);
+    const node = cluster.choose({ partition, purpose }, avoid);
     if (!node) throw new CoveyError("ServiceUnavailable", "the topology contains no nodes");
     try {
-      return await cluster.connection(node.address).call({
+      return await node.connection.call({
         operation,
         body,
         operationId,
@@ -107,7 +107,7 @@ export class Dispatcher {
       });
     } catch (error) {
       if (error instanceof CoveyError && isNodesTrouble(error)) {
-        avoid.add(node.nodeId);
+        if (node.nodeId !== undefined) avoid.add(node.nodeId);
         cluster.refreshSoon();
       }
       throw error;

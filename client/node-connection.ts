@@ -5,10 +5,9 @@
  * so a failure has the outcome `none`; from then on it is `unknown` until the reply says otherwise.
  */
 import {
-  Client,
   connectivityState,
+  status,
   type ChannelCredentials,
-  type ChannelOptions,
   type ClientDuplexStream,
   type Metadata,
   type ServiceError,
@@ -17,9 +16,10 @@ import type { Clock } from "../core/clock.js";
 import { CoveyError, isAccessRefusal } from "../core/errors.js";
 import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
 import type { covey } from "../proto/generated/covey.js";
-import { MESSAGE_BYTES_MAX, FRAME_CALLS_MAX, pipelineMethod, type Method } from "../proto/services.js";
+import { clusterService, FRAME_CALLS_MAX, pipelineMethod, type Method } from "../proto/services.js";
 import { signCall, type CredentialsSource } from "./call-signer.js";
 import { errorFromMessage, errorFromStatus } from "./errors.js";
+import { NodeChannel } from "./node-channel.js";
 import type { Written } from "./session.js";
 
 type Stream = ClientDuplexStream<covey.v1.PipelineRequest.$Properties, covey.v1.PipelineResponse.$Properties>;
@@ -67,29 +67,20 @@ const FRAME_BYTES = 1024 * 1024;
 /** About the size of one entry of a call's `written`. */
 const WRITTEN_BYTES = 16;
 
-/** After a failure the node counts as unreachable for so long, in milliseconds. */
+/** After a failure the node counts as unreachable for at least this long, in milliseconds. */
 const REST_MS = 500;
-
-const CHANNEL_OPTIONS: ChannelOptions = {
-  "grpc.max_receive_message_length": MESSAGE_BYTES_MAX,
-  "grpc.max_send_message_length": MESSAGE_BYTES_MAX,
-  "grpc.keepalive_time_ms": 20_000,
-  "grpc.keepalive_timeout_ms": 5_000,
-  "grpc.initial_reconnect_backoff_ms": 100,
-  "grpc.max_reconnect_backoff_ms": 2_000,
-  // The pipeline repeats calls by its own rules, which know what is safe.
-  "grpc.enable_retries": 0,
-};
 
 export class NodeConnection {
   readonly #options: ConnectionOptions;
-  readonly #client: Client;
+  readonly #channel: NodeChannel;
   #stream: Stream | undefined;
   #connecting = false;
   #closed = false;
   #writable = true;
   #flushScheduled = false;
   #restUntilMs = 0;
+  #isSuspect = false;
+  #probing = false;
   #repliedMs = -Infinity;
   #nextId = 1;
   /** Not sent yet, by id, in order. */
@@ -102,17 +93,39 @@ export class NodeConnection {
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
-    this.#client = new Client(options.address, options.credentials, CHANNEL_OPTIONS);
+    this.#channel = new NodeChannel(options);
   }
 
   get address(): string {
     return this.#options.address;
   }
 
+  /** The connection has failed or timed out, and the node has not responded since. */
+  get isSuspect(): boolean {
+    return this.#isSuspect;
+  }
+
   /** Calls that wait or are in flight; `undefined` while the node counts as unreachable. */
   get load(): number | undefined {
-    if (this.#options.clock.monotonicMs() < this.#restUntilMs) return undefined;
+    if (this.#isSuspect || this.#options.clock.monotonicMs() < this.#restUntilMs) return undefined;
     return this.#queue.size + this.#sent.size;
+  }
+
+  /** Checks in the background whether a suspect node responds again, and closes the connection if it is silent. */
+  probe(): void {
+    const { clock, connectTimeoutMs } = this.#options;
+    if (!this.#isSuspect || this.#probing || clock.monotonicMs() < this.#restUntilMs) return;
+    this.#probing = true;
+    const wasConnected = this.#channel.isConnected;
+    const repliedMs = this.#repliedMs;
+    void this.callUnary(clusterService.GetTopology, {}, connectTimeoutMs)
+      .catch((error: Error) => {
+        if (!this.#isSuspect) return;
+        this.#suspect();
+        if (wasConnected && this.#repliedMs === repliedMs && isTransportFailure(error.cause))
+          this.#disconnect(`${this.address} has stopped responding`);
+      })
+      .finally(() => (this.#probing = false));
   }
 
   /** Resolves to the answer's body. Rejects with CoveyError. */
@@ -135,15 +148,20 @@ export class NodeConnection {
     const metadata = await this.#sign(method.path);
     this.#requireOpen();
     return await new Promise((resolve, reject) => {
-      this.#client.makeUnaryRequest(
+      this.#channel.open().makeUnaryRequest(
         method.path,
         (message: Request) => method.requestSerialize(message),
         (bytes: Buffer) => method.responseDeserialize(bytes),
         request,
         metadata,
         { ...this.#signedHost, deadline: this.#options.clock.wallMs() + timeoutMs },
-        (error: ServiceError | null, response?: Response) =>
-          error ? reject(errorFromStatus(error, true)) : resolve(response!),
+        (error: ServiceError | null, response?: Response) => {
+          const failure = error && errorFromStatus(error, true);
+          if (isTransportFailure(failure?.cause)) this.#suspect();
+          else this.#isSuspect = false;
+          if (failure) reject(failure);
+          else resolve(response!);
+        },
       );
     });
   }
@@ -160,7 +178,7 @@ export class NodeConnection {
     // It tells nobody any more that it is aborted.
     if (signal?.aborted === true) return;
     this.#requireOpen();
-    const call = this.#client.makeServerStreamRequest(
+    const call = this.#channel.open().makeServerStreamRequest(
       method.path,
       (message: Request) => method.requestSerialize(message),
       (bytes: Buffer) => method.responseDeserialize(bytes),
@@ -174,7 +192,9 @@ export class NodeConnection {
     try {
       for await (const response of call) yield response as Response;
     } catch (error) {
-      throw errorFromStatus(error as ServiceError, false);
+      const failure = errorFromStatus(error as ServiceError, false);
+      if (isTransportFailure(failure.cause)) this.#suspect();
+      throw failure;
     } finally {
       // The library reports this as an error to whoever still listens.
       call.on("error", () => undefined);
@@ -188,11 +208,15 @@ export class NodeConnection {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
+    this.#disconnect("the client is closed");
+  }
+
+  #disconnect(reason: string): void {
     this.#stream?.cancel();
     this.#stream = undefined;
     for (const cancel of this.#streamCalls) cancel();
-    this.#failAll(new CoveyError("ServiceUnavailable", "the client is closed", { outcome: "unknown" }));
-    this.#client.close();
+    this.#failAll(new CoveyError("ServiceUnavailable", reason, { outcome: "unknown" }));
+    this.#channel.close();
   }
 
   #requireOpen(): void {
@@ -223,8 +247,7 @@ export class NodeConnection {
   #connect(): void {
     if (this.#connecting) return;
     this.#connecting = true;
-    const deadline = this.#options.clock.wallMs() + this.#options.connectTimeoutMs;
-    const channel = this.#client.getChannel();
+    const channel = this.#channel.open().getChannel();
     const settle = (outcome: Error | Metadata): void => {
       this.#connecting = false;
       if (this.#closed) return;
@@ -238,13 +261,14 @@ export class NodeConnection {
       if (state === connectivityState.READY) this.#sign(pipelineMethod.path).then(settle, settle);
       // The library goes on trying, and calls would wait for that; those that wait here are better off at another node.
       else if (state === connectivityState.TRANSIENT_FAILURE) settle(new Error("no connection established"));
-      else channel.watchConnectivityState(state, deadline, (error) => (error ? settle(error) : look()));
+      else if (state === connectivityState.SHUTDOWN) settle(new Error("no connection established in time"));
+      else channel.watchConnectivityState(state, Infinity, look);
     };
     look();
   }
 
   #open(metadata: Metadata): void {
-    const stream: Stream = this.#client.makeBidiStreamRequest(
+    const stream: Stream = this.#channel.open().makeBidiStreamRequest(
       pipelineMethod.path,
       (frame: covey.v1.PipelineRequest.$Properties) => pipelineMethod.requestSerialize(frame),
       (bytes: Buffer) => pipelineMethod.responseDeserialize(bytes),
@@ -290,6 +314,7 @@ export class NodeConnection {
 
   #onReplies(frame: covey.v1.PipelineResponse.$Properties): void {
     this.#repliedMs = this.#options.clock.monotonicMs();
+    this.#isSuspect = false;
     for (const reply of frame.replies ?? []) {
       const pending = this.#sent.get(reply.id!);
       // One that was given up on: its time was over.
@@ -317,7 +342,7 @@ export class NodeConnection {
     this.#sent.delete(id);
     // One slow call says little about a node that answered others meanwhile.
     const silentMs = this.#options.clock.monotonicMs() - this.#repliedMs;
-    if (silentMs >= pending.call.timeoutMs) this.#rest();
+    if (silentMs >= pending.call.timeoutMs) this.#suspect();
     pending.reject(
       new CoveyError("ServiceUnavailable", `${this.address} did not respond in time`, {
         outcome: queued ? "none" : "unknown",
@@ -335,12 +360,13 @@ export class NodeConnection {
   }
 
   #onDown(error: Error): void {
-    this.#rest();
+    this.#suspect();
     const reason = `${this.address} is unreachable: ${error.message}`;
     this.#failAll(new CoveyError("ServiceUnavailable", reason, { outcome: "unknown", cause: error }));
   }
 
-  #rest(): void {
+  #suspect(): void {
+    this.#isSuspect = true;
     this.#restUntilMs = this.#options.clock.monotonicMs() + REST_MS;
   }
 
@@ -358,4 +384,10 @@ export class NodeConnection {
       pendings.clear();
     }
   }
+}
+
+/** Whether the cause of an error is a gRPC status that says the node did not respond. */
+function isTransportFailure(cause: unknown): boolean {
+  const code = (cause as ServiceError | undefined)?.code;
+  return code === status.UNAVAILABLE || code === status.DEADLINE_EXCEEDED;
 }

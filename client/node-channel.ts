@@ -1,0 +1,83 @@
+/**
+ * The gRPC channel to one address. gRPC has no connect timeout and reconnects to the IP address that it resolved before,
+ * which may belong to a deleted pod. So a channel is used for one connection only, and the next one resolves the name again.
+ */
+import { Client, connectivityState, type ChannelCredentials, type ChannelOptions } from "@grpc/grpc-js";
+import type { Clock } from "../core/clock.js";
+import { MESSAGE_BYTES_MAX } from "../proto/services.js";
+
+/** The connect timeout doubles up to this, so that a slow name server or network still gets a connection. */
+const CONNECT_TIMEOUT_MS_MAX = 10_000;
+
+const CHANNEL_OPTIONS: ChannelOptions = {
+  "grpc.max_receive_message_length": MESSAGE_BYTES_MAX,
+  "grpc.max_send_message_length": MESSAGE_BYTES_MAX,
+  "grpc.keepalive_time_ms": 20_000,
+  "grpc.keepalive_timeout_ms": 5_000,
+  "grpc.initial_reconnect_backoff_ms": 100,
+  "grpc.max_reconnect_backoff_ms": 2_000,
+  // The pipeline repeats calls by its own rules, which know what is safe.
+  "grpc.enable_retries": 0,
+  // With the shared pool, a new channel could inherit a stuck connection.
+  "grpc.use_local_subchannel_pool": 1,
+  "grpc.service_config_disable_resolution": 1,
+};
+
+interface NodeChannelOptions {
+  readonly address: string;
+  readonly credentials: ChannelCredentials;
+  readonly clock: Clock;
+  readonly connectTimeoutMs: number;
+}
+
+export class NodeChannel {
+  readonly #options: NodeChannelOptions;
+  #client: Client | undefined;
+  #timeoutMs: number;
+  #cancelTimeout = (): void => undefined;
+
+  constructor(options: NodeChannelOptions) {
+    this.#options = options;
+    this.#timeoutMs = options.connectTimeoutMs;
+  }
+
+  get isConnected(): boolean {
+    return this.#client?.getChannel().getConnectivityState(false) === connectivityState.READY;
+  }
+
+  /** Returns the current client, or a new one that has started to connect. */
+  open(): Client {
+    if (this.#client) return this.#client;
+    const { address, credentials, clock, connectTimeoutMs } = this.#options;
+    const client = (this.#client = new Client(address, credentials, CHANNEL_OPTIONS));
+    const channel = client.getChannel();
+    this.#cancelTimeout = clock.after(this.#timeoutMs, () => {
+      if (channel.getConnectivityState(false) === connectivityState.CONNECTING)
+        this.#timeoutMs = Math.max(connectTimeoutMs, Math.min(2 * this.#timeoutMs, CONNECT_TIMEOUT_MS_MAX));
+      this.close();
+    });
+    const watch = (wasReady: boolean): void => {
+      if (this.#client !== client) return;
+      const state = channel.getConnectivityState(false);
+      const isReady = state === connectivityState.READY;
+      if (wasReady && !isReady) return this.close();
+      if (isReady) {
+        this.#cancelTimeout();
+        this.#timeoutMs = connectTimeoutMs;
+      }
+      // Deferred, because gRPC calls back in the middle of its own state change.
+      channel.watchConnectivityState(state, Infinity, () => queueMicrotask(() => watch(wasReady || isReady)));
+    };
+    channel.getConnectivityState(true);
+    watch(false);
+    return client;
+  }
+
+  /** Fails the calls that wait for the connection. Calls that have started continue. */
+  close(): void {
+    const client = this.#client;
+    this.#client = undefined;
+    this.#cancelTimeout();
+    client?.close();
+  }
+}

@@ -1,0 +1,82 @@
+// Addresses that stop responding without closing the connection, as those of deleted pods do.
+import { promises as dns } from "node:dns";
+import { once } from "node:events";
+import { createServer, type Socket } from "node:net";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { CoveyClient } from "../../client/index.js";
+import { nodeView, startFixture, type Fixture } from "../node/grpc/grpc-fixture.js";
+import { CutProxy } from "../node/peer/cut-proxy.js";
+
+let node: Fixture;
+let seed: Fixture;
+let client: CoveyClient;
+let resolvedHost: string;
+
+beforeEach(async () => {
+  node = await startFixture({ shutdownGraceMs: 50 });
+  seed = await startFixture({ shutdownGraceMs: 50 });
+  for (const { database } of [node, seed]) database.answer = () => ({});
+  const retryPolicy = { attemptsMax: 1_000, delayMsMin: 20, delayMsMax: 50 };
+  client = new CoveyClient({ endpoints: [seed.address], attemptTimeoutMs: 300, retryPolicy });
+  vi.spyOn(dns, "lookup").mockImplementation((() =>
+    Promise.resolve([{ address: resolvedHost, family: 4 }])) as never);
+});
+
+afterEach(async () => {
+  vi.restoreAllMocks();
+  client.close();
+  await Promise.all([node.stop(), seed.stop()]);
+});
+
+/** The topology has one node, at this address. */
+function advertise(address: string): void {
+  const partitions = [{ replicas: ["a"], proposer: "a" }];
+  for (const { cluster } of [node, seed])
+    cluster.topologyView = { clusterId: "c1", epoch: 1, nodes: [nodeView("a", address)], partitions };
+}
+
+/** Advertises the node by a name that resolves to an address where nothing responds. */
+async function advertiseStaleName(): Promise<void> {
+  const port = Number(node.address.split(":")[1]);
+  const sockets: Socket[] = [];
+  const silent = createServer((socket) => sockets.push(socket.on("error", () => socket.destroy())));
+  resolvedHost = "127.0.0.2";
+  await once(silent.listen(port, resolvedHost), "listening");
+  onTestFinished(() => {
+    for (const socket of sockets) socket.destroy();
+    silent.close();
+  });
+  advertise(`node.test:${port}`);
+}
+
+/** Sends requests until the node itself gets one. None may fail. */
+async function untilNodeIsUsed(): Promise<void> {
+  const before = node.database.executions.length;
+  while (node.database.executions.length === before) await client.listTables();
+}
+
+it("uses a seed while no node is reachable, and resolves the node's name again", async () => {
+  await advertiseStaleName();
+  await client.listTables();
+  expect(seed.database.executions).toHaveLength(1);
+  resolvedHost = "127.0.0.1";
+  await untilNodeIsUsed();
+});
+
+it("sends no request to a seed that now belongs to another cluster", async () => {
+  await advertiseStaleName();
+  await client.listTables();
+  seed.cluster.topologyView = { ...seed.cluster.topologyView!, clusterId: "c2" };
+  const outcome = () => client.listTables({}, { timeoutMs: 500 }).catch(() => "failed");
+  await expect.poll(outcome, { timeout: 10_000 }).toBe("failed");
+});
+
+it("replaces an established connection that has gone silent", async () => {
+  const proxy = await CutProxy.start(node.address);
+  onTestFinished(() => proxy.stop());
+  advertise(proxy.address);
+  await untilNodeIsUsed();
+  proxy.hang();
+  await untilNodeIsUsed();
+  expect(proxy.connections).toBeGreaterThan(1);
+});
