@@ -14,6 +14,8 @@ import type { GrpcService } from "../grpc/grpc-server.js";
 import { dialPeer, PeerIdentity } from "../tls/peer-tls.js";
 
 const ANSWER_MS = 1_000;
+/** A channel is replaced after this many timeouts in a row. gRPC would keep a silent connection for minutes. */
+const TIMEOUTS_MAX = 5;
 
 /** What the failed call to a node says that may answer the next one. */
 const IS_THERE: ReadonlySet<status> = new Set([status.FAILED_PRECONDITION, status.DEADLINE_EXCEEDED]);
@@ -33,6 +35,8 @@ interface Channel {
   /** What it was opened with. */
   readonly issued: IssuedCertificate | undefined;
   readonly client: Client;
+  /** Consecutive questions that timed out. */
+  timeouts: number;
 }
 
 export class StoreQuestions {
@@ -52,15 +56,17 @@ export class StoreQuestions {
     new Promise((resolve) => {
       const { path, requestSerialize, responseDeserialize } = storesService.Compare;
       const request = { storeId: this.#self, targetNodeId: peer.nodeId };
+      const channel = this.#channelOf(peer);
       const answered = (
         error: ServiceError | null,
         response?: covey.peer.v1.CompareStoresResponse.$Properties,
       ): void => {
+        channel.timeouts = error?.code === status.DEADLINE_EXCEEDED ? channel.timeouts + 1 : 0;
         if (error === null) resolve(reportOf(response!));
         else resolve(IS_THERE.has(error.code) ? "later" : "unreachable");
       };
       const deadline = this.#clock.wallMs() + ANSWER_MS;
-      this.#clientOf(peer).makeUnaryRequest(
+      channel.client.makeUnaryRequest(
         path,
         requestSerialize,
         responseDeserialize,
@@ -75,15 +81,16 @@ export class StoreQuestions {
     this.#clients.clear();
   }
 
-  #clientOf(peer: StorePeer): Client {
+  #channelOf(peer: StorePeer): Channel {
     const { nodeId, address } = peer;
     const issued = this.#certificates?.current;
     const known = this.#clients.get(nodeId);
-    if (known?.address === address && known.issued === issued) return known.client;
+    if (known?.address === address && known.issued === issued && known.timeouts < TIMEOUTS_MAX) return known;
     known?.client.close();
     const client = dialPeer(peer, this.#certificates, CHANNEL_OPTIONS);
-    this.#clients.set(nodeId, { address, issued, client });
-    return client;
+    const channel = { address, issued, client, timeouts: 0 };
+    this.#clients.set(nodeId, channel);
+    return channel;
   }
 }
 
