@@ -47,7 +47,12 @@ export function addAutoscaleCommand(
     .option("--statefulset <name>", "name of the StatefulSet", "covey")
     .option("--namespace <name>", "its namespace; default: this pod's namespace")
     .option("--target-cpu <percent>", "add a node when average CPU use exceeds this", percentage, 60)
-    .option("--target-disk <percent>", "add a node when disk use exceeds this", percentage, 70)
+    .option(
+      "--target-disk <percent>",
+      "add a node when disk use exceeds this; 100 ignores disks",
+      percentage,
+      70,
+    )
     .option("--up-after <duration>", "time over which CPU use is averaged", parseDuration, 60_000)
     .option(
       "--down-after <duration>",

@@ -42,6 +42,7 @@ export interface Limits {
   readonly max: number;
   /** Shares from 0 to 1. */
   readonly cpu: number;
+  /** 1 means that disks are ignored. */
   readonly disk: number;
 }
 
@@ -197,7 +198,7 @@ function resize(cluster: Cluster, { replicas }: Pods, load: Load, limits: Limits
   const growth = replicas / (replicas - 1);
   if (replicas > most) {
     const reason = `there should be at most ${most} nodes`;
-    if (load.disk !== undefined && load.disk * growth <= limits.disk) return remove(reason);
+    if (load.disk !== undefined && fitsOnDisk(load.disk * growth, limits)) return remove(reason);
     return { kind: "rest", reason: `${reason}, but the others may lack the disk space` };
   }
   const pressure = pressureOf(load, limits);
@@ -223,7 +224,11 @@ function pressureOf({ cpu, disk }: Load, limits: Limits): string | undefined {
 /** Whether load would stay well below both targets if it grew by this factor on every node. */
 function isLow({ cpuPeak, disk }: Load, limits: Limits, growth = 1): boolean {
   if (cpuPeak === undefined || disk === undefined) return false;
-  return cpuPeak * growth <= limits.cpu * HEADROOM && disk * growth <= limits.disk * HEADROOM;
+  return cpuPeak * growth <= limits.cpu * HEADROOM && fitsOnDisk(disk * growth, limits, HEADROOM);
+}
+
+function fitsOnDisk(share: number, limits: Limits, headroom = 1): boolean {
+  return limits.disk === 1 || share <= limits.disk * headroom;
 }
 
 /** With fewer nodes, partitions would have fewer replicas. */

@@ -140,3 +140,11 @@ it("counts from the StatefulSet's first ordinal", () => {
   });
   expect(decide(clusterOf(4, { members }), pods, HIGH, LIMITS)).toMatchObject({ replicas: 5 });
 });
+
+it("ignores disks when their target is 100 %", () => {
+  const limits = { ...LIMITS, disk: 1 };
+  const sharedDisk = { ...LOW, disk: 0.9 };
+  expect(decide(clusterOf(4), podsOf(4), sharedDisk, limits).kind).toBe("decommission");
+  expect(decide(clusterOf(6), podsOf(6), sharedDisk, limits).kind).toBe("decommission");
+  expect(decide(clusterOf(3), podsOf(4), sharedDisk, limits)).toMatchObject({ replicas: 3 });
+});
