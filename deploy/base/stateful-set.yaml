@@ -56,6 +56,9 @@ spec:
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
             - name: COVEY_ADVERTISE_HOST
               value: $(POD_NAME).covey.$(POD_NAMESPACE).svc.cluster.local
+            # The list from settings.env, and the names that clients in other namespaces use.
+            - name: COVEY_ALLOWED_HOSTS
+              value: $(COVEY_ALLOWED_HOSTS),covey-client.$(POD_NAMESPACE),covey-client.$(POD_NAMESPACE).svc,covey-client.$(POD_NAMESPACE).svc.cluster.local
             # Kubernetes 1.35 and newer label pods with the zone of their machine. For older versions see components/zone-from-node.
             - name: COVEY_ZONE
               valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } }

@@ -177,3 +177,12 @@ it("nodes accept their settings in compose.yaml", () => {
     expect(config).toMatchObject({ name, advertiseHost: name, expect: 3, ...SECURE });
   }
 });
+
+it("certificates name the client service in whatever namespace the nodes run", () => {
+  const objects = kustomize(join(DEPLOY, "base"));
+  const pod = { name: "covey-0", namespace: "data", ip: "10.0.0.1" };
+  const environment = { COVEY_DATA: "/data", ...environmentOf(statefulSetOf(objects), objects, pod) };
+  expect(resolveConfig({ flags: {}, environment }).config.allowedHosts).toEqual(
+    ["", ".data", ".data.svc", ".data.svc.cluster.local"].map((suffix) => `covey-client${suffix}`),
+  );
+});

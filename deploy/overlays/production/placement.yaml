@@ -14,6 +14,7 @@ spec:
                 matchLabels:
                   app.kubernetes.io/name: covey
                   app.kubernetes.io/component: node
+      # Pods stay Pending unless machines have this label.
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
