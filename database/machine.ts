@@ -11,6 +11,7 @@ import {
   type StatisticsRequest,
 } from "./commands/read-request.js";
 import { encodeFigures, encodeKeys, encodePage } from "./commands/read-result.js";
+import { FINISH_BYTES_MAX } from "./commands/size-limits.js";
 import { encodeStreamPage, encodeStreamPlace } from "./commands/stream-request.js";
 import { writeTableIds } from "./commands/table-ids.js";
 import type { ExpireCommand } from "./commands/expire-command.js";
@@ -56,6 +57,8 @@ export interface MachineDependencies {
   readonly tables: TableLookup;
   /** Of the partitions that this node proposes for. Without it nothing is refused for what waits. */
   readonly outboxes?: OutboxPressure;
+  /** Bytes that one entry applies of a decided transaction (T17). Default: FINISH_BYTES_MAX. */
+  readonly finishBytesMax?: number;
   /** For ARNs. */
   readonly config?: Partial<DatabaseConfig>;
 }
@@ -67,8 +70,10 @@ export function createMachine(dependencies: MachineDependencies): PartitionMachi
 class DatabaseMachine implements PartitionMachine {
   readonly #tables: TableLookup;
   readonly #outboxBound: OutboxBound | undefined;
+  readonly #finishBytesMax: number;
 
-  constructor({ tables, outboxes, config }: MachineDependencies) {
+  constructor({ tables, outboxes, finishBytesMax, config }: MachineDependencies) {
+    this.#finishBytesMax = finishBytesMax ?? FINISH_BYTES_MAX;
     this.#tables = tables;
     this.#outboxBound = outboxes && new OutboxBound(outboxes, { ...DEFAULT_CONFIG, ...config });
   }
@@ -95,7 +100,11 @@ class DatabaseMachine implements PartitionMachine {
       case "reseal":
         return resealWrite(command, this.#tables);
       case "transaction":
-        return transactionWrite(command, { tables: this.#tables, outboxBound: this.#outboxBound });
+        return transactionWrite(command, {
+          tables: this.#tables,
+          outboxBound: this.#outboxBound,
+          finishBytesMax: this.#finishBytesMax,
+        });
       default:
         return this.#itemWrite(command);
     }

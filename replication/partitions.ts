@@ -54,7 +54,7 @@ export interface Partitions {
   /**
    * Evaluates a write at the partition's proposer and answers its result once it is committed.
    * Throws CoveyError: ServiceUnavailable or ThrottlingException with outcome `none`, InternalServerError with outcome
-   * `unknown` (R10; for a refused retry R11), IdempotentParameterMismatchException.
+   * `unknown` (R10; for a refused retry R11), IdempotentParameterMismatchException, OversizedError.
    */
   write(partition: PartitionId, command: Uint8Array, options: WriteOptions): Promise<Uint8Array>;
 

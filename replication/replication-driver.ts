@@ -5,6 +5,7 @@
  */
 import { AgreedTime } from "./agreed-time.js";
 import { bootIdOf, firstIdOf, type LogIndex, type NodeId, type PartitionId } from "../core/ids.js";
+import { OversizedError } from "./message-limits.js";
 import { Arrivals } from "./requests/arrivals.js";
 import { Forwarding } from "./requests/forwarding.js";
 import { CatchUpSlots } from "./context/catch-up-slots.js";
@@ -41,7 +42,7 @@ export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   readonly neighbourhood?: Neighbourhood;
   /** The node must stop: the store failed or an invariant broke (R15). Called at most once. */
   readonly onFailure: (error: unknown) => void;
-  /** The machine has thrown on a command, and only that request has failed. Absent: the node must stop. */
+  /** The machine has thrown, or a payload is oversized; only that request has failed. Absent: the node must stop. */
   readonly onCommandBug?: (partition: PartitionId, error: unknown) => void;
   /** Something on this node's disk, or on that of a peer whose replica was compared with ours, is not what it should be. */
   readonly onCorruption?: (found: Corruption) => void;
@@ -114,7 +115,11 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       yields: (configuration) =>
         options.diskStalled?.() === true ||
         (this.#successor !== undefined && votersOf(configuration).some(this.#successor)),
-      onCommandBug: options.onCommandBug ?? ((_partition, error) => this.#context.fail(error)),
+      onCommandBug: (partition, error) => {
+        if (error instanceof OversizedError) this.#context.counters.oversized++;
+        if (options.onCommandBug === undefined) this.#context.fail(error);
+        else options.onCommandBug(partition, error);
+      },
       onOutbox: (partition, added) => options.onOutbox?.(partition, added),
       onCorruption: (found) => options.onCorruption?.(found),
       wake: (replica) => {

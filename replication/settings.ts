@@ -55,7 +55,7 @@ export interface ReplicationSettings {
   readonly catchUpBytesPerSecond: number;
   /** Partitions that catch up at the same time. */
   readonly catchUpsMax: number;
-  /** Bytes in one answer to a catch-up or transfer request. */
+  /** Bytes in one response to a catch-up, transfer or scrub request, not counting its last row. At most 512 KiB. */
   readonly chunkBytesMax: number;
   /**
    * How often the replicas of each partition are compared. Milliseconds; 0: only on demand. Shorter finds a silent

@@ -107,13 +107,16 @@ export class IndexCheck {
     });
     const stored = new Array<Uint8Array | undefined>(keys.length).fill(undefined);
     const read = async ([partition, there]: [PartitionId, number[]]): Promise<void> => {
-      const request = { kind: "get", keys: there.map((i) => keys[i]!), clauses: NO_CLAUSES } as const;
-      const answer = await this.#partitions.read(partition, encodeReadRequest(request), {
-        consistency: "strong",
-      });
-      decodeFoundItems(answer, there.length)!.forEach((found, j) => {
-        stored[there[j]!] = found && storedItem(found.size, found.json);
-      });
+      // Large items take more than one result.
+      for (let left = there; left.length > 0;) {
+        const request = { kind: "get", keys: left.map((i) => keys[i]!), clauses: NO_CLAUSES } as const;
+        const items = decodeFoundItems(
+          await this.#partitions.read(partition, encodeReadRequest(request), { consistency: "strong" }),
+        );
+        for (const [j, found] of items.entries())
+          stored[left[j]!] = found && storedItem(found.size, found.json);
+        left = left.slice(items.length);
+      }
     };
     await Promise.all(Array.from(places, read));
     return stored;

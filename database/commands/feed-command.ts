@@ -24,9 +24,9 @@ export interface FedChange {
 export interface FeedCommand {
   readonly kind: "feed";
   readonly source: PartitionId;
-  /** The source has nothing more for this target up to here. Not before the last change. */
+  /** The source has nothing more for this target up to here. */
   readonly upTo: Position;
-  /** All changes of each entry, oldest first. */
+  /** Oldest first. Those after `upTo` belong to one entry, which the next command continues. */
   readonly changes: readonly FedChange[];
 }
 

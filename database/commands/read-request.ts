@@ -27,7 +27,7 @@ import {
 
 export interface GetRequest {
   readonly kind: "get";
-  /** Item keys of one table; the answer has one place for each, in order. */
+  /** Item keys of one table, at least one. The result has their items in order, and ends early at READ_BYTES_MAX. */
   readonly keys: readonly Uint8Array[];
   /** Only the projection counts. */
   readonly clauses: Clauses;

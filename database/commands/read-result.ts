@@ -2,7 +2,7 @@
  * What a replica answers to a read. Items travel as JSON that the answer to the client is spliced from; the items of a
  * page are joined by commas already.
  *
- *     get         (size + 1, JSON) or 0, for each key; then 1 if a transaction holds one of them
+ *     get         (size + 1, JSON) or 0, for each of the first keys; nothing if a transaction holds one of the items
  *     page        flags, count, scanned count, evaluated bytes, fetched bytes, last key, items
  *     statistics  (count, bytes) of the table, each local index, and each global index asked for
  *     keys        key count, keys
@@ -17,24 +17,24 @@ export interface FoundItem {
   readonly json: Uint8Array;
 }
 
-export function encodeFoundItems(items: readonly (FoundItem | undefined)[], isHeld = false): Uint8Array {
+export function encodeFoundItems(items: readonly (FoundItem | undefined)[]): Uint8Array {
   const writer = new ByteWriter(items.reduce((sum, item) => sum + 8 + (item?.json.length ?? 0), 8));
   for (const item of items) {
     if (item === undefined) writer.byte(0);
     else writer.varint(item.size + 1).bytes(item.json);
   }
-  if (isHeld) writer.byte(1);
   return writer.finish();
 }
 
-/** `undefined`: a transaction holds one of them, and must be asked about first (T14). */
-export function decodeFoundItems(bytes: Uint8Array, count: number): (FoundItem | undefined)[] | undefined {
+/** The items of the first keys, as many as fit in a result. None: a transaction holds one of the items (T14). */
+export function decodeFoundItems(bytes: Uint8Array): (FoundItem | undefined)[] {
   const reader = new ByteReader(bytes);
-  const items = Array.from({ length: count }, () => {
+  const items: (FoundItem | undefined)[] = [];
+  while (!reader.atEnd) {
     const size = reader.varint();
-    return size === 0 ? undefined : { size: size - 1, json: reader.bytes() };
-  });
-  return reader.atEnd ? items : undefined;
+    items.push(size === 0 ? undefined : { size: size - 1, json: reader.bytes() });
+  }
+  return items;
 }
 
 export interface Page {

@@ -13,6 +13,7 @@ import type { FoundItem } from "./read-result.js";
 
 export interface LookRequest {
   readonly kind: "look";
+  /** The result has their items in order, and ends early at READ_BYTES_MAX. */
   readonly keys: readonly Uint8Array[];
   /** Only the projection counts. */
   readonly clauses: Clauses;

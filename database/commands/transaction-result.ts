@@ -45,6 +45,8 @@ export type TransactionResult =
   | { readonly kind: "fenced"; readonly fence: Fence | undefined }
   /** The token belongs to another request (T13). */
   | { readonly kind: "mismatch" }
+  /** A part of the transaction was applied; the same command applies the next part (T17). */
+  | { readonly kind: "unfinished" }
   /** There is nothing left to do. */
   | { readonly kind: "finished" };
 
@@ -57,6 +59,7 @@ const KINDS = [
   "fenced",
   "mismatch",
   "finished",
+  "unfinished",
 ] as const;
 
 export function encodeTransactionResult(result: TransactionResult): Uint8Array {

@@ -27,6 +27,8 @@ export interface FeedDriverOptions {
   readonly local: LocalPartitions;
   readonly tables: Pick<TableLookup, "byId">;
   readonly clock: Clock;
+  /** Bytes of index rows in one command; a larger run is split. Default: BATCH_BYTES_MAX. */
+  readonly commandBytesMax?: number;
 }
 
 /** What waits in the outbox of a partition that this node feeds from. */

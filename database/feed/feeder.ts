@@ -9,6 +9,7 @@
  * can all wait take turns: one has a run in flight while rows gather for the others. This needs no timer, and runs are as
  * long on a slow cluster as on a fast one. A row that cannot wait leaves at once, with those before it.
  */
+import { batchesOf } from "../../core/batches.js";
 import type { PartitionId } from "../../core/ids.js";
 import { comparePositions, POSITION_NONE, type Position } from "../../core/position.js";
 import type { FedChange, FeedCommand } from "../commands/feed-command.js";
@@ -268,6 +269,19 @@ export class Feeder {
     if (lane === undefined) this.#lanes.set(target, (lane = new Lane(target)));
     return lane;
   }
+}
+
+/**
+ * A run as commands of at most `bytesMax` bytes, or of one row, to be sent one after another: one entry can have many copies
+ * of a large item. Only the command with the last row of an entry moves the target past that entry (X4). Until then the
+ * target applies the entry's rows whenever they arrive, which is harmless: it has no later change from this source.
+ */
+export function splitRun(run: FeedCommand, bytesMax: number): readonly FeedCommand[] {
+  const batches = batchesOf(run.changes, ({ key, value }) => key.length + (value?.length ?? 0), bytesMax);
+  return batches.map((changes, i) => {
+    const next = batches[i + 1]?.[0];
+    return { ...run, changes, upTo: next === undefined ? run.upTo : justBefore(next.position) };
+  });
 }
 
 /** The first rows, to the end of the entry that reaches one of the limits: what is left of an entry would be skipped as old. */

@@ -6,10 +6,11 @@ import { compareBytes } from "../../core/bytes.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
-import { comparePositions, decodePosition, type Position } from "../../core/position.js";
+import { comparePositions, decodePosition, POSITION_NONE, type Position } from "../../core/position.js";
 import { partitionOfToken } from "../../core/token.js";
 import type { LocalPartition } from "../../replication/local-partitions.js";
 import type { Row } from "../../replication/machine.js";
+import { BATCH_BYTES_MAX } from "../../replication/message-limits.js";
 import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import type { FeedCommand } from "../commands/feed-command.js";
 import { encodeCommand } from "../commands/write-command.js";
@@ -23,7 +24,7 @@ import {
 import { tableIdOfItemKey } from "../records/record-key.js";
 import { attachmentsOf } from "../tables/attachments.js";
 import type { TableLookup } from "../tables/table-catalog.js";
-import { Feeder, type OutboxPage, type OutboxRow } from "./feeder.js";
+import { Feeder, splitRun, type OutboxPage, type OutboxRow } from "./feeder.js";
 
 /** Between a run that failed and the next to the same target. */
 const RETRY_MS = 500;
@@ -46,6 +47,7 @@ export interface SourceFeedOptions {
   readonly tables: Pick<TableLookup, "byId">;
   readonly clock: Clock;
   readonly counters: FeedCounters;
+  readonly commandBytesMax?: number;
 }
 
 export class SourceFeed {
@@ -160,10 +162,12 @@ export class SourceFeed {
   }
 
   async #sendRun(target: PartitionId, run: FeedCommand): Promise<void> {
-    const { partitions, clock, counters } = this.#options;
+    const { partitions, clock, counters, commandBytesMax = BATCH_BYTES_MAX } = this.#options;
     try {
-      const applied = await partitions.write(target, encodeCommand(run), REPEATABLE);
-      this.feeder.acknowledged(target, decodePosition(applied), clock.monotonicMs());
+      let applied = POSITION_NONE;
+      for (const command of splitRun(run, commandBytesMax))
+        applied = decodePosition(await partitions.write(target, encodeCommand(command), REPEATABLE));
+      this.feeder.acknowledged(target, applied, clock.monotonicMs());
       counters.runs++;
       counters.rows += run.changes.length;
       this.#sweepLater();

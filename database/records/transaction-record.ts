@@ -1,5 +1,5 @@
 /**
- * What a partition knows of transactions; see docs/protocol.md (T1 to T16).
+ * What a partition knows of transactions; see docs/protocol.md (T1 to T17).
  *
  *     lock       the item's key with kind `lock`   the transaction that holds the item
  *     record     kind 1 token                      of a transaction: prepared, or committed
@@ -42,6 +42,8 @@ export interface PreparedItem {
   readonly key: Uint8Array;
   /** `undefined`: the item stays as it is. Without a value, it is deleted. */
   readonly change: { readonly stored: Uint8Array | undefined } | undefined;
+  /** The global indexes whose new rows did not fit in the entry that changed the item (T17). */
+  readonly pendingIndexIds?: readonly number[];
 }
 
 export interface PreparedRecord extends Omit<Lock, "token"> {
@@ -124,9 +126,11 @@ export function encodePrepared({ attempt, index, decider, items }: PreparedRecor
   );
   const writer = writeAttempt(new ByteWriter(bytes).byte(PREPARED), attempt).varint(index).varint(decider);
   writer.varint(items.length);
-  for (const { key, change } of items) {
+  for (const { key, change, pendingIndexIds = [] } of items) {
     writer.bytes(key).byte(change === undefined ? KEPT : change.stored === undefined ? DELETED : PUT);
     if (change?.stored !== undefined) writer.bytes(change.stored);
+    writer.varint(pendingIndexIds.length);
+    for (const id of pendingIndexIds) writer.varint(id);
   }
   return writer.finish();
 }
@@ -162,6 +166,7 @@ export function decodeRecord(value: Uint8Array): TransactionRecord {
     items: Array.from({ length: reader.varint() }, () => ({
       key: reader.bytes(),
       change: readChange(reader),
+      ...readPendingIndexIds(reader),
     })),
   };
 }
@@ -220,6 +225,11 @@ function readChange(reader: ByteReader): PreparedItem["change"] {
   const kind = reader.byte();
   if (kind === KEPT) return undefined;
   return { stored: kind === PUT ? reader.bytes() : undefined };
+}
+
+function readPendingIndexIds(reader: ByteReader): Pick<PreparedItem, "pendingIndexIds"> {
+  const pendingIndexIds = Array.from({ length: reader.varint() }, () => reader.varint());
+  return pendingIndexIds.length === 0 ? {} : { pendingIndexIds };
 }
 
 function keyOf(row: number, name: string): Uint8Array {

@@ -1,20 +1,28 @@
-/**
- * Bounds the log entry of a write to one item. An entry that does not fit in a message between nodes (32 MB) would stop its
- * partition. The JSON of a 400 KB item can take 3.6 MB, and each of 25 indexes may have its own copy.
- */
+/** Bounds the log entry of a write to one item: each of 25 indexes may have its own copy of the item. */
 import { validationError } from "../../core/errors.js";
 import type { Effect } from "../../replication/machine.js";
+import { MEBIBYTE } from "../../replication/message-limits.js";
+import { STORED_ITEM_BYTES_MAX, WRITE_BYTES_MAX } from "../commands/size-limits.js";
 
-/** Leaves room for the keys, and for a result that shows the item. */
-const VALUE_BYTES_MAX = 24 * 1024 * 1024;
-
-/** Throws ValidationException. The log stores the first value only once, however many effects share it. */
+/**
+ * Throws ValidationException. The first effect is the item's own; the log stores its value only once, however many effects
+ * share it.
+ */
 export function checkEntrySize(effects: readonly Effect[]): void {
   const first = effects[0]?.value;
   let bytes = first?.length ?? 0;
-  for (const { value } of effects) if (value !== first) bytes += value?.length ?? 0;
-  if (bytes > VALUE_BYTES_MAX)
+  if (bytes > STORED_ITEM_BYTES_MAX)
     throw validationError(
-      "The item is too large: more than 24 MB of JSON with its index rows and stream record",
+      `The item is too large: more than ${STORED_ITEM_BYTES_MAX / MEBIBYTE} MB of JSON with its numbers written out`,
     );
+  for (const { value } of effects) if (value !== first) bytes += value?.length ?? 0;
+  if (bytes > WRITE_BYTES_MAX)
+    throw validationError(
+      `The item is too large: more than ${WRITE_BYTES_MAX / MEBIBYTE} MB of JSON with its index rows and stream record`,
+    );
+}
+
+/** Of their keys and values. */
+export function bytesOfEffects(effects: readonly Effect[]): number {
+  return effects.reduce((sum, { key, value }) => sum + key.length + (value?.length ?? 0), 0);
 }

@@ -87,16 +87,20 @@ class FeedWrite {
   }
 
   evaluate(indexes: readonly IndexChanges[]): Evaluation {
-    const { source, upTo } = this.#command;
+    const { source, upTo, changes } = this.#command;
     const record = this.#get(fedKey(source));
     const fed = record === undefined ? POSITION_NONE : decodePosition(record);
-    if (comparePositions(upTo, fed) <= 0) return { kind: "answer", result: encodePosition(fed) };
+    // A command that ends inside an entry has changes after `upTo`.
+    const isOld =
+      comparePositions(upTo, fed) <= 0 &&
+      !changes.some(({ position }) => comparePositions(position, fed) > 0);
+    if (isOld) return { kind: "answer", result: encodePosition(fed) };
     for (const index of indexes) {
-      const changes = index.changes.filter(({ position }) => comparePositions(position, fed) > 0);
-      if (changes.length === 0) continue;
+      const newer = index.changes.filter(({ position }) => comparePositions(position, fed) > 0);
+      if (newer.length === 0) continue;
       const isAdopted = this.#isAdopted(index);
       if (isAdopted === "tooEarly") return { kind: "tooEarly" };
-      if (isAdopted) this.#apply({ ...index, changes });
+      if (isAdopted) this.#apply({ ...index, changes: newer });
     }
     const result = encodePosition(upTo);
     this.#put(fedKey(source), result);

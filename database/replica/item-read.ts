@@ -5,6 +5,7 @@ import type { CachedView, PartitionView } from "../../replication/machine.js";
 import { bindTrusted } from "../commands/clauses.js";
 import type { GetRequest } from "../commands/read-request.js";
 import { encodeFoundItems, type FoundItem } from "../commands/read-result.js";
+import { READ_BYTES_MAX } from "../commands/size-limits.js";
 import { encodeSeenItems, type LookRequest, type RecordRequest } from "../commands/transaction-read.js";
 import { project } from "../expressions/expressions.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
@@ -30,11 +31,12 @@ export async function readStoredItems(
 ): Promise<Uint8Array> {
   // Before the items (T14).
   const isHeld = request.asksForLocks === true && request.keys.some((key) => view.lockOf(key) !== undefined);
+  if (isHeld) return NO_BYTES;
   const stored =
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
   // If all items are there, the table is not gone yet and its name is not free (C2).
   if (stored.includes(undefined)) refuseClosedTable(await view.get(tableRecordKey(request.keys)));
-  return encodeFoundItems(shown(stored, request, tables), isHeld);
+  return encodeFoundItems(shown(stored, request, tables));
 }
 
 /** For eventual reads. Undefined: not all of the items are in memory. */
@@ -78,7 +80,7 @@ export async function lookAtItems(
   records.forEach(refuseClosedTable);
   const deletions = new Map(statistics.map((key, i) => [bytesToMapKey(key), readLastDeletion(records[i])]));
   return encodeSeenItems(
-    keys.map((key, i) => ({
+    keys.slice(0, items.length).map((key, i) => ({
       lock: locks[i],
       version: stored[i]?.version ?? deletions.get(bytesToMapKey(statisticsKey(tableIdOfItemKey(key))))!,
       item: items[i],
@@ -99,18 +101,24 @@ export async function readTransactionRow(
   return encodePrepared({ ...record, items: record.items.map(({ key }) => ({ key, change: undefined })) });
 }
 
+/** Ends with the item that reaches READ_BYTES_MAX. */
 function shown(
   stored: readonly (Uint8Array | undefined)[],
   { keys, clauses }: Pick<GetRequest, "keys" | "clauses">,
   tables: TableLookup,
 ): readonly (FoundItem | undefined)[] {
   const { projection } = bindTrusted(clauses, "FilterExpression");
-  return stored.map((value, i) => {
-    if (value === undefined) return undefined;
-    const json = jsonOfRow(tables, keys[i]!, value, true);
-    return {
-      size: sizeOfStored(value),
-      json: projection === undefined ? json : encodeItem(project(projection, decodeItem(json))),
-    };
-  });
+  const items: (FoundItem | undefined)[] = [];
+  for (let i = 0, bytes = 0; i < stored.length && bytes < READ_BYTES_MAX; i++) {
+    const value = stored[i];
+    if (value === undefined) {
+      items.push(undefined);
+      continue;
+    }
+    const whole = jsonOfRow(tables, keys[i]!, value, true);
+    const json = projection === undefined ? whole : encodeItem(project(projection, decodeItem(whole)));
+    items.push({ size: sizeOfStored(value), json });
+    bytes += json.length;
+  }
+  return items;
 }

@@ -12,6 +12,7 @@ import { isInOneCollection } from "../../core/items/key-layout.js";
 import { bindTrusted, type BoundClauses } from "../commands/clauses.js";
 import type { PageRequest } from "../commands/read-request.js";
 import type { Page } from "../commands/read-result.js";
+import { READ_BYTES_MAX } from "../commands/size-limits.js";
 import { evaluateCondition, project } from "../expressions/expressions.js";
 import { indexOfGlobalIndexKey } from "../records/attachment-key.js";
 import { CACHED_KEYS } from "../records/cached-keys.js";
@@ -103,6 +104,8 @@ class PageUnderWay implements Page {
   readonly #rowsMax: number;
   /** False for a Scan, whose rows must not displace others from the cache. */
   readonly #isQuery: boolean;
+  /** Of the JSON in `items`. */
+  #itemBytes = 0;
   /** The batch to read next; undefined when the page is complete. */
   next: Range | undefined;
   readonly items: Uint8Array[] = [];
@@ -157,7 +160,10 @@ class PageUnderWay implements Page {
       else this.#evaluate(jsonOfRow(this.#tables, item.key, item.value, this.#isQuery));
     }
     const { bytesMax } = this.#request;
-    const isLast = this.scannedCount === this.#rowsMax || this.bytes + this.fetchedBytes >= bytesMax;
+    const isLast =
+      this.scannedCount === this.#rowsMax ||
+      this.bytes + this.fetchedBytes >= bytesMax ||
+      this.#itemBytes >= READ_BYTES_MAX;
     if (isLast) this.lastKey = row.key;
     return isLast;
   }
@@ -177,6 +183,8 @@ class PageUnderWay implements Page {
 
   #keep(json: Uint8Array): void {
     this.count++;
-    if (!this.#request.countOnly) this.items.push(json);
+    if (this.#request.countOnly) return;
+    this.items.push(json);
+    this.#itemBytes += json.length;
   }
 }

@@ -1,10 +1,11 @@
 /**
  * What a partition's proposer does about transactions. Every command is one entry at most, and may come late or again: log
- * indexes and attempts tell it whether it still applies. The rules T1 to T16 are in docs/protocol.md.
+ * indexes and attempts tell it whether it still applies. The rules T1 to T17 are in docs/protocol.md.
  */
 import { bytesToMapKey } from "../../core/bytes.js";
 import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
 import { lockKey } from "../../replication/log/locks.js";
+import { BATCH_BYTES_MAX, MEBIBYTE } from "../../replication/message-limits.js";
 import type { ItemWriteCommand } from "../commands/item-command.js";
 import type {
   ClaimCommand,
@@ -22,6 +23,11 @@ import {
   withoutItems,
   type TransactionResult,
 } from "../commands/transaction-result.js";
+import {
+  FINISH_BYTES_MAX,
+  TRANSACTION_ENTRY_BYTES_MAX,
+  TRANSACTION_ITEMS_BYTES_MAX,
+} from "../commands/size-limits.js";
 import { decodeWriteResult, encodeWriteResult } from "../commands/write-result.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { isClosedTable } from "../records/table-statistics-record.js";
@@ -49,13 +55,16 @@ import {
 import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { Draft, distinctKeys } from "./draft.js";
+import { bytesOfEffects } from "./entry-size.js";
 import { evaluateItemWrite, keysOfItemWrite, tableNotFound } from "./item-write.js";
 import type { OutboxBound } from "./outbox-bound.js";
-import { preparedWrite } from "./prepared-write.js";
+import { applyPrepared } from "./prepared-write.js";
 
 export interface TransactionSurroundings {
   readonly tables: TableLookup;
   readonly outboxBound: OutboxBound | undefined;
+  /** Bytes that one `finish` entry applies (T17). */
+  readonly finishBytesMax: number;
 }
 
 const TOO_EARLY: Evaluation = { kind: "tooEarly" };
@@ -96,7 +105,9 @@ export function transactionWrite(
         (one) => one.prepare(command),
       );
     case "decide":
-      return evaluated(rowsOf(command.keys), (one) => one.decide(command));
+      return evaluated([fenceKey(command.attempt.nodeId), ...rowsOf(command.keys)], (one) =>
+        one.decide(command),
+      );
     case "finish":
       return evaluated(rowsOf(command.keys), (one) => one.finish(command));
     case "settle":
@@ -226,7 +237,7 @@ class TransactionWrite {
     );
   }
 
-  /** T5. */
+  /** T5, T17. */
   decide({ hash, attempt, places }: DecideCommand): Evaluation {
     const record = this.#record;
     if (record?.kind === "committed" && sameAttempt(record.attempt, attempt))
@@ -237,7 +248,11 @@ class TransactionWrite {
       places.some(({ partition, index }) => partition === record.decider && index === record.index);
     if (!isNamed) return answered({ kind: "canceled" });
     const timeMs = this.#context.agreedMs();
-    if (timeMs === undefined || !this.#apply(record)) return TOO_EARLY;
+    if (timeMs === undefined) return TOO_EARLY;
+    const left = this.#apply(record, FINISH_BYTES_MAX);
+    if (left === "tooEarly") return TOO_EARLY;
+    // Nothing is decided yet. The cancellation is logged, or a late copy of this command could still commit.
+    if (left !== "done") return this.#cancel(attempt, record);
     const committed: CommittedRecord = { kind: "committed", hash, timeMs, attempt, places };
     this.#draft.add([
       ...locksOf(record).map((key) => ({ key })),
@@ -246,12 +261,17 @@ class TransactionWrite {
     return logged(this.#draft.effects, committed);
   }
 
-  /** T6. */
+  /** T6, T17. */
   finish({ attempt, index }: FinishCommand): Evaluation {
     const record = this.#record;
     if (record?.kind !== "prepared" || !sameAttempt(record.attempt, attempt))
       return answered({ kind: "finished" });
-    if (index === record.index && !this.#apply(record)) return TOO_EARLY;
+    const left = index === record.index ? this.#apply(record, this.#surroundings.finishBytesMax) : "done";
+    if (left === "tooEarly") return TOO_EARLY;
+    if (left !== "done") {
+      this.#draft.add([{ key: recordKey(this.#token), value: encodePrepared({ ...record, items: left }) }]);
+      return logged(this.#draft.effects, { kind: "unfinished" });
+    }
     this.#draft.add(this.#dropped(record));
     return logged(this.#draft.effects, { kind: "finished" });
   }
@@ -260,12 +280,8 @@ class TransactionWrite {
   settle({ attempt }: SettleCommand): Evaluation {
     const record = this.#record;
     if (record?.kind === "committed" && sameAttempt(record.attempt, attempt)) return answered(record);
-    const effects: Effect[] = [];
-    if (record?.kind === "prepared" && sameAttempt(record.attempt, attempt))
-      effects.push(...this.#dropped(record));
-    if (!isFenced(attempt, this.#fenceOf(attempt)))
-      effects.push({ key: fenceKey(attempt.nodeId), value: encodeFence(attempt) });
-    return logged(effects, { kind: "canceled" });
+    const isPrepared = record?.kind === "prepared" && sameAttempt(record.attempt, attempt);
+    return this.#cancel(attempt, isPrepared ? record : undefined);
   }
 
   /** T12. */
@@ -283,6 +299,14 @@ class TransactionWrite {
 
   #tableRecordOf(itemKey: Uint8Array): Uint8Array | undefined {
     return this.#draft.get(statisticsKey(tableIdOfItemKey(itemKey)));
+  }
+
+  /** Drops the attempt's prepare, if there is one, and fences it (T9). Writes nothing of the draft. */
+  #cancel(attempt: Attempt, prepared: PreparedRecord | undefined): Evaluation {
+    const effects = prepared === undefined ? [] : [...this.#dropped(prepared)];
+    if (!isFenced(attempt, this.#fenceOf(attempt)))
+      effects.push({ key: fenceKey(attempt.nodeId), value: encodeFence(attempt) });
+    return logged(effects, { kind: "canceled" });
   }
 
   #fenceOf({ nodeId }: Attempt): Fence | undefined {
@@ -309,11 +333,8 @@ class TransactionWrite {
       if (evaluation.kind === "write") this.#draft.add(evaluation.effects);
       results.push(evaluation.result);
     }
-    const bytes = this.#draft.effects.reduce(
-      (sum, { key, value }) => sum + key.length + (value?.length ?? 0),
-      0,
-    );
-    return bytes > ENTRY_BYTES_MAX || oldBytes + this.#itemBytes(actions) > IMAGE_BYTES_MAX
+    return bytesOfEffects(this.#draft.effects) > TRANSACTION_ENTRY_BYTES_MAX ||
+      oldBytes + this.#itemBytes(actions) > TRANSACTION_ITEMS_BYTES_MAX
       ? results.map((result) => (isPositive(result) ? TOO_LARGE : result))
       : results;
   }
@@ -323,18 +344,14 @@ class TransactionWrite {
     return written.reduce((sum, { write }) => sum + (this.#draft.get(write.key)?.length ?? 0), 0);
   }
 
-  /** Does what was prepared; it cannot fail. False: this node does not know enough yet. */
-  #apply({ items }: PreparedRecord): boolean {
-    for (const [number, { key, change }] of items.entries()) {
-      if (change === undefined) continue;
-      const write = preparedWrite(key, change.stored, this.#surroundings.tables);
-      if (write === undefined) return false;
-      const evaluation = this.#evaluateOne(write, { number, isCheck: false, isDecided: true });
-      if (evaluation.kind === "tooEarly") return false;
-      // A table that was dropped meanwhile takes nothing.
-      if (evaluation.kind === "write") this.#draft.add(evaluation.effects);
-    }
-    return true;
+  #apply({ items }: PreparedRecord, bytesMax: number): ReturnType<typeof applyPrepared> {
+    return applyPrepared(items, {
+      draft: this.#draft,
+      context: this.#context,
+      tables: this.#surroundings.tables,
+      bytesMax,
+      evaluate: (write, number) => this.#evaluateOne(write, { number, isCheck: false, isDecided: true }),
+    });
   }
 
   #evaluateOne(
@@ -368,15 +385,10 @@ const CONFLICT = encodeWriteResult({
   code: "TransactionConflictException",
   message: "Transaction is ongoing for the item",
 });
-/** What the items, indexes and stream records of one entry may take. A larger one could not be sent to the other replicas. */
-const ENTRY_BYTES_MAX = 16 * 1024 * 1024;
-/** Old and new items. A stream that begins between prepare and finish adds them to an entry that cannot be refused. */
-const IMAGE_BYTES_MAX = 12 * 1024 * 1024;
 const TOO_LARGE = encodeWriteResult({
   kind: "refused",
   code: "ValidationException",
-  message:
-    "The transaction is too large for one partition: more than 12 MB of old and new items, or more than 16 MB with indexes and stream records",
+  message: `The transaction is too large for one partition: more than ${TRANSACTION_ITEMS_BYTES_MAX / MEBIBYTE} MB of old and new items, or more than ${TRANSACTION_ENTRY_BYTES_MAX / MEBIBYTE} MB with indexes and stream records`,
 });
 
 function usableTable(key: Uint8Array, tables: TableLookup): TableDefinition | "unknown" | "dropped" {
@@ -399,7 +411,7 @@ function isPositive(result: Uint8Array): boolean {
 }
 
 /** Items that failed their conditions are shown up to so much. */
-const REASONS_BYTES_MAX = 4 * 1024 * 1024;
+const REASONS_BYTES_MAX = BATCH_BYTES_MAX;
 
 /** A reason that passes may not be the answer to a retry for good (R11). */
 function refused(results: readonly Uint8Array[], isPermanent = false): Evaluation {

@@ -36,10 +36,14 @@ export class ItemReader {
     this.#participants = participants;
   }
 
-  /** Each item as it is now, whoever holds it. Throws CoveyError. */
+  /**
+   * Each item as it is now, whoever holds it: at least the first, and no more than fit in one result. Without `showsItems`,
+   * only their sizes. Throws CoveyError.
+   */
   async read(
     { partition, keys, clauses }: ItemsRead,
     options: CallOptions,
+    showsItems = true,
   ): Promise<(FoundItem | undefined)[]> {
     const found = new Array<FoundItem | undefined>(keys.length);
     /** By position, the lock that was met before. */
@@ -47,12 +51,17 @@ export class ItemReader {
     for (let round = 0; left.size > 0; round++) {
       if (round === ROUNDS_MAX)
         throw new CoveyError("ServiceUnavailable", "successive transactions keep an item locked");
-      const positions = [...left.keys()];
-      const seen = await this.#look({ partition, clauses, keys: positions.map((i) => keys[i]!) }, options);
+      const positions = [...left.keys()].sort((a, b) => a - b);
+      const seen = await this.#look(
+        { partition, clauses, keys: positions.map((i) => keys[i]!) },
+        options,
+        showsItems,
+      );
+      if (seen.length < positions.length) found.length = positions[seen.length]!;
       const next = new Map<number, Lock | undefined>();
       await Promise.all(
-        positions.map(async (position, i) => {
-          const { lock, item } = seen[i]!;
+        seen.map(async ({ lock, item }, i) => {
+          const position = positions[i]!;
           const again = lock && (await this.#whenHeld(partition, lock, left.get(position), options));
           if (again === undefined) found[position] = item;
           else next.set(position, again.lock);
@@ -63,13 +72,22 @@ export class ItemReader {
     return found;
   }
 
-  /** All items as they were at one moment, in the order of `reads`. Throws CoveyError. */
-  async readTogether(reads: readonly ItemsRead[], options: CallOptions): Promise<ReadTogether> {
+  /**
+   * All items as they were at one moment, in the order of `reads`, which have one key each. If their DynamoDB sizes add up to
+   * more than `sizeMax`, only the sizes are fetched. Throws CoveyError.
+   */
+  async readTogether(
+    reads: readonly ItemsRead[],
+    sizeMax: number,
+    options: CallOptions,
+  ): Promise<ReadTogether> {
     for (let round = 1; ; round++) {
-      const first = await Promise.all(reads.map((read) => this.#look(read, options)));
-      const second = await Promise.all(reads.map((read) => this.#look(read, options, false)));
+      const first = await Promise.all(reads.map((read) => this.#look(read, options, false)));
+      const fits = first.flat().reduce((sum, { item }) => sum + (item?.size ?? 0), 0) <= sizeMax;
+      const second = await Promise.all(reads.map((read) => this.#look(read, options, fits)));
       const steady = first.map((items, i) => items.map((item, j) => isSame(item, second[i]![j]!)));
-      if (steady.flat().every(Boolean)) return { items: first.map((items) => items.map(({ item }) => item)) };
+      if (steady.flat().every(Boolean))
+        return { items: second.map((items) => items.map(({ item }) => item)) };
       if (round === TRANSACTION_ROUNDS_MAX) return { steady };
     }
   }
@@ -77,7 +95,7 @@ export class ItemReader {
   async #look(
     { partition, keys, clauses }: ItemsRead,
     options: CallOptions,
-    showsItems = true,
+    showsItems: boolean,
   ): Promise<readonly SeenItem[]> {
     const request = encodeReadRequest({ kind: "look", keys, clauses, showsItems });
     return decodeSeenItems(

@@ -79,7 +79,12 @@ export class Participants {
     keys: readonly Uint8Array[],
     options: CallOptions,
   ): Promise<void> {
-    await this.tell(partition, { kind: "transaction", step: "finish", token, attempt, index, keys }, options);
+    const command = { kind: "transaction", step: "finish", token, attempt, index, keys } as const;
+    // Without an operation id of the caller's: each repetition is a new command that applies more (T17).
+    const { deadlineMs, session, trace } = options;
+    let result: TransactionResult;
+    do result = await this.tell(partition, command, { deadlineMs, session, trace });
+    while (result.kind === "unfinished");
   }
 
   /** Lets a partition forget what it has prepared for an attempt that was canceled. */

@@ -2,10 +2,12 @@
  * Deletes the decisions, refusals and claims that no client may ask for any more (T10), in the partitions that this node
  * proposes for.
  */
+import { batchesOf } from "../../core/batches.js";
 import type { Clock } from "../../core/clock.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { LocalPartition, LocalPartitions } from "../../replication/local-partitions.js";
+import { BATCH_BYTES_MAX } from "../../replication/message-limits.js";
 import type { TransactionRow } from "../commands/transaction-command.js";
 import { keyAfter, type KeyRange } from "../records/record-key.js";
 import {
@@ -115,12 +117,12 @@ export class TransactionSweeper {
     }
   }
 
-  async #forget(partition: PartitionId, rows: readonly TransactionRow[]): Promise<void> {
-    if (rows.length === 0) return;
-    await this.#options.participants.tell(
-      partition,
-      { kind: "transaction", step: "forget", token: "", rows },
-      {},
-    );
+  async #forget(partition: PartitionId, all: readonly TransactionRow[]): Promise<void> {
+    for (const rows of batchesOf(all, ({ key, value }) => key.length + value.length, BATCH_BYTES_MAX))
+      await this.#options.participants.tell(
+        partition,
+        { kind: "transaction", step: "forget", token: "", rows },
+        {},
+      );
   }
 }

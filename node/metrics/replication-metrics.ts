@@ -9,7 +9,7 @@ export function registerReplicationMetrics(
   registry: Registry,
   parts: {
     readonly replication: ReplicationDriver;
-    readonly transport: { links(): readonly { readonly up: boolean }[] };
+    readonly transport: { readonly oversizedMessages: number; links(): readonly { readonly up: boolean }[] };
   },
 ): void {
   const gauge = figuresOf(registry, "gauge");
@@ -38,6 +38,11 @@ export function registerReplicationMetrics(
     () => transport.links().filter(({ up }) => up).length,
   );
   const { counters } = replication;
+  counter(
+    "covey_peers_oversized_messages_total",
+    "Requests, results, log entries and other messages refused because they are too large to send between nodes.",
+    () => counters.oversized + transport.oversizedMessages,
+  );
   counter(
     "covey_scrubs_total",
     "Scrubs completed by this node: comparisons of a partition's replicas.",

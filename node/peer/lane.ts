@@ -139,6 +139,7 @@ export class Lane implements StreamOwner {
         return;
       case "unfit":
         this.dropped++;
+        this.#context.countOversized();
         this.#context.logger.error(
           { peer: this.#owner.peer.nodeId, kind: message.kind },
           "oversized peer message dropped",

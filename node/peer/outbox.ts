@@ -13,7 +13,7 @@ import { RECORDS_MAX, type PeerLimits } from "./peer-limits.js";
  */
 export type Offer = "taken" | "full" | "unfit";
 
-/** So much may always wait for a stream: one peer that does not read must not cost others their links. */
+/** So much may always wait for a stream, and one more message: one peer that does not read must not cost others their links. */
 const ALWAYS_TAKEN_BYTES = 8 * 1024 * 1024;
 
 export class Outbox {
@@ -49,7 +49,7 @@ export class Outbox {
       if (error instanceof RangeError) return "unfit";
       throw error;
     }
-    if (bytes > this.#limits.messageBytesMax || this.#isFull()) {
+    if (bytes > this.#limits.messageBytesMax || this.#isFull(bytes)) {
       this.#filling.undo(bytes);
       return bytes > this.#limits.messageBytesMax ? "unfit" : "full";
     }
@@ -83,10 +83,11 @@ export class Outbox {
     this.#closedMessages = 0;
   }
 
-  #isFull(): boolean {
+  /** A short queue takes any message. Otherwise one that is larger than the memory share would reset the link for ever. */
+  #isFull(messageBytes: number): boolean {
     const { bytes } = this;
     if (bytes > this.#limits.queueBytesMax) return true;
-    return bytes > ALWAYS_TAKEN_BYTES && !this.#memory.fits(this.#filling.bytes);
+    return bytes - messageBytes > ALWAYS_TAKEN_BYTES && !this.#memory.fits(this.#filling.bytes);
   }
 
   #close(): void {

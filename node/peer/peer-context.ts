@@ -44,6 +44,8 @@ export interface PeerContext {
   isFenced(storeId: StoreId): boolean;
   /** Whether a peer's start found less than is remembered of its store. */
   isOutdated(start: StoreStart): boolean;
+  /** A message was dropped because no frame can carry it. */
+  countOversized(): void;
   /** Every stream that was made, so that `stop` can wait for its end. */
   track(stream: PeerStream): void;
 }

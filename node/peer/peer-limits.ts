@@ -1,6 +1,7 @@
 /**
  * The bounds of everything that passes between peers, and the times that decide whether a peer is there.
  */
+import { MESSAGE_BYTES_MAX } from "../../replication/message-limits.js";
 
 /** Ends with different versions part. Builds of version 1 may not know encrypted tables, and would write plaintext to them (E6). */
 export const PROTOCOL_VERSION = 2;
@@ -48,8 +49,8 @@ export function bulkLimits(limits: PeerLimits): PeerLimits {
 
 export const DEFAULT_PEER_LIMITS: PeerLimits = {
   frameBytes: 512 * 1024,
-  messageBytesMax: 32 * 1024 * 1024,
-  queueBytesMax: 64 * 1024 * 1024,
+  messageBytesMax: MESSAGE_BYTES_MAX,
+  queueBytesMax: 2 * MESSAGE_BYTES_MAX,
   inFlightBytesMax: 1024 * 1024,
   heartbeatMs: 500,
   silentHeartbeatsMax: 4,

@@ -68,6 +68,7 @@ export class PeerTransport implements Transport {
   #cancelHeartbeat: (() => void) | undefined;
   #stopped = false;
   #lastRefusal = "";
+  #oversizedMessages = 0;
 
   constructor(options: PeerTransportOptions) {
     const { self, isOutdated = () => false, clock, random, logger, listener } = options;
@@ -87,6 +88,7 @@ export class PeerTransport implements Transport {
       identity: () => ({ nodeId: self.nodeId, storeId: self.storeId, clusterId: this.#clusterId }),
       isFenced: (storeId) => this.#fenced.has(storeId),
       isOutdated,
+      countOversized: () => this.#oversizedMessages++,
       track: (stream) => this.#track(stream),
     };
   }
@@ -159,6 +161,11 @@ export class PeerTransport implements Transport {
   peerFrom(remote: string): NodeId | undefined {
     const stream = this.#accepted.get(remote);
     return stream?.isOpen === true ? stream.peer?.nodeId : undefined;
+  }
+
+  /** Messages dropped since the start because no frame can carry them. Each is a bug of its sender. */
+  get oversizedMessages(): number {
+    return this.#oversizedMessages;
   }
 
   /** One for every peer, for metrics. */

@@ -9,6 +9,7 @@ import type { Family, Row, Snapshot } from "../../storage/store.js";
 import { operationOf } from "../consensus/entry.js";
 import { isReplica } from "../consensus/quorum.js";
 import type { Replica } from "../consensus/replica.js";
+import { BATCH_BYTES_MAX } from "../message-limits.js";
 import type { TransferChunk, TransferRequest } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { keyAfter, pagesOf } from "../log/pages.js";
@@ -18,8 +19,10 @@ import {
   decodeApplied,
   decodeLogEntry,
   encodeOperations,
-  LOG_START,
+  indexOfLogKey,
   logKey,
+  operationBytes,
+  OPERATIONS_START,
   operationsKey,
   STATE_RANGES,
   withVersion,
@@ -96,8 +99,9 @@ export class TransferSource {
       serving.usedMs = this.#context.clock.monotonicMs();
       const applied = await serving.applied;
       const shown = { appliedIndex: applied.index, appliedBallot: applied.ballot };
-      const { rows, last } = await this.#nextRows(serving, request.afterKey);
-      if (last) rows.push(...(await this.#recentOperations(serving, applied.index)));
+      const { rows, last: isStateSent } = await this.#nextRows(serving, request.afterKey);
+      const last =
+        isStateSent && (await this.#addRecentOperations(rows, serving, applied.index, request.afterKey));
       this.#send(to, transferId, { rows, ...shown, last, refused: false });
       if (last) this.#endServing(to, serving);
     } finally {
@@ -174,21 +178,55 @@ export class TransferSource {
     return { rows, last: true };
   }
 
-  /** The operations of entries that are still in our log: the receiver starts with an empty one (R11). */
-  async #recentOperations({ snapshot }: Serving, appliedIndex: LogIndex): Promise<Row[]> {
-    const operations: KnownOperation[] = [];
-    // From the first that the snapshot has: our own log may have been trimmed since.
-    const range = { gte: LOG_START, lt: logKey(appliedIndex + 1), limit: 500 };
+  /** Adds the next record of operations after `afterKey` to `rows`. Resolves to false if more records follow. */
+  async #addRecentOperations(
+    rows: Row[],
+    serving: Serving,
+    appliedIndex: LogIndex,
+    afterKey: Uint8Array | undefined,
+  ): Promise<boolean> {
+    // A record's key names its first operation, so reading from there yields the same records again.
+    const isResumed = afterKey !== undefined && compareBytes(afterKey, OPERATIONS_START) > 0;
+    const fromIndex = isResumed ? indexOfLogKey(afterKey) : 0;
+    let isAdded = false;
+    for await (const operations of this.#recentOperations(serving, fromIndex, appliedIndex)) {
+      const { index } = operations[0]!;
+      if (index <= fromIndex) continue;
+      if (isAdded) return false;
+      rows.push({
+        key: operationsKey(index),
+        value: withVersion(appliedIndex, encodeOperations(operations)),
+      });
+      isAdded = true;
+    }
+    return true;
+  }
+
+  /** The operations of entries that are still in our log, in batches: the receiver starts with an empty log (R11). */
+  async *#recentOperations(
+    { snapshot }: Serving,
+    fromIndex: LogIndex,
+    appliedIndex: LogIndex,
+  ): AsyncGenerator<readonly KnownOperation[]> {
+    let batch: KnownOperation[] = [];
+    let bytes = 0;
+    // From the snapshot: our own log may have been trimmed since.
+    const range = { gte: logKey(fromIndex), lt: logKey(appliedIndex + 1), limit: 500 };
     for await (const rows of pagesOf(snapshot, this.#replica.family, range)) {
       for (const { key, value } of rows) {
         const entry = decodeLogEntry(key, value);
-        const operation = operationOf(entry.bytes);
-        if (operation !== undefined) operations.push({ ...operation, index: entry.index });
+        const found = operationOf(entry.bytes);
+        if (found === undefined) continue;
+        const operation = { ...found, index: entry.index };
+        if (batch.length > 0 && bytes + operationBytes(operation) > BATCH_BYTES_MAX) {
+          yield batch;
+          [batch, bytes] = [[], 0];
+        }
+        batch.push(operation);
+        bytes += operationBytes(operation);
       }
     }
-    if (operations.length === 0) return [];
-    const key = operationsKey(operations[0]!.index);
-    return [{ key, value: withVersion(appliedIndex, encodeOperations(operations)) }];
+    if (batch.length > 0) yield batch;
   }
 
   #endServing(to: NodeId, serving: Serving): void {

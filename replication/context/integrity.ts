@@ -17,6 +17,8 @@ export class IntegrityCounters {
   rowsHealed = 0;
   /** How often a replica on this node lost its vote because its data could not be trusted. */
   quarantines = 0;
+  /** Commands, results and log entries that were refused because no message can carry them. */
+  oversized = 0;
 }
 
 /** Something on a disk is not what was written there (R15). */

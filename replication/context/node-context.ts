@@ -43,7 +43,7 @@ export interface NodeContext extends NodeParts {
   readonly counters: IntegrityCounters;
   /** Others are better asked: the disk has not answered for a while, or the node is about to stop and another voter is not. */
   readonly yields: (configuration: Configuration) => boolean;
-  /** The machine has thrown on a command, which has failed without changing anything. To be logged. */
+  /** The machine has thrown on a command, or a payload is oversized. The command has changed nothing. To be logged. */
   readonly onCommandBug: (partition: PartitionId, error: unknown) => void;
   /**
    * A replica of this node may have changes in its outbox that can be read from its view. `added`, if given, has all rows

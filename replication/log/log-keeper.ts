@@ -11,10 +11,12 @@
  * away, on the monotonic clock, was rejected: a restart would forget it. But as a node that has just started has heard
  * of nobody yet, it drops nothing for its age before the others had a while to say how far they are.
  */
+import { batchesOf } from "../../core/batches.js";
 import type { LogIndex } from "../../core/ids.js";
 import type { Family, Mutation, Reader } from "../../storage/store.js";
 import { operationOf, timeOf } from "../consensus/entry.js";
 import type { Replica } from "../consensus/replica.js";
+import { BATCH_BYTES_MAX } from "../message-limits.js";
 import type { LogEntry } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import type { OperationTable } from "./operation-table.js";
@@ -26,6 +28,7 @@ import {
   LOG_END,
   LOG_START,
   logKey,
+  operationBytes,
   OPERATIONS_END,
   OPERATIONS_START,
   operationsKey,
@@ -36,11 +39,11 @@ import {
 
 /** Entries read at once. */
 const READ_COUNT_MAX = 512;
-/** Entries trimmed at once: one record of operations and one range deletion. */
+/** Entries trimmed at once: usually one record of operations, and one range deletion. */
 const TRIM_COUNT_MAX = 2_000;
 /** Of a log, to be trimmed without looking at the sizes of its entries. */
 const ESTIMATED_SHARE_MIN = 0.25;
-/** Records of trimmed operations dropped at once. */
+/** Records of trimmed operations dropped at once, for each record that is added. */
 const EXPIRED_COUNT_MAX = 4;
 /** How long a node that has just started keeps hints whatever their age. Milliseconds. */
 const AGE_GRACE_MS = 60_000;
@@ -251,14 +254,13 @@ export class LogKeeper {
     const { expiredTo } = replica.operations;
     const mutations: Mutation[] = [{ family, key: LOG_START, end: logKey(last + 1) }];
     const remembered = operations.filter(({ index }) => index > expiredTo);
-    if (remembered.length > 0) {
-      mutations.push({
-        family,
-        key: operationsKey(first),
-        value: withVersion(last, encodeOperations(remembered)),
-      });
+    // A transfer sends each record in one message.
+    const records = batchesOf(remembered, operationBytes, BATCH_BYTES_MAX);
+    for (const [i, record] of records.entries()) {
+      const key = operationsKey(i === 0 ? first : record[0]!.index);
+      mutations.push({ family, key, value: withVersion(last, encodeOperations(record)) });
     }
-    mutations.push(...(await this.#expiredOperations(expiredTo, last)));
+    mutations.push(...(await this.#expiredOperations(expiredTo, last, records.length)));
     // A transfer that began meanwhile replaces the log, and these operations are none of what it brings (R18).
     if (this.#closed || replica.transferring || generation !== this.#generation) return;
     await store.write(mutations, { sync: "none" });
@@ -300,14 +302,18 @@ export class LogKeeper {
 
   /**
    * Records of operations that all expired. The version of a record is the index of its last operation, or above it; `next`
-   * is that of the record about to be written.
+   * is that of the `added` records about to be written.
    */
-  async #expiredOperations(expiredTo: LogIndex, next: LogIndex): Promise<Mutation[]> {
+  async #expiredOperations(expiredTo: LogIndex, next: LogIndex, added: number): Promise<Mutation[]> {
     if (expiredTo < this.#operationsNeededTo) return [];
-    const range = { gte: OPERATIONS_START, lt: OPERATIONS_END, limit: EXPIRED_COUNT_MAX };
+    const range = {
+      gte: OPERATIONS_START,
+      lt: OPERATIONS_END,
+      limit: EXPIRED_COUNT_MAX * Math.max(1, added),
+    };
     const rows = await this.#context.store.scan(this.#family, range);
     const needed = rows.map(({ value }) => versionOf(value)).find((version) => version > expiredTo);
-    if (needed !== undefined || rows.length < EXPIRED_COUNT_MAX) this.#operationsNeededTo = needed ?? next;
+    if (needed !== undefined || rows.length < range.limit) this.#operationsNeededTo = needed ?? next;
     const expired = rows.filter(({ value }) => versionOf(value) <= expiredTo);
     return expired.map(({ key }) => ({ family: this.#family, key }));
   }

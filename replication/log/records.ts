@@ -104,6 +104,7 @@ export function decodeLogEntry(key: Uint8Array, value: Uint8Array): LogEntry {
   return { index, ballot, bytes: value.subarray(reader.position) };
 }
 
+/** Also of the key of a record of operations. */
 export function indexOfLogKey(key: Uint8Array): LogIndex {
   return new ByteReader(key, 1).uint48();
 }
@@ -161,6 +162,11 @@ export function withoutVersion(stored: Uint8Array): Uint8Array {
 
 export function operationsKey(firstIndex: LogIndex): Buffer {
   return new ByteWriter(7).byte(OPERATIONS).uint48(firstIndex).finish();
+}
+
+/** The most that an operation takes in a record. Its result may hold a whole item. */
+export function operationBytes({ operationId, result }: KnownOperation): number {
+  return 20 + 3 * operationId.length + result.length;
 }
 
 export function encodeOperations(operations: readonly KnownOperation[]): Buffer {

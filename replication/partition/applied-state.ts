@@ -7,6 +7,7 @@ import type { LogIndex } from "../../core/ids.js";
 import { RecordKind } from "../../core/record-kind.js";
 import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
+import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
 import { ApplyPause } from "../scrub/apply-pause.js";
 import type { Settle } from "./request.js";
 import { decodeEntry } from "../consensus/entry.js";
@@ -38,7 +39,7 @@ export interface AppliedStateOptions {
   /** A pause has ended: there may be something to apply. */
   readonly wake: () => void;
   readonly readFailed: (error: unknown) => void;
-  /** The machine has thrown on a read, and the store is not the cause. */
+  /** The machine has thrown on a read, and the store is not the cause; or its result is oversized. */
   readonly onBug: (error: unknown) => void;
 }
 
@@ -88,6 +89,11 @@ export class AppliedState {
     const reading = readHere?.(this.view) ?? this.#options.machine.read(request, this.view);
     reading.then(
       (result) => {
+        if (result.length > PAYLOAD_BYTES_MAX) {
+          const error = new OversizedError("InternalServerError", "the result of the read", result.length);
+          this.#options.onBug(error);
+          return settle({ kind: "refused", error });
+        }
         if (this.isIntactSince(generation)) settle({ kind: "done", result });
         else settle({ kind: "elsewhere", hint: undefined });
       },

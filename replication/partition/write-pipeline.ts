@@ -11,6 +11,7 @@ import type { ContinueTrace } from "../../core/request-trace.js";
 import { MISS } from "../../storage/cache/row-cache.js";
 import { decodeEntry, encodeWriteEntry } from "../consensus/entry.js";
 import type { Evaluation, PartitionMachine, WriteCommand } from "../machine.js";
+import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
 import type { LogEntry } from "../messages.js";
 import { OperationTable, type FoundOperation } from "../log/operation-table.js";
 import { lockKey, type Locks } from "../log/locks.js";
@@ -71,7 +72,7 @@ export interface WritePipelineOptions {
   /** Something is ready to be evaluated at the end of this turn. */
   readonly wake: () => void;
   readonly fail: (error: unknown) => void;
-  /** The machine has thrown on a command. */
+  /** The machine has thrown on a command, or has made an oversized entry or result. */
   readonly onBug: (error: unknown) => void;
 }
 
@@ -284,6 +285,7 @@ export class WritePipeline {
       return true;
     }
     const { result } = evaluation;
+    if (result.length > PAYLOAD_BYTES_MAX) return this.#refuseOversized(write, "result", result);
     const mayComeAgain = retry && operationId !== "";
     // Logged, it would be the answer for good; answered, an earlier attempt could still arrive and be executed.
     if (evaluation.kind === "answer" && evaluation.isFleeting === true && mayComeAgain)
@@ -294,9 +296,17 @@ export class WritePipeline {
     }
     const effects = evaluation.kind === "write" ? evaluation.effects : [];
     const commandHash = operationId === "" ? 0 : crc32(write.request.command);
-    consensus.propose(
-      encodeWriteEntry({ kind: "write", timeMs: wallMs, operationId, commandHash, result, effects }),
-    );
+    const entry = encodeWriteEntry({
+      kind: "write",
+      timeMs: wallMs,
+      operationId,
+      commandHash,
+      result,
+      effects,
+    });
+    // No follower could ever accept it, and every later entry would wait behind it.
+    if (entry.length > PAYLOAD_BYTES_MAX) return this.#refuseOversized(write, "log entry", entry);
+    consensus.propose(entry);
     this.#overlay.add(index, effects);
     if (operationId !== "") operations.add({ operationId, index, commandHash, result });
     if (write.request.trace !== undefined) this.traces.proposed(index, write.request.trace);
@@ -343,6 +353,16 @@ export class WritePipeline {
   #failAlone(write: PendingRequest, error: unknown): true {
     this.#options.onBug(error);
     return this.#settle(write, this.#leftUnknown("an internal error occurred at the proposer"));
+  }
+
+  /** The refusal is not in the log, so it says nothing about an earlier attempt (R11). */
+  #refuseOversized(write: PendingRequest, what: string, payload: Uint8Array): true {
+    const error = new OversizedError("InternalServerError", `the ${what} of the write`, payload.length);
+    this.#options.onBug(error);
+    return this.#settle(
+      write,
+      write.request.retry ? this.#leftUnknown(error.message) : { kind: "refused", error },
+    );
   }
 
   /** The client is told at once: to try again here would only hold its request. */

@@ -16,6 +16,7 @@ import { nextBetween } from "../../core/random.js";
 import { majorityOf, votersOf, type Configuration } from "../../ring/configuration.js";
 import type { NodeContext, NodeParts } from "../context/node-context.js";
 import type { CachedView } from "../machine.js";
+import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
 import type { PartitionReplica } from "../partition/partition-replica.js";
 import type { AttemptResult, Request } from "../partition/request.js";
 import type { ReadOptions, Session, WriteOptions } from "../partitions.js";
@@ -24,7 +25,8 @@ import type { Forwarding } from "./forwarding.js";
 import type { QuorumReads, WatchedRead } from "./quorum-reads.js";
 import { anyReplicaOf, proposerOf } from "./routing.js";
 
-export interface ClientRequestsOptions extends Omit<NodeParts, "store">, Pick<NodeContext, "boot"> {
+export interface ClientRequestsOptions
+  extends Omit<NodeParts, "store">, Pick<NodeContext, "boot" | "onCommandBug"> {
   readonly systemPartition: PartitionId;
   readonly arrivals: Arrivals;
   readonly configurationOf: (partition: PartitionId) => Configuration;
@@ -109,6 +111,12 @@ export class ClientRequests {
   }
 
   #serve(request: Request): Promise<Uint8Array> {
+    // Checked even if this node would serve it, so that all nodes respond alike.
+    if (request.command.length > PAYLOAD_BYTES_MAX) {
+      const error = new OversizedError("ValidationException", "The request", request.command.length);
+      this.options.onCommandBug(request.partition, error);
+      return Promise.reject(error);
+    }
     if (this.options.forwarding.isFull) {
       const error = throttled("forwarded requests on this node");
       return Promise.reject(request.retry ? refusalOfRetry(error) : error);

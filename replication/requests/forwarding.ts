@@ -9,6 +9,7 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
 import { firstIdOf, type BootId, type NodeId, type PartitionId } from "../../core/ids.js";
 import type { ContinueTrace, TracePart } from "../../core/request-trace.js";
+import { MESSAGE_BYTES_MAX } from "../message-limits.js";
 import type { Forward, ForwardReply } from "../messages.js";
 import type { PartitionReplica } from "../partition/partition-replica.js";
 import { Pending } from "../partition/pending.js";
@@ -24,7 +25,7 @@ const HOPS = 2;
  * A read is refused while so much waits to be sent to the node that asks: half of what resets the link (node/peer), and
  * with it every request between the two nodes. Never a write: its answer tells what has happened.
  */
-const READ_WAITING_BYTES_MAX = 32 * 1024 * 1024;
+const READ_WAITING_BYTES_MAX = MESSAGE_BYTES_MAX;
 
 export interface ForwardingOptions {
   readonly self: NodeId;

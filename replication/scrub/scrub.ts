@@ -10,11 +10,14 @@
  * Sources: Dynamo, section 4.7 (Merkle trees); Bairavasundaram et al., "An Analysis of Data Corruption in the Storage
  * Stack", FAST 2008 (why to look). Rules R9, R15, R18.
  */
+import { batchesOf } from "../../core/batches.js";
 import { firstIdOf, type LogIndex, type NodeId, type PartitionId } from "../../core/ids.js";
 import { tokenOf } from "../../core/token.js";
 import { votersOf } from "../../ring/configuration.js";
+import type { Row } from "../../storage/store.js";
 import { replicasOf } from "../consensus/quorum.js";
 import type { Replica } from "../consensus/replica.js";
+import { BATCH_BYTES_MAX } from "../message-limits.js";
 import { differingLeaves, encodeLeafSet, isLeaves, leafOf } from "./merkle-tree.js";
 import type {
   ScrubAnswer,
@@ -32,6 +35,8 @@ import type { ScrubSource } from "./scrub-source.js";
 const ATTEMPTS = 3;
 /** When a partition is looked at again that could not be compared, or differed. Milliseconds. */
 const AGAIN_MS = 60_000;
+/** Also keeps the number of rows in one message within what the transport accepts. */
+const ROW_OVERHEAD_BYTES = 100;
 
 /** What one scrub found. */
 export interface ScrubReport {
@@ -177,7 +182,7 @@ export class Scrub {
     const scrub: ScrubRun = { replica, epoch: configuration.epoch, id: 0, waiting: new Map() };
     this.#current = scrub;
     const report = await this.#compare(scrub);
-    await this.#send(scrub, this.#replicasOf(replica), () => ({ rows: [], last: true, quarantine: false }));
+    await this.#send(scrub, this.#replicasOf(replica), { rows: [], last: true, quarantine: false });
     this.#current = undefined;
     const { counters, settings } = this.#context;
     if (report === undefined) counters.scrubsGivenUp++;
@@ -237,23 +242,23 @@ export class Scrub {
       differences += found.length;
       undecided += found.filter(({ decided }) => !decided).length;
       this.#tell(scrub, appliedIndex, found);
-      await this.#send(
-        scrub,
-        replicas.filter((nodeId) => found.some(({ wrong }) => wrong.includes(nodeId))),
-        (nodeId) => ({
-          rows: found
-            .filter(({ wrong }) => wrong.includes(nodeId))
-            .map(({ key, value = new Uint8Array() }) => ({ key, value })),
-          last: false,
-          quarantine: false,
-        }),
-      );
+      for (const nodeId of replicas) await this.#heal(scrub, nodeId, found);
       afterKey = upTo;
     } while (afterKey !== undefined);
     counters.rowsDifferent += differences;
     counters.rowsUndecided += undecided;
     if (undecided > 0) await this.#breakTie(scrub, replicas, voters);
     return { differences, undecided };
+  }
+
+  /** The rows come from the pages of several replicas, so they may need more than one message. */
+  async #heal(scrub: ScrubRun, nodeId: NodeId, differences: readonly RowDifference[]): Promise<void> {
+    const right = differences
+      .filter(({ wrong }) => wrong.includes(nodeId))
+      .map(({ key, value = new Uint8Array() }) => ({ key, value }));
+    const bytesOf = ({ key, value }: Row): number => ROW_OVERHEAD_BYTES + key.length + value.length;
+    for (const rows of batchesOf(right, bytesOf, BATCH_BYTES_MAX))
+      await this.#send(scrub, [nodeId], { rows, last: false, quarantine: false });
   }
 
   /** A page of each replica that can show one. */
@@ -278,7 +283,7 @@ export class Scrub {
     const loser = voters.findLast((nodeId) => nodeId !== this.#context.self);
     const all = voters.every((nodeId) => replicas.includes(nodeId));
     if (loser === undefined || voters.length < 3 || !all || !scrub.replica.consensus.isLeading) return;
-    await this.#send(scrub, [loser], () => ({ rows: [], last: false, quarantine: true }));
+    await this.#send(scrub, [loser], { rows: [], last: false, quarantine: true });
   }
 
   #tell(scrub: ScrubRun, appliedIndex: LogIndex, differences: readonly RowDifference[]): void {
@@ -333,11 +338,11 @@ export class Scrub {
   async #send(
     scrub: ScrubRun,
     replicas: readonly NodeId[],
-    what: (nodeId: NodeId) => Pick<ScrubHeal, "rows" | "last" | "quarantine">,
+    what: Pick<ScrubHeal, "rows" | "last" | "quarantine">,
   ): Promise<void> {
     const { self, transport } = this.#context;
     for (const nodeId of replicas) {
-      const heal: ScrubHeal = { kind: "scrubHeal", ...headerOf(scrub), ...what(nodeId) };
+      const heal: ScrubHeal = { kind: "scrubHeal", ...headerOf(scrub), ...what };
       if (nodeId === self) await scrub.replica.scrub.heal(self, heal);
       else transport.sendBulk(nodeId, heal);
     }

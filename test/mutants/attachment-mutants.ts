@@ -126,13 +126,25 @@ export const ATTACHMENT_MUTANTS: readonly Mutant[] = [
     rule: "X5",
     foundBy,
     patches: [
+      { file: FEED_WRITE, from: "if (isOld) return", to: "if (false) return" },
       {
         file: FEED_WRITE,
-        from: "if (comparePositions(upTo, fed) <= 0) return",
-        to: "if (comparePositions(upTo, POSITION_NONE) <= 0) return",
+        from: "index.changes.filter(({ position }) => comparePositions(position, fed) > 0)",
+        to: "index.changes",
       },
-      { file: FEED_WRITE, from: "comparePositions(position, fed) > 0", to: "true" },
     ],
+  },
+  {
+    name: "a command that ends inside an entry moves its target past that entry",
+    rule: "X4",
+    foundBy,
+    patches: [{ file: FEEDER, from: "justBefore(next.position)", to: "changes.at(-1)!.position" }],
+  },
+  {
+    name: "a command from the middle of an entry is skipped as old",
+    rule: "X5",
+    foundBy,
+    patches: [{ file: FEED_WRITE, from: "!changes.some(", to: "![].some(" }],
   },
   {
     name: "the next run is sent before the last one is acknowledged",
@@ -153,8 +165,8 @@ export const ATTACHMENT_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: SOURCE,
-        from: "      const applied = await partitions.write(target, encodeCommand(run), REPEATABLE);",
-        to: "      this.feeder.acknowledged(target, run.upTo, 0);\n      const applied = await partitions.write(target, encodeCommand(run), REPEATABLE);",
+        from: "      let applied = POSITION_NONE;",
+        to: "      this.feeder.acknowledged(target, run.upTo, 0);\n      let applied = POSITION_NONE;",
       },
     ],
   },

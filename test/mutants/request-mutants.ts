@@ -136,8 +136,8 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: KEEPER,
-        from: "if (remembered.length > 0) {",
-        to: "if (remembered.length < 0) {",
+        from: "batchesOf(remembered,",
+        to: "batchesOf([],",
       },
     ],
   },
@@ -147,8 +147,8 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: "replication/catch-up/transfer-source.ts",
-        from: "if (last) rows.push(...(await this.#recentOperations(serving, applied.index)));",
-        to: "if (last) await this.#recentOperations(serving, applied.index);",
+        from: "this.#addRecentOperations(rows,",
+        to: "this.#addRecentOperations([],",
       },
     ],
   },

@@ -1,4 +1,4 @@
-/** Broken variants of transactions, each without one of the rules T1 to T16. */
+/** Broken variants of transactions, each without one of the rules T1 to T17. */
 import type { Mutant } from "./mutant.js";
 
 const MACHINE = "database/machine.ts";
@@ -74,7 +74,9 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     name: "a finish applies any prepare of its attempt",
     rule: "T6",
     foundBy,
-    patches: [{ file: REPLICA, from: "if (index === record.index &&", to: "if (index !== 0 &&" }],
+    patches: [
+      { file: REPLICA, from: "index === record.index ? this.#apply", to: "index !== 0 ? this.#apply" },
+    ],
   },
   {
     name: "success is returned before all parts have finished",
@@ -161,12 +163,21 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     name: "a transactional read reads once",
     rule: "T15",
     foundBy,
-    patches: [{ file: READER, from: "reads.map((read) => this.#look(read, options, false))", to: "first" }],
+    patches: [
+      { file: READER, from: "this.#look(read, options, false)", to: "this.#look(read, options, true)" },
+      { file: READER, from: "reads.map((read) => this.#look(read, options, fits))", to: "first" },
+    ],
   },
   {
     name: "an absent item has no version",
     rule: "T16",
     foundBy,
     patches: [{ file: ITEM_READ, from: "readLastDeletion(records[i])", to: "0" }],
+  },
+  {
+    name: "a finish drops what does not fit in its entry",
+    rule: "T17",
+    foundBy,
+    patches: [{ file: REPLICA, from: 'if (left !== "done") {', to: "if (false) {" }],
   },
 ];

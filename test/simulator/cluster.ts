@@ -35,7 +35,10 @@ export interface ClusterObserver {
 }
 
 /** What one life of a node runs above replication. */
-export interface NodeLayer extends Pick<ReplicationOptions, "machine" | "onSystemApplied" | "onOutbox"> {
+export interface NodeLayer extends Pick<
+  ReplicationOptions,
+  "machine" | "onSystemApplied" | "onOutbox" | "onCommandBug"
+> {
   /** Replication has read the disk, and has not yet heard of anybody. */
   start(replication: ReplicationDriver, cache: RowCache): Promise<void>;
 }

@@ -49,6 +49,7 @@ import { CachedStore } from "../../storage/cache/cached-store.js";
 import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
 import { ROOMY_CACHE_BYTES } from "./cache-budgets.js";
 import { MemoryStore } from "./memory-store.js";
+import { checkEntry, checkPayload } from "./payloads.js";
 import type { Range, Row, Store } from "../../storage/store.js";
 import { seededKeys } from "./seeded-keys.js";
 
@@ -270,6 +271,7 @@ export class LocalPartitions implements Partitions, Replicas {
 
   async write(partition: number, command: Uint8Array, options: WriteOptions): Promise<Uint8Array> {
     this.intercept?.("write", partition);
+    checkPayload("command", command);
     const turn = this.#last[partition]!.then(() => this.#evaluate(partition, command, options.operationId));
     this.#last[partition] = turn.catch(() => undefined);
     return await turn;
@@ -278,7 +280,7 @@ export class LocalPartitions implements Partitions, Replicas {
   async read(partition: number, request: Uint8Array, { readHere }: ReadOptions): Promise<Uint8Array> {
     this.intercept?.("read", partition);
     const view = this.#views[partition]!;
-    return await (readHere?.(view) ?? this.#machine.read(request, view));
+    return checkPayload("result", await (readHere?.(view) ?? this.#machine.read(request, view)));
   }
 
   cachedView(partition: number, { consistency }: ReadOptions): CachedView | undefined {
@@ -331,6 +333,7 @@ export class LocalPartitions implements Partitions, Replicas {
       lockOf: (itemKey) => view.lockOf(itemKey),
     });
     if (evaluation.kind === "tooEarly") throw new Error("the only node knows every table");
+    checkEntry(evaluation);
     if (evaluation.kind === "write") {
       await view.apply(evaluation.effects, position.index);
       this.#positions[partition] = position;

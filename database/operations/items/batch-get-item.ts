@@ -193,7 +193,8 @@ function answer(
   reads.forEach((read, i) => {
     const outcome = outcomes[i]!;
     if ("unprocessed" in outcome) return;
-    read.positions.forEach((position, j) => found.get(read.asked)!.set(position, outcome.found[j]));
+    // Keys that did not fit in the result stay unprocessed.
+    outcome.found.forEach((item, j) => found.get(read.asked)!.set(read.positions[j]!, item));
   });
   dropBeyondLimit(found);
 

@@ -20,7 +20,10 @@ export function readOptions(
   return { consistency: isStrong === true ? "strong" : "eventual", deadlineMs, session, trace };
 }
 
-/** The items with these keys, in one partition. Strong reads respect transactions that hold one of them (T14). */
+/**
+ * The items with these keys, in one partition: at least the first, and no more than fit in one result. Strong reads respect
+ * transactions that hold one of them (T14).
+ */
 export async function readItems(
   read: ItemsRead,
   options: ReadOptions,
@@ -31,6 +34,6 @@ export async function readItems(
   if (cached !== undefined) return cached;
   const asksForLocks = options.consistency === "strong";
   const request = encodeReadRequest({ kind: "get", keys, clauses, asksForLocks });
-  const found = decodeFoundItems(await partitions.read(partition, request, options), keys.length);
-  return found ?? (await transactions.items.read(read, options));
+  const found = decodeFoundItems(await partitions.read(partition, request, options));
+  return found.length > 0 ? found : await transactions.items.read(read, options);
 }

@@ -3,9 +3,13 @@
  * does; every other one reads all rows, as a Scan does. Conditions that the ranges do not cover filter the rows.
  */
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
+import { compareBytes } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
+import { partitionOfToken } from "../../../core/token.js";
+import type { ReadOptions } from "../../../replication/partitions.js";
 import type { ConsumedCapacity } from "../../answers/capacity.js";
 import { jsonList, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
+import { NO_CLAUSES } from "../../commands/clauses.js";
 import type { RequestContext } from "../../database.js";
 import { bindCondition, Substitutions, type Path } from "../../expressions/expressions.js";
 import type { Condition } from "../../expressions/condition.js";
@@ -15,6 +19,7 @@ import { keyRangesOf, type KeyRanges } from "../../partiql/key-ranges.js";
 import { conjunctsOf, joinedByAnd, namedItem } from "../../partiql/named-item.js";
 import type { OrderTerm, ParsedStatement, SelectStatement } from "../../partiql/statement.js";
 import { valuesOf, type StatementValues } from "../../partiql/statement-values.js";
+import { keyAfter } from "../../records/record-key.js";
 import { schemaOf } from "../../tables/query-range.js";
 import { lastEvaluatedKey } from "../../tables/start-key.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
@@ -78,6 +83,8 @@ export async function select(
     },
     options: readOptions(request, context),
   };
+  if (request.ConsistentRead === true && source.index === undefined)
+    await finishDecidedTransactions(rest, reads.options, services);
   const { items, steps, lastKey } = await readRows(rest, reads, services.partitions);
 
   const hasMore = lastKey !== undefined && rowsBehind(rest, lastKey).ranges.length > 0;
@@ -90,6 +97,24 @@ export async function select(
     ],
     ["ConsumedCapacity", jsonText(pageCapacity(page, source, steps, services.meter))],
   ]);
+}
+
+/**
+ * Reads of ranges ignore locks. So where a range is one whole key, as with `id IN (…)` or a key and another condition, a
+ * strong read first applies any decided transaction that still holds the item (T14).
+ */
+async function finishDecidedTransactions(
+  { ranges }: RowPlan,
+  options: ReadOptions,
+  { partitions, transactions }: Services,
+): Promise<void> {
+  const items = ranges.filter(({ gte, lt }) => compareBytes(keyAfter(gte), lt) === 0);
+  await Promise.all(
+    items.map(({ token, gte }) => {
+      const partition = partitionOfToken(token, partitions.partitionCount);
+      return transactions.items.read({ partition, keys: [gte], clauses: NO_CLAUSES }, options, false);
+    }),
+  );
 }
 
 export interface SelectedItem {

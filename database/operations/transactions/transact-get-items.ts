@@ -90,7 +90,7 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
     const gets = placeOrCancel(request.TransactItems, ({ Get: get }) => place(requestOf(get, GET), services));
     refuseRepeatedItems(gets.flatMap(({ keys }) => keys));
     const options = { deadlineMs, session, trace };
-    const read = await services.transactions.items.readTogether(gets, options);
+    const read = await services.transactions.items.readTogether(gets, TRANSACTION_BYTES_MAX, options);
     if ("steady" in read) throw canceled(read.steady.map(([isSteady]) => (isSteady ? NO_REASON : CONFLICT)));
     const items = read.items.map(([item]) => item);
     refuseTooLarge(items);

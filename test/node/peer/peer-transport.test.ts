@@ -72,6 +72,7 @@ describe("a link", () => {
     const { bytes } = b.received[0]!.message as ControlMessage;
     expect(Buffer.compare(bytes, new Uint8Array(8_000_000).fill(7))).toBe(0);
     expect(a.linkTo(b).exchange).toMatchObject({ dropped: 1, open: true });
+    expect(a.transport.oversizedMessages).toBe(1);
   });
 
   it("drops and counts what is sent while it is down", async () => {

@@ -29,6 +29,8 @@ const EXPIRE_MS = 1_000;
 const TAKE_OVER_MS = 700;
 const ROTATE_WITHIN_MS = 8_000;
 const TAKEN_OVER = 0.3;
+/** The share of lives that split every run (X4) and every decided transaction (T17) as far as possible. */
+const SPLITTING = 0.4;
 
 export interface DatabaseLayerOptions {
   readonly clock: SimulatedClock;
@@ -66,10 +68,13 @@ export class DatabaseLayer implements NodeLayer {
   #systemGroup: SystemGroupFollower | undefined;
   #running: RunningDatabase | undefined;
   #lateUntilMs = 0;
+  readonly #splits: boolean;
 
   constructor(options: DatabaseLayerOptions) {
     this.#options = options;
+    this.#splits = options.random.next() < SPLITTING;
     this.machine = createMachine({
+      ...(this.#splits && { finishBytesMax: 1 }),
       tables: {
         byId: (id) => this.#running!.tables.byId(id),
         hasIssued: (id) => this.#running!.tables.hasIssued(id),
@@ -117,7 +122,13 @@ export class DatabaseLayer implements NodeLayer {
       );
     const disturbed = this.#options.disturb?.(replication, clock) ?? replication;
     const partitions = new LateCopies({ partitions: disturbed, clock, random, onFeed, fail });
-    const feed = new FeedDriver({ partitions, local: replication, tables, clock });
+    const feed = new FeedDriver({
+      partitions,
+      local: replication,
+      tables,
+      clock,
+      ...(this.#splits && { commandBytesMax: 1 }),
+    });
     const database = createDatabase({
       partitions,
       local: replication,

@@ -71,7 +71,7 @@ export async function balances(sdk: SdkNode): Promise<Record<string, number>> {
 
 /** Starts a transaction and holds it, with its items locked, just before its decision. The result lets it finish. */
 export async function holdBeforeDecision(
-  { node }: SdkNode,
+  { node }: Pick<SdkNode, "node">,
   send: () => Promise<unknown>,
 ): Promise<() => Promise<unknown>> {
   const write = node.partitions.write.bind(node.partitions);

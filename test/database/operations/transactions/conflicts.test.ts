@@ -1,5 +1,6 @@
 /** What the AWS SDK gets for items that a transaction holds. */
-import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { decodeCommand } from "../../../../database/commands/write-command.js";
 import type { SdkNode } from "../../../support/sdk-node.js";
 import {
   account,
@@ -91,5 +92,31 @@ describe("while a transaction is prepared", () => {
     await finish();
     await sdk.run("TransactWriteItems", held);
     expect(await balances(sdk)).toEqual({ a: 11, b: 10, c: 11, d: 11, e: 11, f: 11 });
+  });
+});
+
+describe("while a transaction is decided and not finished", () => {
+  it.each([
+    ["the whole key and another condition", IDS.map((id) => `id = '${id}' AND balance > 0`)],
+    ["several whole keys", [`id IN [${IDS.map((id) => `'${id}'`).join(", ")}]`]],
+  ])("a strong SELECT with %s shows the new items (T14)", async (_, conditions) => {
+    const sdk = await startAccounts();
+    const { partitions } = sdk.node;
+    const write = partitions.write.bind(partitions);
+    // The coordinator dies after the decision.
+    const spy = vi.spyOn(partitions, "write").mockImplementation((partition, bytes, options) => {
+      const command = decodeCommand(bytes);
+      const isFinish = command.kind === "transaction" && command.step === "finish";
+      return isFinish ? Promise.reject(new Error("died")) : write(partition, bytes, options);
+    });
+    const TransactItems = IDS.map((id) => add(id, 1));
+    await expect(sdk.node.run("TransactWriteItems", { TransactItems })).rejects.toThrow("died");
+    spy.mockRestore();
+    const items = [];
+    for (const condition of conditions) {
+      const Statement = `SELECT * FROM Accounts WHERE ${condition}`;
+      items.push(...(await sdk.run("ExecuteStatement", { Statement, ConsistentRead: true })).Items);
+    }
+    expect(items).toEqual(IDS.map((id) => account(id, 11)));
   });
 });
