@@ -115,7 +115,7 @@ export function checkUpdatedIndexKeys(table: TableDefinition, before: Item | und
         "The update expression attempted to update the secondary index key to unsupported type",
       );
     }
-    checkIndexKey(key, value);
+    checkUpdatedIndexKey(key, value);
   }
   for (const index of composite) {
     if ([...index.partition, ...index.sort].some(isChanged)) checkKeySizes(index, after);
@@ -129,8 +129,19 @@ export function refuseIndexKeyType({ name, type, indexName }: IndexKey, actual: 
   );
 }
 
+/** As `checkIndexKey`, with DynamoDB's message for an update. */
+export function checkUpdatedIndexKey(key: IndexKey, value: AttributeValue): void {
+  if (value[key.type] === "") {
+    throw validationError(
+      "One or more parameter values are not valid. The update expression attempted to update a secondary index key to a " +
+        `value that is not supported. The AttributeValue for a key attribute cannot contain an empty ${emptyName(key.type)} value.`,
+    );
+  }
+  checkIndexKey(key, value);
+}
+
 /** Throws ValidationException when `value` cannot be the value of a key attribute. */
-export function checkIndexKey(key: IndexKey, value: AttributeValue): void {
+function checkIndexKey(key: IndexKey, value: AttributeValue): void {
   const { name, type, indexName, isPartition } = key;
   const content = value[type];
   if (content === undefined) refuseIndexKeyType(key, typeOf(value));

@@ -4,6 +4,7 @@
  */
 import { NAME_PATTERN } from "./members.js";
 import type { IntegerShape, ListShape, MapShape, Shape, StringShape, StructureShape } from "./shape.js";
+import { unsupported } from "./unsupported.js";
 import { violationError, type Violation } from "./violations.js";
 
 const VIOLATIONS_MAX = 10;
@@ -61,6 +62,8 @@ class ConstraintCheck {
       case "structure":
         this.members(shape, value as Readonly<Record<string, unknown>>, path);
         return;
+      case "unsupported":
+        throw unsupported(shape.feature);
       case "boolean":
       case "timestamp":
       case "attributes":

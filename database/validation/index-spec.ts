@@ -9,7 +9,6 @@ import { onDemandThroughputOf, type OnDemandSpec, type ProvisionedThroughput } f
 import { invalid } from "./problems.js";
 import { renderValue } from "./render.js";
 import { KEY_SCHEMA } from "./table-members.js";
-import { unsupported } from "./unsupported.js";
 
 export interface AttributeDefinition {
   readonly AttributeName: string;
@@ -33,7 +32,6 @@ export interface IndexSpec {
 export interface GlobalIndexSpec extends IndexSpec {
   readonly ProvisionedThroughput?: ProvisionedThroughput;
   readonly OnDemandThroughput?: OnDemandSpec;
-  readonly WarmThroughput?: unknown;
 }
 
 const LOCAL_KEYS_MAX = 2;
@@ -127,7 +125,6 @@ export function globalIndexOf(
   definitions: readonly AttributeDefinition[],
   state: GlobalIndex["state"],
 ): Omit<GlobalIndex, "id"> {
-  if (spec.WarmThroughput !== undefined) throw unsupported("Warm throughput settings");
   const keysOf = (type: string): readonly KeyAttribute[] =>
     spec.KeySchema.filter((element) => element.KeyType === type).map((element) =>
       attributeNamed(definitions, element.AttributeName),
@@ -158,4 +155,13 @@ function sameName(): CoveyError {
 
 function firstIsNoHash(): CoveyError {
   return validationError("Invalid KeySchema: The first KeySchemaElement is not a HASH key type");
+}
+
+/** Throws ValidationException for an attribute that is defined twice, whatever its types. */
+export function refuseRepeatedDefinitions(definitions: readonly AttributeDefinition[]): void {
+  const names = new Set<string>();
+  for (const { AttributeName: name } of definitions) {
+    if (names.has(name)) throw validationError(`Attribute Name is duplicated: ${name}`);
+    names.add(name);
+  }
 }

@@ -1,7 +1,12 @@
 /** What expressions may not say about the key attributes of their table. */
 import { validationError } from "../../core/errors.js";
 import type { BoundUpdate, Path } from "../expressions/expressions.js";
-import { checkedIndexKeys, checkIndexKey, refuseIndexKeyType, type IndexKey } from "../tables/index-keys.js";
+import {
+  checkedIndexKeys,
+  checkUpdatedIndexKey,
+  refuseIndexKeyType,
+  type IndexKey,
+} from "../tables/index-keys.js";
 import { keyNames, type TableDefinition } from "../tables/table-definition.js";
 import { UnfitItemError } from "../tables/unfit-item.js";
 
@@ -36,7 +41,7 @@ export function checkGivenIndexKeys(table: TableDefinition, update: BoundUpdate 
   for (const key of checkedIndexKeys(table)) {
     for (const action of update.actions) {
       if (action.path.length !== 1 || action.path[0] !== key.name) continue;
-      if (action.kind === "add" || action.kind === "delete") checkIndexKey(key, action.value);
+      if (action.kind === "add" || action.kind === "delete") checkUpdatedIndexKey(key, action.value);
       else if (action.kind === "set") checkSetIndexKey(key, action.value);
     }
   }
@@ -45,7 +50,7 @@ export function checkGivenIndexKeys(table: TableDefinition, update: BoundUpdate 
 function checkSetIndexKey(key: IndexKey, value: SetValue): void {
   switch (value.kind) {
     case "value":
-      checkIndexKey(key, value.value);
+      checkUpdatedIndexKey(key, value.value);
       return;
     case "listAppend":
       refuseIndexKeyType(key, "L");

@@ -84,7 +84,15 @@ export interface ValueShape extends Member {
   readonly kind: "value";
 }
 
+/** A member of DynamoDB that Covey has not built. A request that has it is refused. */
+export interface UnsupportedShape extends Member {
+  readonly kind: "unsupported";
+  /** In the plural, for the message. */
+  readonly feature: string;
+}
+
 export type Shape =
+  | UnsupportedShape
   | StringShape
   | TableNameShape
   | IntegerShape

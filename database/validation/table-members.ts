@@ -54,10 +54,14 @@ const ON_DEMAND_THROUGHPUT: Shape = structure("OnDemandThroughput", {
   MaxWriteRequestUnits: { kind: "integer", javaType: "Long" },
 });
 
+export const WARM_THROUGHPUT: Shape = { kind: "unsupported", feature: "Warm throughput settings" };
+export const GLOBAL_TABLES: Shape = { kind: "unsupported", feature: "Global tables" };
+export const VECTOR_INDEXES: Shape = { kind: "unsupported", feature: "Vector indexes" };
+
 const INDEX_THROUGHPUT = {
   ProvisionedThroughput: PROVISIONED_THROUGHPUT,
   OnDemandThroughput: ON_DEMAND_THROUGHPUT,
-  WarmThroughput: structure("WarmThroughput", {}),
+  WarmThroughput: WARM_THROUGHPUT,
 };
 
 export const GLOBAL_INDEXES: Shape = {

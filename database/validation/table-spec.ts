@@ -13,6 +13,7 @@ import {
   checkProjection,
   GLOBAL_INDEXES_MAX,
   globalIndexOf,
+  refuseRepeatedDefinitions,
   refuseUndefinedKeys,
   type AttributeDefinition,
   type GlobalIndexSpec,
@@ -78,8 +79,7 @@ export function checkedKeys(spec: TableSpec, mode: BillingMode): TableKeys {
 function checkedKeySchema(spec: TableSpec): KeySchema {
   const { AttributeDefinitions: definitions, KeySchema: schema } = spec;
   const defined = definitions.map((definition) => definition.AttributeName);
-  const repeated = defined.find((name, i) => defined.indexOf(name) < i);
-  if (repeated !== undefined) throw validationError(`Attribute Name is duplicated: ${repeated}`);
+  refuseRepeatedDefinitions(definitions);
   if (schema.length > defined.length) {
     throw validationError("Invalid KeySchema: Some index key attribute have no definition");
   }

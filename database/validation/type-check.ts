@@ -64,6 +64,8 @@ function check(shape: Shape, value: unknown, place: Place, deep: boolean): void 
     case "attributes":
       if (deep) checkItemShape(value);
       return;
+    case "unsupported":
+      return;
     case "value":
       if (deep) checkValueShape(value);
   }

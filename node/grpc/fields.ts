@@ -80,6 +80,8 @@ export function fromEntries<T>(entries: Iterable<readonly [string, T]>): Record<
 /** Names in JSON that are not the protobuf name with a capital first letter. */
 const RENAMED: Readonly<Record<string, string>> = {
   sizeEstimateRangeGb: "SizeEstimateRangeGB",
+  sseDescription: "SSEDescription",
+  sseType: "SSEType",
   eventId: "eventID",
   eventName: "eventName",
   eventVersion: "eventVersion",

@@ -16376,7 +16376,7 @@ export namespace covey {
             projection?: (covey.v1.Projection.$Properties|null);
 
             /** GlobalSecondaryIndexDescription provisionedThroughput. */
-            provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
+            provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
 
             /** GlobalSecondaryIndexDescription indexStatus. */
             indexStatus: covey.v1.IndexStatus;
@@ -16441,7 +16441,7 @@ export namespace covey {
                 projection?: (covey.v1.Projection.$Properties|null);
 
                 /** GlobalSecondaryIndexDescription provisionedThroughput */
-                provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
+                provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
 
                 /** GlobalSecondaryIndexDescription indexStatus */
                 indexStatus?: (covey.v1.IndexStatus|null);
@@ -16470,6 +16470,95 @@ export namespace covey {
 
             /** Shape of a GlobalSecondaryIndexDescription. */
             type $Shape = covey.v1.GlobalSecondaryIndexDescription.$Properties;
+        }
+
+        /**
+         * Properties of a ProvisionedThroughputDescription.
+         * @deprecated Use covey.v1.ProvisionedThroughputDescription.$Properties instead.
+         */
+        interface IProvisionedThroughputDescription extends covey.v1.ProvisionedThroughputDescription.$Properties {
+        }
+
+        /** Represents a ProvisionedThroughputDescription. */
+        class ProvisionedThroughputDescription {
+
+            /**
+             * Constructs a new ProvisionedThroughputDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.ProvisionedThroughputDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ProvisionedThroughputDescription readCapacityUnits. */
+            readCapacityUnits: number;
+
+            /** ProvisionedThroughputDescription writeCapacityUnits. */
+            writeCapacityUnits: number;
+
+            /** ProvisionedThroughputDescription numberOfDecreasesToday. */
+            numberOfDecreasesToday: number;
+
+            /** ProvisionedThroughputDescription lastIncreaseDateTime. */
+            lastIncreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /** ProvisionedThroughputDescription lastDecreaseDateTime. */
+            lastDecreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+            /**
+             * Creates a new ProvisionedThroughputDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns ProvisionedThroughputDescription instance
+             */
+            static create(properties: covey.v1.ProvisionedThroughputDescription.$Shape): covey.v1.ProvisionedThroughputDescription & covey.v1.ProvisionedThroughputDescription.$Shape;
+            static create(properties?: covey.v1.ProvisionedThroughputDescription.$Properties): covey.v1.ProvisionedThroughputDescription;
+
+            /**
+             * Encodes the specified ProvisionedThroughputDescription message. Does not implicitly {@link covey.v1.ProvisionedThroughputDescription.verify|verify} messages.
+             * @param message ProvisionedThroughputDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.ProvisionedThroughputDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ProvisionedThroughputDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.ProvisionedThroughputDescription & covey.v1.ProvisionedThroughputDescription.$Shape} ProvisionedThroughputDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.ProvisionedThroughputDescription & covey.v1.ProvisionedThroughputDescription.$Shape;
+        }
+
+        namespace ProvisionedThroughputDescription {
+
+            /** Properties of a ProvisionedThroughputDescription. */
+            interface $Properties {
+
+                /** ProvisionedThroughputDescription readCapacityUnits */
+                readCapacityUnits?: (number|null);
+
+                /** ProvisionedThroughputDescription writeCapacityUnits */
+                writeCapacityUnits?: (number|null);
+
+                /** ProvisionedThroughputDescription numberOfDecreasesToday */
+                numberOfDecreasesToday?: (number|null);
+
+                /** ProvisionedThroughputDescription lastIncreaseDateTime */
+                lastIncreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** ProvisionedThroughputDescription lastDecreaseDateTime */
+                lastDecreaseDateTime?: (google.protobuf.Timestamp.$Properties|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ProvisionedThroughputDescription. */
+            type $Shape = covey.v1.ProvisionedThroughputDescription.$Properties;
         }
 
         /**
@@ -16686,6 +16775,77 @@ export namespace covey {
         }
 
         /**
+         * Properties of a SseDescription.
+         * @deprecated Use covey.v1.SseDescription.$Properties instead.
+         */
+        interface ISseDescription extends covey.v1.SseDescription.$Properties {
+        }
+
+        /** Present if the table was created or updated with an SSESpecification. */
+        class SseDescription {
+
+            /**
+             * Constructs a new SseDescription.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: covey.v1.SseDescription.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** SseDescription status. */
+            status: string;
+
+            /** SseDescription sseType. */
+            sseType: string;
+
+            /**
+             * Creates a new SseDescription instance using the specified properties.
+             * @param [properties] Properties to set
+             * @returns SseDescription instance
+             */
+            static create(properties: covey.v1.SseDescription.$Shape): covey.v1.SseDescription & covey.v1.SseDescription.$Shape;
+            static create(properties?: covey.v1.SseDescription.$Properties): covey.v1.SseDescription;
+
+            /**
+             * Encodes the specified SseDescription message. Does not implicitly {@link covey.v1.SseDescription.verify|verify} messages.
+             * @param message SseDescription message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: covey.v1.SseDescription.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a SseDescription message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {covey.v1.SseDescription & covey.v1.SseDescription.$Shape} SseDescription
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.v1.SseDescription & covey.v1.SseDescription.$Shape;
+        }
+
+        namespace SseDescription {
+
+            /** Properties of a SseDescription. */
+            interface $Properties {
+
+                /** SseDescription status */
+                status?: (string|null);
+
+                /** SseDescription sseType */
+                sseType?: (string|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a SseDescription. */
+            type $Shape = covey.v1.SseDescription.$Properties;
+        }
+
+        /**
          * Properties of a TableDescription.
          * @deprecated Use covey.v1.TableDescription.$Properties instead.
          */
@@ -16732,7 +16892,7 @@ export namespace covey {
             globalSecondaryIndexes: covey.v1.GlobalSecondaryIndexDescription.$Properties[];
 
             /** TableDescription provisionedThroughput. */
-            provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
+            provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
 
             /** TableDescription billingModeSummary. */
             billingModeSummary?: (covey.v1.BillingModeSummary.$Properties|null);
@@ -16760,6 +16920,12 @@ export namespace covey {
 
             /** TableDescription warmThroughput. */
             warmThroughput?: (covey.v1.WarmThroughput.$Properties|null);
+
+            /** TableDescription onDemandThroughput. */
+            onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+            /** TableDescription sseDescription. */
+            sseDescription?: (covey.v1.SseDescription.$Properties|null);
 
             /**
              * Creates a new TableDescription instance using the specified properties.
@@ -16821,7 +16987,7 @@ export namespace covey {
                 globalSecondaryIndexes?: (covey.v1.GlobalSecondaryIndexDescription.$Properties[]|null);
 
                 /** TableDescription provisionedThroughput */
-                provisionedThroughput?: (covey.v1.ProvisionedThroughput.$Properties|null);
+                provisionedThroughput?: (covey.v1.ProvisionedThroughputDescription.$Properties|null);
 
                 /** TableDescription billingModeSummary */
                 billingModeSummary?: (covey.v1.BillingModeSummary.$Properties|null);
@@ -16849,6 +17015,12 @@ export namespace covey {
 
                 /** TableDescription warmThroughput */
                 warmThroughput?: (covey.v1.WarmThroughput.$Properties|null);
+
+                /** TableDescription onDemandThroughput */
+                onDemandThroughput?: (covey.v1.OnDemandThroughput.$Properties|null);
+
+                /** TableDescription sseDescription */
+                sseDescription?: (covey.v1.SseDescription.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

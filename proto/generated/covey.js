@@ -23907,7 +23907,7 @@ export const covey = $root.covey = (() => {
                 if (message.projection != null && $Object.hasOwnProperty.call(message, "projection"))
                     $root.covey.v1.Projection.encode(message.projection, writer.uint32(26).fork(), _depth + 1).ldelim();
                 if (message.provisionedThroughput != null && $Object.hasOwnProperty.call(message, "provisionedThroughput"))
-                    $root.covey.v1.ProvisionedThroughput.encode(message.provisionedThroughput, writer.uint32(34).fork(), _depth + 1).ldelim();
+                    $root.covey.v1.ProvisionedThroughputDescription.encode(message.provisionedThroughput, writer.uint32(34).fork(), _depth + 1).ldelim();
                 if (message.indexStatus != null && $Object.hasOwnProperty.call(message, "indexStatus") && message.indexStatus !== 0)
                     writer.uint32(40).int32(message.indexStatus);
                 if (message.backfilling != null && $Object.hasOwnProperty.call(message, "backfilling"))
@@ -23981,7 +23981,7 @@ export const covey = $root.covey = (() => {
                     case 4: {
                             if (wireType !== 2)
                                 break;
-                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
+                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughputDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
                             continue;
                         }
                     case 5: {
@@ -24057,6 +24057,134 @@ export const covey = $root.covey = (() => {
             };
 
             return GlobalSecondaryIndexDescription;
+        })();
+
+        v1.ProvisionedThroughputDescription = (function() {
+
+            const ProvisionedThroughputDescription = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            ProvisionedThroughputDescription.prototype.readCapacityUnits = 0;
+            ProvisionedThroughputDescription.prototype.writeCapacityUnits = 0;
+            ProvisionedThroughputDescription.prototype.numberOfDecreasesToday = 0;
+            ProvisionedThroughputDescription.prototype.lastIncreaseDateTime = null;
+            ProvisionedThroughputDescription.prototype.lastDecreaseDateTime = null;
+
+            ProvisionedThroughputDescription.create = function(properties) {
+                return new ProvisionedThroughputDescription(properties);
+            };
+
+            ProvisionedThroughputDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.readCapacityUnits != null && $Object.hasOwnProperty.call(message, "readCapacityUnits") && (typeof message.readCapacityUnits === "object" ? message.readCapacityUnits.low || message.readCapacityUnits.high : message.readCapacityUnits !== 0))
+                    writer.uint32(8).int64(message.readCapacityUnits);
+                if (message.writeCapacityUnits != null && $Object.hasOwnProperty.call(message, "writeCapacityUnits") && (typeof message.writeCapacityUnits === "object" ? message.writeCapacityUnits.low || message.writeCapacityUnits.high : message.writeCapacityUnits !== 0))
+                    writer.uint32(16).int64(message.writeCapacityUnits);
+                if (message.numberOfDecreasesToday != null && $Object.hasOwnProperty.call(message, "numberOfDecreasesToday") && (typeof message.numberOfDecreasesToday === "object" ? message.numberOfDecreasesToday.low || message.numberOfDecreasesToday.high : message.numberOfDecreasesToday !== 0))
+                    writer.uint32(24).int64(message.numberOfDecreasesToday);
+                if (message.lastIncreaseDateTime != null && $Object.hasOwnProperty.call(message, "lastIncreaseDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.lastIncreaseDateTime, writer.uint32(34).fork(), _depth + 1).ldelim();
+                if (message.lastDecreaseDateTime != null && $Object.hasOwnProperty.call(message, "lastDecreaseDateTime"))
+                    $root.google.protobuf.Timestamp.encode(message.lastDecreaseDateTime, writer.uint32(42).fork(), _depth + 1).ldelim();
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            ProvisionedThroughputDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.ProvisionedThroughputDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.readCapacityUnits = value;
+                            else
+                                delete message.readCapacityUnits;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.writeCapacityUnits = value;
+                            else
+                                delete message.writeCapacityUnits;
+                            continue;
+                        }
+                    case 3: {
+                            if (wireType !== 0)
+                                break;
+                            if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                message.numberOfDecreasesToday = value;
+                            else
+                                delete message.numberOfDecreasesToday;
+                            continue;
+                        }
+                    case 4: {
+                            if (wireType !== 2)
+                                break;
+                            message.lastIncreaseDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.lastIncreaseDateTime);
+                            continue;
+                        }
+                    case 5: {
+                            if (wireType !== 2)
+                                break;
+                            message.lastDecreaseDateTime = $root.google.protobuf.Timestamp.decode(reader, reader.size(), $undefined, _depth + 1, message.lastDecreaseDateTime);
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return ProvisionedThroughputDescription;
         })();
 
         v1.BillingModeSummary = (function() {
@@ -24350,6 +24478,104 @@ export const covey = $root.covey = (() => {
             return WarmThroughput;
         })();
 
+        v1.SseDescription = (function() {
+
+            const SseDescription = function (properties) {
+                if (properties)
+                    for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                        if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                            this[keys[i]] = properties[keys[i]];
+            };
+
+            SseDescription.prototype.status = "";
+            SseDescription.prototype.sseType = "";
+
+            SseDescription.create = function(properties) {
+                return new SseDescription(properties);
+            };
+
+            SseDescription.encode = function (message, writer, _depth) {
+                if (!writer)
+                    writer = $Writer.create();
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $util.recursionLimit)
+                    throw $Error("max depth exceeded");
+                if (message.status != null && $Object.hasOwnProperty.call(message, "status") && message.status !== "")
+                    writer.uint32(10).string(message.status);
+                if (message.sseType != null && $Object.hasOwnProperty.call(message, "sseType") && message.sseType !== "")
+                    writer.uint32(18).string(message.sseType);
+                if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                    for (let i = 0; i < message.$unknowns.length; ++i)
+                        writer.raw(message.$unknowns[i]);
+                return writer;
+            };
+
+            SseDescription.decode = function (reader, length, _end, _depth, _target) {
+                if (!(reader instanceof $Reader))
+                    reader = $Reader.create(reader);
+                if (_depth === $undefined)
+                    _depth = 0;
+                if (_depth > $Reader.recursionLimit)
+                    throw $Error("max depth exceeded");
+                let end, message, value;
+                if (length === $undefined)
+                    end = reader.len;
+                else {
+                    end = reader.pos + length;
+                    if (end > reader.len)
+                        throw $RangeError("index out of range");
+                    length = reader.len;
+                    reader.len = end;
+                }
+                message = _target || new $root.covey.v1.SseDescription();
+                while (reader.pos < end) {
+                    let start = reader.pos;
+                    let tag = reader.tag();
+                    if (tag === _end) {
+                        _end = $undefined;
+                        break;
+                    }
+                    let wireType = tag & 7;
+                    switch (tag >>>= 3) {
+                    case 1: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.status = value;
+                            else
+                                delete message.status;
+                            continue;
+                        }
+                    case 2: {
+                            if (wireType !== 2)
+                                break;
+                            if ((value = reader.stringVerify()).length)
+                                message.sseType = value;
+                            else
+                                delete message.sseType;
+                            continue;
+                        }
+                    }
+                    reader.skipType(wireType, _depth, tag);
+                    if (!reader.discardUnknown) {
+                        $util.makeProp(message, "$unknowns", false);
+                        (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                    }
+                }
+                if (length !== $undefined) {
+                    if (reader.pos !== end)
+                        throw $RangeError("index out of range");
+                    reader.len = length;
+                }
+                if (_end !== $undefined)
+                    throw $Error("missing end group");
+                return message;
+            };
+
+            return SseDescription;
+        })();
+
         v1.TableDescription = (function() {
 
             const TableDescription = function (properties) {
@@ -24382,6 +24608,8 @@ export const covey = $root.covey = (() => {
             TableDescription.prototype.tableSizeBytes = 0;
             TableDescription.prototype.itemCount = 0;
             TableDescription.prototype.warmThroughput = null;
+            TableDescription.prototype.onDemandThroughput = null;
+            TableDescription.prototype.sseDescription = null;
 
             let $oneOfFields;
 
@@ -24437,7 +24665,7 @@ export const covey = $root.covey = (() => {
                     for (let i = 0; i < message.globalSecondaryIndexes.length; ++i)
                         $root.covey.v1.GlobalSecondaryIndexDescription.encode(message.globalSecondaryIndexes[i], writer.uint32(74).fork(), _depth + 1).ldelim();
                 if (message.provisionedThroughput != null && $Object.hasOwnProperty.call(message, "provisionedThroughput"))
-                    $root.covey.v1.ProvisionedThroughput.encode(message.provisionedThroughput, writer.uint32(82).fork(), _depth + 1).ldelim();
+                    $root.covey.v1.ProvisionedThroughputDescription.encode(message.provisionedThroughput, writer.uint32(82).fork(), _depth + 1).ldelim();
                 if (message.billingModeSummary != null && $Object.hasOwnProperty.call(message, "billingModeSummary"))
                     $root.covey.v1.BillingModeSummary.encode(message.billingModeSummary, writer.uint32(90).fork(), _depth + 1).ldelim();
                 if (message.tableClassSummary != null && $Object.hasOwnProperty.call(message, "tableClassSummary"))
@@ -24456,6 +24684,10 @@ export const covey = $root.covey = (() => {
                     writer.uint32(144).int64(message.itemCount);
                 if (message.warmThroughput != null && $Object.hasOwnProperty.call(message, "warmThroughput"))
                     $root.covey.v1.WarmThroughput.encode(message.warmThroughput, writer.uint32(154).fork(), _depth + 1).ldelim();
+                if (message.onDemandThroughput != null && $Object.hasOwnProperty.call(message, "onDemandThroughput"))
+                    $root.covey.v1.OnDemandThroughput.encode(message.onDemandThroughput, writer.uint32(162).fork(), _depth + 1).ldelim();
+                if (message.sseDescription != null && $Object.hasOwnProperty.call(message, "sseDescription"))
+                    $root.covey.v1.SseDescription.encode(message.sseDescription, writer.uint32(170).fork(), _depth + 1).ldelim();
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -24566,7 +24798,7 @@ export const covey = $root.covey = (() => {
                     case 10: {
                             if (wireType !== 2)
                                 break;
-                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
+                            message.provisionedThroughput = $root.covey.v1.ProvisionedThroughputDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.provisionedThroughput);
                             continue;
                         }
                     case 11: {
@@ -24630,6 +24862,18 @@ export const covey = $root.covey = (() => {
                             if (wireType !== 2)
                                 break;
                             message.warmThroughput = $root.covey.v1.WarmThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.warmThroughput);
+                            continue;
+                        }
+                    case 20: {
+                            if (wireType !== 2)
+                                break;
+                            message.onDemandThroughput = $root.covey.v1.OnDemandThroughput.decode(reader, reader.size(), $undefined, _depth + 1, message.onDemandThroughput);
+                            continue;
+                        }
+                    case 21: {
+                            if (wireType !== 2)
+                                break;
+                            message.sseDescription = $root.covey.v1.SseDescription.decode(reader, reader.size(), $undefined, _depth + 1, message.sseDescription);
                             continue;
                         }
                     }

@@ -1,3 +1,4 @@
+import type { Item } from "../../../core/items/attribute-value.js";
 import { canonicalAttributes } from "../../../core/items/item-codec.js";
 import type { RequestContext } from "../../database.js";
 import { itemKey } from "../../records/record-key.js";
@@ -6,6 +7,7 @@ import { addressOfKey } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import { structure } from "../../validation/shape.js";
+import { countingViolations } from "../../validation/violations.js";
 import { itemNeed, writing } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
@@ -13,6 +15,7 @@ import {
   checkedWrite,
   CONDITION_PARAMETERS,
   runWrite,
+  type CheckedWrite,
   type PlacedWrite,
   type WriteRequest,
 } from "./write-members.js";
@@ -48,18 +51,31 @@ export const deleteItem: Operation<DeleteItemRequest> = {
   },
 
   run: (request, context, services) =>
-    runWrite(request, placeDelete(request, context, services), context, services),
+    runWrite(
+      request,
+      placeDelete(
+        request,
+        countingViolations(() => checkedDelete(request)),
+        context,
+        services,
+      ),
+      context,
+      services,
+    ),
 };
 
-/** Checks the request in the service's order. Throws CoveyError. */
+/** The checks that need no table. Throws CoveyError. */
+export function checkedDelete(request: DeleteItemRequest): CheckedWrite<Item> {
+  return checkedWrite(request, CONDITION_PARAMETERS, () => canonicalAttributes(request.Key));
+}
+
+/** The checks against the table, in the service's order. Throws CoveyError. */
 export function placeDelete(
   request: DeleteItemRequest,
+  { subject: key, bound }: CheckedWrite<Item>,
   context: RequestContext,
   services: Services,
 ): PlacedWrite {
-  const { subject: key, bound } = checkedWrite(request, CONDITION_PARAMETERS, () =>
-    canonicalAttributes(request.Key),
-  );
   const { clauses, condition } = bound;
 
   const table = services.tables.usable(request.TableName);

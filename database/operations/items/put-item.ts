@@ -1,5 +1,5 @@
 import { validationError } from "../../../core/errors.js";
-import { canonicalItem } from "../../../core/items/item-codec.js";
+import { canonicalItem, type CanonicalItem } from "../../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX } from "../../../core/items/item-size.js";
 import type { RequestContext } from "../../database.js";
 import { itemKey } from "../../records/record-key.js";
@@ -8,6 +8,7 @@ import { addressOfItem } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import { structure } from "../../validation/shape.js";
+import { countingViolations } from "../../validation/violations.js";
 import { itemNeed, writing } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
@@ -15,6 +16,7 @@ import {
   checkedWrite,
   CONDITION_PARAMETERS,
   runWrite,
+  type CheckedWrite,
   type PlacedWrite,
   type WriteRequest,
 } from "./write-members.js";
@@ -50,12 +52,31 @@ export const putItem: Operation<PutItemRequest> = {
   },
 
   run: (request, context, services) =>
-    runWrite(request, placePut(request, context, services), context, services),
+    runWrite(
+      request,
+      placePut(
+        request,
+        countingViolations(() => checkedPut(request)),
+        context,
+        services,
+      ),
+      context,
+      services,
+    ),
 };
 
-/** Checks the request in the service's order. Throws CoveyError. */
-export function placePut(request: PutItemRequest, context: RequestContext, services: Services): PlacedWrite {
-  const { subject, bound } = checkedWrite(request, CONDITION_PARAMETERS, () => canonicalItem(request.Item));
+/** The checks that need no table. Throws CoveyError. */
+export function checkedPut(request: PutItemRequest): CheckedWrite<CanonicalItem> {
+  return checkedWrite(request, CONDITION_PARAMETERS, () => canonicalItem(request.Item));
+}
+
+/** The checks against the table, in the service's order. Throws CoveyError. */
+export function placePut(
+  request: PutItemRequest,
+  { subject, bound }: CheckedWrite<CanonicalItem>,
+  context: RequestContext,
+  services: Services,
+): PlacedWrite {
   const { item, json, size } = subject;
   const { clauses, condition } = bound;
 

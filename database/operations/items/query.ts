@@ -89,7 +89,11 @@ export const query: Operation<QueryRequest> = {
     const reverse = request.ScanIndexForward === false;
     const from = startKey && startKeyOf(table, index, startKey);
     const isOneItem = index === undefined && schema.sort.length === 0;
-    if (from !== undefined && isOneItem) throw validationError("The provided exclusive start key is invalid");
+    if (from !== undefined && isOneItem) {
+      const { name, type } = table.key.partition;
+      const shown = `{${name}=AttributeValue: {${type}:${startKey![name]![type]}}}`;
+      throw validationError(`The provided exclusive start key is invalid: ExclusiveStartKey: ${shown}`);
+    }
     refuseKeysInFilter(request, [...schema.partition, ...schema.sort], condition);
     checkProjected(request, source, projection);
     refuseUnprojectedFilter(source, condition);

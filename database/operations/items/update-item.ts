@@ -1,3 +1,4 @@
+import type { Item } from "../../../core/items/attribute-value.js";
 import { canonicalAttributes } from "../../../core/items/item-codec.js";
 import type { RequestContext } from "../../database.js";
 import { itemKey } from "../../records/record-key.js";
@@ -8,10 +9,17 @@ import { checkGivenIndexKeys, refuseKeyUpdates, refusePathsIntoKeys } from "../.
 import type { ExpressionParameters } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
 import { checkStatementSize } from "../../validation/statement-size.js";
+import { countingViolations } from "../../validation/violations.js";
 import { itemNeed, writing } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
-import { checkedWrite, runWrite, type PlacedWrite, type WriteRequest } from "./write-members.js";
+import {
+  checkedWrite,
+  runWrite,
+  type CheckedWrite,
+  type PlacedWrite,
+  type WriteRequest,
+} from "./write-members.js";
 
 export interface UpdateItemRequest extends WriteRequest {
   readonly Key: unknown;
@@ -51,16 +59,31 @@ export const updateItem: Operation<UpdateItemRequest> = {
   },
 
   run: (request, context, services) =>
-    runWrite(request, placeUpdate(request, context, services), context, services),
+    runWrite(
+      request,
+      placeUpdate(
+        request,
+        countingViolations(() => checkedUpdate(request)),
+        context,
+        services,
+      ),
+      context,
+      services,
+    ),
 };
 
-/** Checks the request in the service's order. Throws CoveyError. */
+/** The checks that need no table. Throws CoveyError. */
+export function checkedUpdate(request: UpdateItemRequest): CheckedWrite<Item> {
+  return checkedWrite(request, PARAMETERS, () => canonicalAttributes(request.Key));
+}
+
+/** The checks against the table, in the service's order. Throws CoveyError. */
 export function placeUpdate(
   request: UpdateItemRequest,
+  { subject: key, bound }: CheckedWrite<Item>,
   context: RequestContext,
   services: Services,
 ): PlacedWrite {
-  const { subject: key, bound } = checkedWrite(request, PARAMETERS, () => canonicalAttributes(request.Key));
   const { clauses, condition, update } = bound;
 
   const table = services.tables.usable(request.TableName);

@@ -16,7 +16,6 @@ import {
   type ExpressionParameters,
   type RequestClauses,
 } from "../../validation/request-clauses.js";
-import { countingViolations } from "../../validation/violations.js";
 import type { Services } from "../operation.js";
 
 export interface WriteRequest extends ExpressionMembers, WriteAnswerMembers {
@@ -32,7 +31,7 @@ export const CONDITION_PARAMETERS: ExpressionParameters = {
 };
 
 /** Not one flat object: putting it together by spreading took half as long as the rest of a PutItem. */
-interface CheckedWrite<Subject> {
+export interface CheckedWrite<Subject> {
   readonly subject: Subject;
   readonly bound: RequestClauses;
 }
@@ -43,12 +42,10 @@ export function checkedWrite<Subject>(
   parameters: ExpressionParameters,
   read: () => Subject,
 ): CheckedWrite<Subject> {
-  return countingViolations(() => {
-    checkExpressionParameters(request, parameters);
-    const subject = read();
-    if (parameters === CONDITION_PARAMETERS) refuseNewReturns(request.ReturnValues);
-    return { subject, bound: bindRequestClauses(request) };
-  });
+  checkExpressionParameters(request, parameters);
+  const subject = read();
+  if (parameters === CONDITION_PARAMETERS) refuseNewReturns(request.ReturnValues);
+  return { subject, bound: bindRequestClauses(request) };
 }
 
 /** Only an update answers what it has made. */

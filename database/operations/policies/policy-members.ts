@@ -98,7 +98,8 @@ export async function changePolicy(
     const { key } = policyPlace(operation, arn, services);
     const old = table.policies?.[key];
     revisionId = old?.revisionId;
-    if (expected !== undefined && expected !== (revisionId ?? "NO_POLICY")) throw policyNotFound(arn);
+    if (expected !== undefined && expected !== (revisionId ?? "NO_POLICY"))
+      throw policyNotFound(revisionMismatch(table.name, expected, revisionId));
     if (old?.json === json) return table;
 
     const live = new Set([TABLE_POLICY, ...attachmentsOf(table).streams.map(streamLabel)]);
@@ -121,10 +122,21 @@ export async function changePolicy(
   return revisionId;
 }
 
-export function policyNotFound(arn: string): CoveyError {
+function revisionMismatch(table: string, expected: string, actual: string | undefined): string {
+  if (expected === "NO_POLICY")
+    return `Requested policy update expecting none to be present for table ${table}, but a policy exists with revision id ${actual}.`;
+  const found =
+    actual === undefined
+      ? `table ${table} has no associated policy`
+      : `the policy associated to target table ${table} has revision id ${actual}`;
+  return `Requested update for policy with revision id ${expected}, but ${found}.`;
+}
+
+/** `detail`: the resource's ARN, or why its policy is not the expected one. */
+export function policyNotFound(detail: string): CoveyError {
   return new CoveyError(
     "PolicyNotFoundException",
-    `Resource-based policy not found for the provided ResourceArn: ${arn}`,
+    `Resource-based policy not found for the provided ResourceArn: ${detail}`,
   );
 }
 

@@ -18,7 +18,7 @@ import { statementNeeds } from "./statement-need.js";
 import type { Operation, Services } from "../operation.js";
 import { canceled, NO_REASON, placeOrCancel, type CancellationReason } from "../transactions/cancellation.js";
 import { transactGetItems } from "../transactions/transact-get-items.js";
-import { placeAction, runTransaction, type TransactionWrite } from "../transactions/transact-write-items.js";
+import { checkAction, runTransaction, type TransactionWrite } from "../transactions/transact-write-items.js";
 import { ACTIONS_MAX, CLIENT_REQUEST_TOKEN } from "../transactions/transaction-members.js";
 import { transactionGetOf } from "./select.js";
 import { atStatement, inPartiqlWords } from "./statement-error.js";
@@ -146,7 +146,7 @@ function place(
 ): TransactionWrite {
   const options = { parameters: canonicalParameters(Parameters), onFailure };
   const action = writeActionOf(parsed as ParsedStatement<WriteStatement | ExistsStatement>, table, options);
-  return placeAction(action, context, services);
+  return checkAction(action, context, services)();
 }
 
 /** An INSERT only fails because the item is there. */

@@ -44,6 +44,11 @@ export const describeStream: Operation<DescribeStreamRequest> = {
         `One or more parameter values were invalid: Limit cannot be greater than the maximum: ${LIMIT_MAX}`,
       );
     }
+    if (filter !== undefined && (filter.Type === undefined || filter.ShardId === undefined)) {
+      throw validationError(
+        "One or more parameter values were invalid: ShardFilter must have a Type and a ShardId",
+      );
+    }
     const found = streamOfArn(request.StreamArn, services);
     if (found === undefined) {
       throw new CoveyError(

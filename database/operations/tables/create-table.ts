@@ -15,7 +15,6 @@ import * as tableMembers from "../../validation/table-members.js";
 import { checkedKeys, type TableKeys, type TableSpec } from "../../validation/table-spec.js";
 import { checkTags, type TagInput } from "../../validation/tags.js";
 import { withFirstStream } from "../../validation/stream-specification.js";
-import { unsupported } from "../../validation/unsupported.js";
 import { tagMap } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import { boundPolicy, checkPolicy, newPolicy } from "../policies/policy-members.js";
@@ -43,7 +42,10 @@ export const createTable: Operation<CreateTableRequest> = {
     ...tableMembers.SETTINGS,
     Tags: members.TAGS,
     ResourcePolicy: members.TEXT,
-    WarmThroughput: structure("WarmThroughput", {}),
+    WarmThroughput: tableMembers.WARM_THROUGHPUT,
+    GlobalTableSourceArn: tableMembers.GLOBAL_TABLES,
+    GlobalTableSettingsReplicationMode: tableMembers.GLOBAL_TABLES,
+    VectorIndexes: tableMembers.VECTOR_INDEXES,
   }),
   checkFirst: refuseMissingName,
 
@@ -62,7 +64,6 @@ export const createTable: Operation<CreateTableRequest> = {
     const keys = checkedKeys(request, mode);
     const { ResourcePolicy: json } = request;
     if (json !== undefined) checkPolicy(json, tableArn(services.config, request.TableName), services);
-    if (request.WarmThroughput !== undefined) throw unsupported("Warm throughput settings");
     const attachments = withFirstStream(
       firstAttachments(keys.globalIndexes),
       request.StreamSpecification,

@@ -1,11 +1,21 @@
-import { validationError } from "../../../core/errors.js";
+import { CoveyError, validationError } from "../../../core/errors.js";
 import { jsonAnswer } from "../../answers/json-bytes.js";
+import { attachmentsOf } from "../../tables/attachments.js";
 import { describeTable } from "../../tables/table-description.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { refuseMissingName } from "./create-table.js";
 import { onTable } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
+
+/** What DynamoDB leaves out of this response. */
+const OMITTED: ReadonlySet<string> = new Set([
+  "CreationDateTime",
+  "KeySchema",
+  "AttributeDefinitions",
+  "LocalSecondaryIndexes",
+  "GlobalSecondaryIndexes",
+]);
 
 export const deleteTable: Operation<{ readonly TableName: string }> = {
   name: "DeleteTable",
@@ -20,9 +30,17 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
           "Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.",
         );
       }
+      if (attachmentsOf(current.table).globalIndexes.some(({ state }) => state !== "active")) {
+        throw new CoveyError(
+          "ResourceInUseException",
+          "Attempt to change a resource which is still in use: " +
+            "Cannot delete table while indexes are being created, updated, or deleted.",
+        );
+      }
       return { ...current.table, deletedAtMs: services.clock.wallMs() };
     });
-    const description = describeTable(services.config, table, "DELETING");
+    const described = Object.entries(describeTable(services.config, table, "DELETING"));
+    const description = Object.fromEntries(described.filter(([member]) => !OMITTED.has(member)));
     services.sweeper.sweep(table);
     return jsonAnswer({ TableDescription: description });
   },

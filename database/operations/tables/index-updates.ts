@@ -25,15 +25,15 @@ import {
   checkProjection,
   GLOBAL_INDEXES_MAX,
   globalIndexOf,
+  refuseRepeatedDefinitions,
   type AttributeDefinition,
   type GlobalIndexSpec,
 } from "../../validation/index-spec.js";
 import { invalid } from "../../validation/problems.js";
-import { unsupported } from "../../validation/unsupported.js";
 
 interface IndexUpdate {
   readonly Create?: GlobalIndexSpec;
-  readonly Update?: IndexThroughput & { readonly WarmThroughput?: unknown };
+  readonly Update?: IndexThroughput;
   readonly Delete?: { readonly IndexName: string };
 }
 
@@ -121,6 +121,7 @@ function withNewIndex(
   if (definitions === undefined || definitions.length === 0) {
     throw invalid(`AttributeDefinitions is not specified for index: ${spec.IndexName}`);
   }
+  refuseRepeatedDefinitions(definitions);
   checkGlobalKeySchema(spec, definitions);
   checkProjection(spec);
   checkNewIndexThroughput(spec, table.billingMode, "UpdateTable");
@@ -207,7 +208,6 @@ function updatedThroughput(
   nowMs: number,
 ): Partial<GlobalIndex> {
   const { ProvisionedThroughput: provisioned, OnDemandThroughput: onDemand } = update;
-  if (update.WarmThroughput !== undefined) throw unsupported("Warm throughput settings");
   if (provisioned === undefined && onDemand === undefined) {
     throw invalid(`ProvisionedThroughput or OnDemandThroughput must be specified for index: ${index.name}`);
   }

@@ -7,14 +7,16 @@ import { tableNameOfArn, tableOfArn } from "../resource-arn.js";
 
 interface ListTagsOfResourceRequest {
   readonly ResourceArn?: string;
-  readonly NextToken?: string;
 }
 
 /** All tags at once: there are at most fifty, so no answer has a NextToken, and none is ever asked for. */
 export const listTagsOfResource: Operation<ListTagsOfResourceRequest> = {
   name: "ListTagsOfResource",
   describesCatalog: true,
-  shape: structure("ListTagsOfResourceInput", { ResourceArn: members.TEXT, NextToken: members.TEXT }),
+  shape: structure("ListTagsOfResourceInput", {
+    ResourceArn: members.TEXT,
+    NextToken: { kind: "unsupported", feature: "Pages of tags" },
+  }),
 
   needs(request, services) {
     const { name } = tableNameOfArn(request.ResourceArn, "ListTagsOfResource", services);

@@ -21,7 +21,6 @@ export interface TableSettings {
   readonly SSESpecification?: SseSpecification;
   readonly TableClass?: string;
   readonly DeletionProtectionEnabled?: boolean;
-  readonly WarmThroughput?: unknown;
 }
 
 interface SseSpecification {
@@ -52,8 +51,8 @@ function showsEncryption(
   { Enabled: isAsked, KMSMasterKeyId: key }: SseSpecification,
   isEncrypted: boolean,
 ): boolean {
-  if (isAsked !== true) return false;
   if (key !== undefined && key !== DEFAULT_KEY) throw unsupported("KMS keys");
+  if (isAsked !== true) return false;
   if (isEncrypted) return true;
   throw validationError(
     "The table cannot be encrypted: it must be created through a node that has a cluster secret and encryptAtRest",

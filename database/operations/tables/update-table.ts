@@ -8,16 +8,13 @@ import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import * as tableMembers from "../../validation/table-members.js";
 import { changedStream, checkStreamChange } from "../../validation/stream-specification.js";
-import { unsupported } from "../../validation/unsupported.js";
 import { refuseMissingName } from "./create-table.js";
 import { checkIndexUpdates, withIndexUpdates, type IndexUpdates } from "./index-updates.js";
 import { onTable } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
 
-interface UpdateTableRequest extends TableSettings, IndexUpdates {
-  readonly ReplicaUpdates?: readonly unknown[];
-}
+type UpdateTableRequest = TableSettings & IndexUpdates;
 
 export const updateTable: Operation<UpdateTableRequest> = {
   name: "UpdateTable",
@@ -27,8 +24,13 @@ export const updateTable: Operation<UpdateTableRequest> = {
     ProvisionedThroughput: members.PROVISIONED_THROUGHPUT,
     BillingMode: tableMembers.BILLING_MODE,
     GlobalSecondaryIndexUpdates: tableMembers.GLOBAL_INDEX_UPDATES,
-    ReplicaUpdates: { kind: "list", of: structure("ReplicationGroupUpdate", {}) },
-    WarmThroughput: structure("WarmThroughput", {}),
+    WarmThroughput: tableMembers.WARM_THROUGHPUT,
+    ReplicaUpdates: tableMembers.GLOBAL_TABLES,
+    MultiRegionConsistency: tableMembers.GLOBAL_TABLES,
+    GlobalTableWitnessUpdates: tableMembers.GLOBAL_TABLES,
+    GlobalTableSettingsReplicationMode: tableMembers.GLOBAL_TABLES,
+    DisassociationProtectionEnabled: tableMembers.GLOBAL_TABLES,
+    VectorIndexUpdates: tableMembers.VECTOR_INDEXES,
     ...tableMembers.SETTINGS,
   }),
   checkFirst: refuseMissingName,
@@ -42,8 +44,6 @@ export const updateTable: Operation<UpdateTableRequest> = {
       );
     }
     if (request.ProvisionedThroughput !== undefined) checkThroughputBounds(request.ProvisionedThroughput);
-    if (request.ReplicaUpdates !== undefined) throw unsupported("Global tables");
-    if (request.WarmThroughput !== undefined) throw unsupported("Warm throughput settings");
     checkStreamChange(request.StreamSpecification);
     checkIndexUpdates(request);
 

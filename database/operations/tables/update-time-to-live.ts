@@ -48,14 +48,14 @@ export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
   },
 };
 
-/** Throws ValidationException for what changes nothing, or comes before the last change is complete. */
+/** Throws ValidationException for what changes nothing, or comes while time to live is being disabled. */
 function changed(attachments: Attachments, { Enabled, AttributeName }: TimeToLiveSpecification): Attachments {
   const { expiry } = attachments;
   if (expiry === undefined) {
     if (!Enabled) throw validationError("TimeToLive is already disabled");
     return addExpiry(attachments, AttributeName);
   }
-  if (expiry.state !== "active") {
+  if (expiry.state === "closing") {
     throw validationError("Time to live has been modified multiple times within a fixed interval");
   }
   if (expiry.attribute !== AttributeName) {

@@ -87,7 +87,8 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
   },
 
   async run(request, { deadlineMs, session, trace }, services) {
-    const gets = placeOrCancel(request.TransactItems, ({ Get: get }) => place(requestOf(get, GET), services));
+    const checked = request.TransactItems.map(({ Get: get }) => checkGet(requestOf(get, GET), services));
+    const gets = placeOrCancel(checked, (place) => place());
     refuseRepeatedItems(gets.flatMap(({ keys }) => keys));
     const options = { deadlineMs, session, trace };
     const read = await services.transactions.items.readTogether(gets, TRANSACTION_BYTES_MAX, options);
@@ -98,15 +99,18 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
   },
 };
 
-function place(get: Get, { tables, partitions }: Services): TransactionGet {
+/** Checks the key and the expression, and returns a function that checks them against the table. */
+function checkGet(get: Get, { tables, partitions }: Services): () => TransactionGet {
   checkExpressionParameters(get, PROJECTION_PARAMETERS);
   const key = canonicalAttributes(get.Key);
   const { clauses, projection } = bindRequestClauses(get);
-  const table = tables.usable(get.TableName);
-  const address = addressOfKey(table, key);
-  refusePathsIntoKeys(table, projection?.paths);
-  const partition = partitionOfToken(address.token, partitions.partitionCount);
-  return { table, partition, keys: [itemKey(address)], clauses };
+  return () => {
+    const table = tables.usable(get.TableName);
+    const address = addressOfKey(table, key);
+    refusePathsIntoKeys(table, projection?.paths);
+    const partition = partitionOfToken(address.token, partitions.partitionCount);
+    return { table, partition, keys: [itemKey(address)], clauses };
+  };
 }
 
 function refuseTooLarge(items: readonly (FoundItem | undefined)[]): void {

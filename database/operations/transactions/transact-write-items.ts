@@ -22,9 +22,9 @@ import { openResult } from "../../sealing/sealed-result.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure, type Shape } from "../../validation/shape.js";
-import { placeDelete } from "../items/delete-item.js";
-import { placePut } from "../items/put-item.js";
-import { placeUpdate } from "../items/update-item.js";
+import { checkedDelete, placeDelete } from "../items/delete-item.js";
+import { checkedPut, placePut } from "../items/put-item.js";
+import { checkedUpdate, placeUpdate } from "../items/update-item.js";
 import type { PlacedWrite, WriteRequest } from "../items/write-members.js";
 import { itemNeed, writing } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
@@ -126,7 +126,8 @@ export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
   },
 
   async run(request, context, services) {
-    const writes = placeOrCancel(request.TransactItems, (item) => placeAction(item, context, services));
+    const actions = request.TransactItems.map((item) => checkAction(item, context, services));
+    const writes = placeOrCancel(actions, (place) => place());
     return jsonAnswer(await runTransaction(request, writes, context, services));
   },
 };
@@ -153,22 +154,28 @@ export async function runTransaction(
   return answer(request, writes, written, services);
 }
 
-/** Checks an action as its single-item operation does. Throws CoveyError. */
-export function placeAction(
+/** Checks an action's values and expressions, and returns a function that checks it against its table. Both throw CoveyError. */
+export function checkAction(
   action: TransactWriteItem,
   context: RequestContext,
   services: Services,
-): TransactionWrite {
+): () => TransactionWrite {
   const { ConditionCheck: check, Put: put, Delete: deletion, Update: update } = action;
   if ([check, put, deletion, update].filter((one) => one !== undefined).length !== 1)
     throw validationError("TransactItems can only contain one of Check, Put, Update or Delete");
-  if (put !== undefined) return { ...placePut(requestOf(put, PUT), context, services), isCheck: false };
-  if (update !== undefined)
-    return { ...placeUpdate(requestOf(update, UPDATE), context, services), isCheck: false };
-  return {
-    ...placeDelete(requestOf((check ?? deletion)!, DELETE), context, services),
-    isCheck: check !== undefined,
-  };
+  if (put !== undefined) {
+    const request = requestOf(put, PUT);
+    const checked = checkedPut(request);
+    return () => ({ ...placePut(request, checked, context, services), isCheck: false });
+  }
+  if (update !== undefined) {
+    const request = requestOf(update, UPDATE);
+    const checked = checkedUpdate(request);
+    return () => ({ ...placeUpdate(request, checked, context, services), isCheck: false });
+  }
+  const request = requestOf((check ?? deletion)!, DELETE);
+  const checked = checkedDelete(request);
+  return () => ({ ...placeDelete(request, checked, context, services), isCheck: check !== undefined });
 }
 
 /** What must be the same when a token is used again. */

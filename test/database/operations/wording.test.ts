@@ -288,7 +288,11 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       },
       "The number of query conditions (3) exceeds the number of key attributes defined in the schema (2)",
     ],
-    ["Query", { ...keyConditions, ...startingAt(pk) }, "The provided exclusive start key is invalid"],
+    [
+      "Query",
+      { ...keyConditions, ...startingAt(pk) },
+      "The provided exclusive start key is invalid: ExclusiveStartKey: {pk=AttributeValue: {S:a}}",
+    ],
   ],
   "batches name their tables": [
     [

@@ -152,9 +152,13 @@ describe("a table with global indexes refuses", () => {
       const AttributeUpdates = Object.fromEntries(
         Object.entries(attributes).map(([name, Value]) => [name, { Action: "PUT", Value }]),
       );
-      expect(await sdk.error("UpdateItem", { TableName, Key: thing("a"), AttributeUpdates })).toEqual(
-        refusal,
-      );
+      expect(await sdk.error("UpdateItem", { TableName, Key: thing("a"), AttributeUpdates })).toEqual({
+        ...refusal,
+        message: message.replace(
+          /A value specified for a secondary index key (.*) IndexName.*/,
+          "The update expression attempted to update a secondary index key to a value that $1",
+        ),
+      });
       expect((await sdk.run("Scan", { TableName })).Count).toBe(0);
     });
   }

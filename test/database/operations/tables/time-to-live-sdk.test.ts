@@ -32,7 +32,7 @@ describe("time to live through the AWS SDK", () => {
       Enabled: true,
       AttributeName: "until",
     });
-    expect(await description()).toEqual({ TimeToLiveStatus: "ENABLING", AttributeName: "until" });
+    expect(await description()).toEqual({ TimeToLiveStatus: "ENABLED", AttributeName: "until" });
     await sdk.node.tables.change(TableName, ({ table }) =>
       withAttachments(table, {
         ...attachmentsOf(table),

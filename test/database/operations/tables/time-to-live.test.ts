@@ -37,10 +37,10 @@ describe("the expiry of a table's items", () => {
     await createTable(node, TableName, "pk:S");
   });
 
-  it("goes through ENABLING, ENABLED and DISABLING back to DISABLED", async () => {
+  it("is ENABLED at once, and goes through DISABLING back to DISABLED", async () => {
     expect(await description()).toEqual({ TimeToLiveStatus: "DISABLED" });
     expect(await update(true)).toEqual({ TimeToLiveSpecification: { Enabled: true, AttributeName: "ttl" } });
-    expect(await description()).toEqual({ TimeToLiveStatus: "ENABLING", AttributeName: "ttl" });
+    expect(await description()).toEqual({ TimeToLiveStatus: "ENABLED", AttributeName: "ttl" });
     await reach("active");
     expect(await description()).toEqual({ TimeToLiveStatus: "ENABLED", AttributeName: "ttl" });
     expect(await update(false)).toEqual({
@@ -81,11 +81,10 @@ describe("the expiry of a table's items", () => {
     expect(await description()).toEqual({ TimeToLiveStatus: "ENABLED", AttributeName: "ttl" });
   });
 
-  it("is not changed while a change is under way", async () => {
+  it("can be disabled during its backfill, but not enabled while it is being disabled", async () => {
     const message = "Time to live has been modified multiple times within a fixed interval";
     await update(true);
-    expect(await refusal(false)).toBe(message);
-    await reach("active");
+    expect(await refusal(true)).toBe("TimeToLive is already enabled");
     await update(false);
     expect(await refusal(true)).toBe(message);
   });

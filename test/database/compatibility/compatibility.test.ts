@@ -1,0 +1,207 @@
+/**
+ * Goal: Covey never accepts an operation or a parameter and then drops it, and docs/compatibility.md says which work.
+ * Method: every member of the AWS SDK's model, at any depth, must show its state in a request. It works if removing or
+ * changing it in a sample changes what a client can observe. If no sample has it, adding it to one must be refused.
+ * So a member that is new in the SDK fails here until it is refused, or built and given a sample.
+ */
+import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import protobuf from "protobufjs/light.js";
+import { describe, expect, it } from "vitest";
+import { OPERATIONS } from "../../../database/operations/index.js";
+import type { Shape } from "../../../database/validation/shape.js";
+import { conversions } from "../../../node/grpc/conversions.js";
+import type { UnaryOperation } from "../../../proto/services.js";
+import { SingleNode } from "../../support/single-node.js";
+import { outcomeOf, samples, type Json, type Outcome, type Sample } from "./samples.js";
+import { otherEnumValues, SDK_REQUESTS, type Members } from "./sdk-model.js";
+
+const page = readFileSync(new URL("../../../docs/compatibility.md", import.meta.url), "utf8");
+const BUILT = OPERATIONS.map(({ name }) => name);
+const SAMPLES = await samples();
+const outcomes = new Map<Sample, Outcome>();
+for (const sample of SAMPLES) outcomes.set(sample, await outcomeOf(sample));
+
+/** The cells of the rows of the table under a heading. */
+function rowsUnder(heading: string): readonly (readonly string[])[] {
+  const section = page.split("\n## ").find((text) => text.startsWith(`${heading}\n`))!;
+  const lines = section.split("\n").filter((line) => line.startsWith("|"));
+  return lines.slice(2).map((line) =>
+    line
+      .split("|")
+      .slice(1, -1)
+      .map((cell) => cell.trim()),
+  );
+}
+
+/** What the page says of an operation's parameters. */
+function documented(operation: string): { named: string[]; refused: string[]; withoutEffect: string[] } {
+  const [, works, differs, refused] = rowsUnder("Parameters").find(([names]) =>
+    names!.split(", ").includes(operation),
+  )!;
+  const words = (text = ""): string[] => text.match(/\w+/g) ?? [];
+  const like = /^as (\w+)/.exec(works!)?.[1];
+  return {
+    named: [...words(works), ...words(differs), ...(like === undefined ? [] : documented(like).named)],
+    refused: words(refused),
+    withoutEffect: words(/(\w+): no effect/.exec(differs!)?.[1]),
+  };
+}
+
+/** The structures at `path` in a request, through any lists and maps on the way. */
+function structuresAt(value: unknown, members: Members, path: readonly string[]): readonly Json[] {
+  if (typeof value !== "object" || value === null) return [];
+  if (!Object.keys(value).some((name) => members.has(name)))
+    return Object.values(value).flatMap((element) => structuresAt(element, members, path));
+  const [name, ...rest] = path;
+  return name === undefined ? [value as Json] : structuresAt((value as Json)[name], members.get(name)!, rest);
+}
+
+/** A copy of the sample in which the member at `path` is replaced. */
+function edited(
+  [operation, request]: Sample,
+  path: readonly string[],
+  edit: (old: unknown) => unknown,
+): Sample {
+  const copy = JSON.parse(JSON.stringify(request)) as Json;
+  const name = path.at(-1)!;
+  for (const parent of structuresAt(copy, SDK_REQUESTS.get(operation)!, path.slice(0, -1)))
+    parent[name] = edit(parent[name]);
+  return [operation, copy];
+}
+
+function samplesWith(operation: string, path: readonly string[]): readonly Sample[] {
+  const has = (request: Json): boolean =>
+    structuresAt(request, SDK_REQUESTS.get(operation)!, path.slice(0, -1)).some((one) => path.at(-1)! in one);
+  return SAMPLES.filter(([name, request]) => name === operation && (path.length === 0 || has(request)));
+}
+
+/** Another value of the same type. */
+function altered(value: unknown): unknown {
+  if (typeof value === "string") return otherEnumValues(value)[0] ?? `${value}1`;
+  if (typeof value === "number") return value + 1;
+  if (typeof value === "boolean") return !value;
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(altered);
+  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, altered(member)]));
+}
+
+async function stateOf(operation: string, path: readonly string[]): Promise<string> {
+  const using = samplesWith(operation, path);
+  if (using.length === 0) {
+    const { error } = await outcomeOf(edited(samplesWith(operation, path.slice(0, -1))[0]!, path, () => "x"));
+    const isRefused =
+      error?.code === "ValidationException" && error.message.includes("by this version of Covey");
+    return isRefused ? "refused" : "neither refused nor in a sample";
+  }
+  for (const sample of using) {
+    for (const edit of [() => undefined, altered]) {
+      const { error, observed } = await outcomeOf(edited(sample, path, edit));
+      // A broken constraint shows only that the member is validated, not that it is used.
+      if (error?.message.includes("to satisfy constraint")) continue;
+      if (observed !== outcomes.get(sample)!.observed) return "works";
+    }
+  }
+  return "no effect";
+}
+
+/** The paths of all members, except those inside a structure that no sample has. Structures that samples have are left out. */
+function pathsOf(operation: string, members: Members, parent: readonly string[] = []): readonly string[][] {
+  return [...members].flatMap(([name, inner]) => {
+    const path = [...parent, name];
+    return inner.size > 0 && samplesWith(operation, path).length > 0
+      ? pathsOf(operation, inner, path)
+      : [path];
+  });
+}
+
+describe("the operations of the SDK", () => {
+  it("are each listed once, and exactly those that are built as working", () => {
+    const rows = rowsUnder("Operations");
+    expect(rows.map(([name]) => name).sort()).toEqual([...SDK_REQUESTS.keys()].sort());
+    expect(rows.flatMap(([name, state]) => (state === "works" ? [name] : [])).sort()).toEqual(
+      [...BUILT].sort(),
+    );
+  });
+
+  it("are refused unless they are built", async () => {
+    const node = new SingleNode();
+    for (const name of [...SDK_REQUESTS.keys()].filter((one) => !BUILT.includes(one)))
+      expect((await node.error(name, {})).code).toBe("UnknownOperationException");
+  });
+});
+
+describe.each(BUILT)("the parameters of %s", (operation) => {
+  it("have samples that are valid and do the same every time", async () => {
+    for (const sample of samplesWith(operation, [])) {
+      const { error, observed } = await outcomeOf(sample);
+      expect(error?.message ?? "").toMatch(/^$|conditional request failed|\[ConditionalCheckFailed\]/);
+      expect(observed).toBe(outcomes.get(sample)!.observed);
+    }
+  });
+
+  it("work, are refused or have no effect, as the page says", async () => {
+    const { named, refused, withoutEffect } = documented(operation);
+    const [found, said]: Json[] = [{}, {}];
+    const paths = pathsOf(operation, SDK_REQUESTS.get(operation)!);
+    for (const path of paths) {
+      const name = path.at(-1)!;
+      found![path.join(".")] = await stateOf(operation, path);
+      const usual = named.includes(path[0]!) ? "works" : "not on the page";
+      said![path.join(".")] = refused.includes(name)
+        ? "refused"
+        : withoutEffect.includes(name)
+          ? "no effect"
+          : usual;
+    }
+    expect(found).toEqual(said);
+  });
+});
+
+const contract = fileURLToPath(new URL("../../../proto/generated/database.json", import.meta.url));
+const service = protobuf.loadSync(contract).lookupService("covey.v1.Database");
+
+/** A message with every field set. */
+function filled(type: protobuf.Type): object {
+  if (type.name === "AttributeValue") return { stringValue: "x" };
+  const entries = type.fieldsArray.map(({ name, resolvedType, map, repeated }) => {
+    const value = resolvedType instanceof protobuf.Type ? filled(resolvedType) : 1;
+    return [name, map ? { x: value } : repeated ? [value] : value];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** The paths in `json` that `known` lacks. */
+function missingFrom(known: unknown, json: unknown, path = ""): readonly string[] {
+  if (typeof json !== "object" || json === null) return json === known ? [] : [path];
+  return Object.entries(json).flatMap(([name, value]) =>
+    missingFrom((known as Json | undefined)?.[name], value, `${path}.${name}`),
+  );
+}
+
+describe.each(Object.keys(conversions) as UnaryOperation[])("%s over gRPC", (operation) => {
+  const { request, response } = conversions[operation];
+
+  it("passes every field on as a member that the operation reads", () => {
+    const type = (service.get(operation) as protobuf.Method).resolvedRequestType!;
+    const { shape } = OPERATIONS.find(({ name }) => name === operation)!;
+    expect(unknownMembers(shape, request.toJson(filled(type)))).toEqual([]);
+  });
+
+  it("has a field for every member of its responses", () => {
+    for (const sample of samplesWith(operation, [])) {
+      const json = outcomes.get(sample)!.response ?? {};
+      expect(missingFrom(response.toJson(response.fromJson(json)), json)).toEqual([]);
+    }
+  });
+});
+
+function unknownMembers(shape: Shape, json: unknown): readonly string[] {
+  if (shape.kind === "list" || shape.kind === "map")
+    return Object.values(json as object).flatMap((element) => unknownMembers(shape.of, element));
+  if (shape.kind !== "structure") return [];
+  return Object.entries(json as object).flatMap(([name, value]) => {
+    const member = shape.members.find(([known]) => known === name)?.[1];
+    return member === undefined ? [`${shape.javaType}.${name}`] : unknownMembers(member, value);
+  });
+}

@@ -1,0 +1,89 @@
+/** Small requests for which DynamoDB's response has been recorded. */
+import { beforeEach, expect, it } from "vitest";
+import { SingleNode } from "../../support/single-node.js";
+import { createTable, globalIndex, tableRequest } from "../../support/tables.js";
+
+const TableName = "one";
+const Key = { p: { S: "a" } };
+const H = { AttributeName: "h", AttributeType: "S" };
+const NEW_INDEX = {
+  TableName,
+  GlobalSecondaryIndexUpdates: [{ Create: globalIndex("added h:S - ALL").index }],
+};
+let node: SingleNode;
+const message = async (operation: string, input: object) => (await node.error(operation, input)).message;
+
+beforeEach(async () => {
+  node = new SingleNode({ partitionCount: 2 });
+  await createTable(node, TableName, "p:S", { globalIndexes: ["gall g:S - ALL"] });
+});
+
+it("refuses an incomplete ShardFilter", async () => {
+  for (const ShardFilter of [{ Type: "CHILD_SHARDS" }, { ShardId: "s".repeat(40) }])
+    expect(await message("DescribeStream", { StreamArn: "x", ShardFilter })).toMatch(
+      /must have a Type and a ShardId/,
+    );
+});
+
+it("checks all expressions of a transaction before its tables, without a prefix", async () => {
+  const [missing, ExpressionAttributeNames] = [{ TableName: "missing", Key }, { "#n": "n" }];
+  const unused = { TableName, Key, ExpressionAttributeNames };
+  const expected = "Value provided in ExpressionAttributeNames unused in expressions: keys: {#n}";
+  const writes = [{ Delete: missing }, { ConditionCheck: { ...unused, ConditionExpression: "a = b" } }];
+  expect(await message("TransactWriteItems", { TransactItems: writes })).toBe(expected);
+  const reads = [{ Get: missing }, { Get: { ...unused, ProjectionExpression: "a" } }];
+  expect(await message("TransactGetItems", { TransactItems: reads })).toBe(expected);
+});
+
+it("does not delete a table while an index is built", async () => {
+  await node.database.stop();
+  await node.run("UpdateTable", { ...NEW_INDEX, AttributeDefinitions: [H] });
+  expect((await node.error("DeleteTable", { TableName })).code).toBe("ResourceInUseException");
+});
+
+it("leaves the schema out of the response to DeleteTable", async () => {
+  const { TableDescription } = await node.run("DeleteTable", { TableName });
+  expect(Object.keys(TableDescription).join()).not.toMatch(/Creation|KeySchema|Definitions|Indexes/);
+});
+
+it("says that an update emptied an index key", async () => {
+  const update = {
+    TableName,
+    Key,
+    UpdateExpression: "SET g = :v",
+    ExpressionAttributeValues: { ":v": { S: "" } },
+  };
+  expect(await message("UpdateItem", update)).toMatch(
+    /attempted to update a secondary index key .* empty string value\.$/,
+  );
+});
+
+it("says which revision a policy has", async () => {
+  const ResourceArn = (await node.run("DescribeTable", { TableName })).Table.TableArn;
+  const refusal = (ExpectedRevisionId: string) =>
+    message("DeleteResourcePolicy", { ResourceArn, ExpectedRevisionId });
+  expect(await refusal("1")).toContain("revision id 1, but table one has no associated policy.");
+  const Statement = [{ Effect: "Allow", Principal: "*", Action: "dynamodb:*", Resource: ResourceArn }];
+  const Policy = JSON.stringify({ Version: "2012-10-17", Statement });
+  const { RevisionId } = await node.run("PutResourcePolicy", { ResourceArn, Policy });
+  expect(await refusal("1")).toContain(
+    `id 1, but the policy associated to target table one has revision id ${RevisionId}.`,
+  );
+  expect(await refusal("NO_POLICY")).toContain(
+    `for table one, but a policy exists with revision id ${RevisionId}.`,
+  );
+});
+
+it("shows the start key of a Query that has only one item", async () => {
+  const query = { TableName, KeyConditionExpression: "p = :p", ExpressionAttributeValues: { ":p": Key.p } };
+  expect(await message("Query", { ...query, ExclusiveStartKey: Key })).toBe(
+    "The provided exclusive start key is invalid: ExclusiveStartKey: {p=AttributeValue: {S:a}}",
+  );
+});
+
+it("refuses an attribute that is defined twice", async () => {
+  const twice = { AttributeDefinitions: [H, { ...H, AttributeType: "N" }] };
+  const expected = "Attribute Name is duplicated: h";
+  expect(await message("CreateTable", { ...tableRequest("two", "h:S"), ...twice })).toBe(expected);
+  expect(await message("UpdateTable", { ...NEW_INDEX, ...twice })).toBe(expected);
+});

@@ -1,0 +1,262 @@
+/** Valid requests that together use every parameter that works, and a way to see what a request does. */
+import { CoveyError } from "../../../core/errors.js";
+import { SingleNode } from "../../support/single-node.js";
+import { createTable, globalIndex, tableRequest } from "../../support/tables.js";
+
+export type Json = Record<string, unknown>;
+export type Sample = readonly [operation: string, request: Json];
+
+const TableName = "Things";
+const n = (value: number) => ({ N: String(value) });
+const key = (s: number) => ({ p: { S: "a" }, s: n(s) });
+const policy = (Action: string, Resource: string) =>
+  JSON.stringify({
+    Version: "2012-10-17",
+    Statement: [{ Effect: "Allow", Principal: "*", Action, Resource }],
+  });
+const PROVISIONED = { ReadCapacityUnits: 5, WriteCapacityUnits: 6 };
+const ON_DEMAND = { MaxReadRequestUnits: 7, MaxWriteRequestUnits: 8 };
+const STREAM = { StreamEnabled: true, StreamViewType: "NEW_IMAGE" };
+
+/** A node with the same tables and items every time. */
+async function prepared(): Promise<SingleNode> {
+  const node = new SingleNode({ partitionCount: 2 });
+  const request = { StreamSpecification: STREAM, Tags: [{ Key: "team", Value: "a" }] };
+  const indexes = { localIndexes: ["local l:N ALL"], globalIndexes: ["global g:N - ALL"] };
+  await createTable(node, TableName, "p:S s:N", { ...indexes, request });
+  await createTable(node, "Others", "p:S", { request });
+  await node.run("CreateTable", provisioned("Provisioned"));
+  for (const s of [1, 2, 3]) await node.run("PutItem", { TableName, Item: { ...key(s), x: n(s), l: n(-s) } });
+  const ResourceArn = (await node.run("DescribeTable", { TableName })).Table.TableArn;
+  await node.run("PutResourcePolicy", { ResourceArn, Policy: policy("dynamodb:GetItem", ResourceArn) });
+  return node;
+}
+
+function provisioned(name: string): Json {
+  const index = { ...globalIndex("global g:N - ALL").index, ProvisionedThroughput: PROVISIONED };
+  const request = { BillingMode: "PROVISIONED", ProvisionedThroughput: PROVISIONED };
+  const table = tableRequest(name, "p:S", { globalIndexes: ["global g:N - ALL"], request });
+  return { ...table, GlobalSecondaryIndexes: [index] };
+}
+
+export interface Outcome {
+  readonly response: Json | undefined;
+  readonly error: CoveyError | undefined;
+  /** Everything that a client can observe: responses, the permissions needed, and the tables afterwards. */
+  readonly observed: string;
+}
+
+/** Sends the request twice, to show what makes it idempotent, to a node of its own. */
+export async function outcomeOf([operation, request]: Sample): Promise<Outcome> {
+  const node = await prepared();
+  const needs: string[] = [];
+  const send = (name: string, input: object, context = {}): Promise<Json | CoveyError> =>
+    node.run(name, input, context).catch((error: unknown) => {
+      if (error instanceof CoveyError) return error;
+      throw error;
+    });
+  const first = await send(operation, request, {
+    authorize: ({ action }: { action: string }) => needs.push(action),
+  });
+  const seen = [first, await send(operation, request)];
+  await node.database.stop();
+  for (const name of [TableName, "Others", "Provisioned", "New"]) {
+    const described = await send("DescribeTable", { TableName: name });
+    if (described instanceof CoveyError) continue;
+    const ResourceArn = (described["Table"] as Json)["TableArn"];
+    seen.push(described);
+    for (const read of ["Scan", "DescribeTimeToLive", "ListTagsOfResource", "GetResourcePolicy"])
+      seen.push(await send(read, { TableName: name, ResourceArn }));
+  }
+  const observed = JSON.stringify([needs, seen], (name, value: unknown) => {
+    if (value instanceof CoveyError) return [value.message, value.details];
+    return name === "TableId" ? undefined : value;
+  });
+  return first instanceof CoveyError
+    ? { response: undefined, error: first, observed }
+    : { response: first, error: undefined, observed };
+}
+
+export async function samples(): Promise<readonly Sample[]> {
+  const node = await prepared();
+  const { TableArn, LatestStreamArn } = (await node.run("DescribeTable", { TableName })).Table;
+  return [
+    ...itemSamples(),
+    ...(await statementSamples(node)),
+    ...(await tableSamples(node, TableArn)),
+    ...(await streamSamples(node, LatestStreamArn)),
+  ];
+}
+
+const CAPACITY = { ReturnConsumedCapacity: "TOTAL" };
+const METRICS = { ...CAPACITY, ReturnItemCollectionMetrics: "SIZE" };
+const READ = { ...CAPACITY, ConsistentRead: true };
+const NAMES = { ExpressionAttributeNames: { "#x": "x" } };
+const VALUES = { ...NAMES, ExpressionAttributeValues: { ":v": n(2) } };
+const PROJECTION = { ProjectionExpression: "#x", ...NAMES };
+const ON_FAILURE = { ReturnValuesOnConditionCheckFailure: "ALL_OLD" };
+/** False for the item with the sort key 1. */
+const CONDITION = { ConditionExpression: "#x = :v", ...VALUES, ...ON_FAILURE };
+const equals = (value: object) => ({ ComparisonOperator: "EQ", AttributeValueList: [value] });
+
+function itemSamples(): readonly Sample[] {
+  const [put, keyed] = [
+    { TableName, Item: key(1) },
+    { TableName, Key: key(1) },
+  ];
+  const update = { ...keyed, UpdateExpression: "REMOVE l" };
+  const writes = (operation: string, request: Json): Sample[] => [
+    [operation, { ...request, ...METRICS, ReturnValues: "ALL_OLD" }],
+    [operation, { ...request, ...CONDITION }],
+    [operation, { ...request, Expected: { x: equals(n(1)), y: { Value: n(1) } }, ConditionalOperator: "OR" }],
+    [operation, { ...request, Expected: { x: { Exists: false } } }],
+  ];
+  const pages = (operation: string, request: Json, filter: string): Sample[] => [
+    [operation, { ...request, ...READ, Limit: 1, ExclusiveStartKey: key(1), AttributesToGet: ["x"] }],
+    [operation, { ...request, IndexName: "local" }],
+    [operation, { ...request, Select: "COUNT" }],
+    [operation, { ...request, [filter]: { x: equals(n(1)), l: equals(n(-2)) }, ConditionalOperator: "OR" }],
+  ];
+  const filtered = { TableName, ...PROJECTION, ...VALUES, FilterExpression: "#x = :v" };
+  const query = {
+    KeyConditionExpression: "p = :p",
+    ExpressionAttributeValues: { ":v": n(2), ":p": { S: "a" } },
+  };
+  const transaction = (action: Json): Sample => ["TransactWriteItems", { TransactItems: [action] }];
+  const batchGet = (members: Json): Sample => [
+    "BatchGetItem",
+    { RequestItems: { [TableName]: { Keys: [key(1)], ...members } }, ...CAPACITY },
+  ];
+  const batchWrites = [{ PutRequest: { Item: key(4) } }, { DeleteRequest: { Key: key(1) } }];
+  return [
+    ["GetItem", { ...keyed, ...READ, ...PROJECTION }],
+    ["GetItem", { ...keyed, AttributesToGet: ["x"] }],
+    ...writes("PutItem", put),
+    ...writes("DeleteItem", keyed),
+    ...writes("UpdateItem", keyed),
+    ["UpdateItem", update],
+    ["UpdateItem", { ...keyed, AttributeUpdates: { x: { Action: "ADD", Value: n(5) } } }],
+    ...pages("Query", { TableName, KeyConditions: { p: equals({ S: "a" }) } }, "QueryFilter"),
+    ["Query", { TableName, KeyConditions: { p: equals({ S: "a" }) }, ScanIndexForward: false }],
+    ["Query", { ...filtered, ...query }],
+    ...pages("Scan", { TableName }, "ScanFilter"),
+    ["Scan", filtered],
+    ["Scan", { TableName, Segment: 0, TotalSegments: 2 }],
+    batchGet({ ...PROJECTION, ConsistentRead: true }),
+    batchGet({ AttributesToGet: ["x"] }),
+    ["BatchWriteItem", { RequestItems: { [TableName]: batchWrites }, ...METRICS }],
+    ["TransactGetItems", { TransactItems: [{ Get: { ...keyed, ...PROJECTION } }], ...CAPACITY }],
+    ["TransactWriteItems", { TransactItems: [{ Update: update }], ...METRICS, ClientRequestToken: "once" }],
+    transaction({ ConditionCheck: { ...keyed, ...CONDITION } }),
+    transaction({ Put: { ...put, ...CONDITION } }),
+    transaction({ Delete: { ...keyed, ...CONDITION } }),
+    transaction({ Update: { ...update, ...CONDITION } }),
+  ];
+}
+
+async function statementSamples(node: SingleNode): Promise<readonly Sample[]> {
+  const page = { Statement: "SELECT * FROM Things", Limit: 1 };
+  const { NextToken } = await node.run("ExecuteStatement", page);
+  const get = { Statement: "SELECT * FROM Things WHERE p = 'a' AND s = ?", Parameters: [n(1)] };
+  const add = { Statement: "UPDATE Things SET x = x + 1 WHERE p = 'a' AND s = ?", Parameters: [n(1)] };
+  const failing = { Statement: "DELETE FROM Things WHERE p = 'a' AND s = 1 AND x = 2", ...ON_FAILURE };
+  return [
+    ["ExecuteStatement", { ...page, NextToken }],
+    ["ExecuteStatement", { ...get, ...READ }],
+    ["ExecuteStatement", failing],
+    ["BatchExecuteStatement", { Statements: [{ ...get, ConsistentRead: true }], ...CAPACITY }],
+    ["BatchExecuteStatement", { Statements: [failing] }],
+    ["ExecuteTransaction", { TransactStatements: [add], ...CAPACITY, ClientRequestToken: "once" }],
+    ["ExecuteTransaction", { TransactStatements: [failing] }],
+  ];
+}
+
+async function tableSamples(node: SingleNode, ResourceArn: string): Promise<readonly Sample[]> {
+  const { RevisionId: ExpectedRevisionId } = await node.run("GetResourcePolicy", { ResourceArn });
+  const Tags = [{ Key: "team", Value: "b" }];
+  const settings = {
+    OnDemandThroughput: ON_DEMAND,
+    SSESpecification: { Enabled: true, SSEType: "KMS", KMSMasterKeyId: "alias/aws/dynamodb" },
+    TableClass: "STANDARD_INFREQUENT_ACCESS",
+    DeletionProtectionEnabled: true,
+  };
+  const { index } = globalIndex("added h:N - x");
+  const table = tableRequest("New", "p:S s:N", {
+    localIndexes: ["local l:N x"],
+    globalIndexes: ["added h:N - x"],
+  });
+  const indexUpdates = (name: string, throughput: Json): Sample[] => [
+    [
+      "UpdateTable",
+      {
+        TableName: name,
+        AttributeDefinitions: [{ AttributeName: "h", AttributeType: "N" }],
+        GlobalSecondaryIndexUpdates: [{ Create: { ...index, ...throughput } }],
+      },
+    ],
+    [
+      "UpdateTable",
+      { TableName: name, GlobalSecondaryIndexUpdates: [{ Update: { IndexName: "global", ...throughput } }] },
+    ],
+  ];
+  const ProvisionedThroughput = { ReadCapacityUnits: 20, WriteCapacityUnits: 30 };
+  const Policy = policy("dynamodb:*", ResourceArn);
+  return [
+    [
+      "CreateTable",
+      {
+        ...table,
+        ...settings,
+        GlobalSecondaryIndexes: [{ ...index, OnDemandThroughput: ON_DEMAND }],
+        StreamSpecification: STREAM,
+        Tags,
+        ResourcePolicy: policy("dynamodb:*", ResourceArn.replace(TableName, "New")),
+      },
+    ],
+    ["CreateTable", provisioned("New")],
+    ["UpdateTable", { TableName, ...settings }],
+    ["UpdateTable", { TableName: "Provisioned", StreamSpecification: STREAM }],
+    ["UpdateTable", { TableName: "Others", BillingMode: "PROVISIONED", ProvisionedThroughput }],
+    ...indexUpdates(TableName, { OnDemandThroughput: ON_DEMAND }),
+    ...indexUpdates("Provisioned", { ProvisionedThroughput }),
+    ["UpdateTable", { TableName, GlobalSecondaryIndexUpdates: [{ Delete: { IndexName: "global" } }] }],
+    ["DeleteTable", { TableName }],
+    ["DescribeTable", { TableName }],
+    ["DescribeContinuousBackups", { TableName }],
+    ["DescribeTimeToLive", { TableName }],
+    ["UpdateTimeToLive", { TableName, TimeToLiveSpecification: { Enabled: true, AttributeName: "t" } }],
+    ["ListTables", { ExclusiveStartTableName: "Others", Limit: 1 }],
+    ["TagResource", { ResourceArn, Tags }],
+    ["UntagResource", { ResourceArn, TagKeys: ["team"] }],
+    ["ListTagsOfResource", { ResourceArn }],
+    ["GetResourcePolicy", { ResourceArn }],
+    ["PutResourcePolicy", { ResourceArn, Policy, ExpectedRevisionId, ConfirmRemoveSelfResourceAccess: true }],
+    ["DeleteResourcePolicy", { ResourceArn, ExpectedRevisionId }],
+  ];
+}
+
+async function streamSamples(node: SingleNode, StreamArn: string): Promise<readonly Sample[]> {
+  const { Shards } = (await node.run("DescribeStream", { StreamArn })).StreamDescription;
+  const [{ StreamArn: ExclusiveStartStreamArn }] = (await node.run("ListStreams", {})).Streams;
+  for (const { ShardId } of Shards) {
+    const shard = { StreamArn, ShardId };
+    const { ShardIterator } = await node.run("GetShardIterator", {
+      ...shard,
+      ShardIteratorType: "TRIM_HORIZON",
+    });
+    const [, record] = (await node.run("GetRecords", { ShardIterator })).Records;
+    if (record === undefined) continue;
+    const { SequenceNumber } = record.dynamodb;
+    return [
+      ["ListStreams", { TableName }],
+      ["ListStreams", { Limit: 1 }],
+      ["ListStreams", { ExclusiveStartStreamArn }],
+      ["DescribeStream", { StreamArn, Limit: 1 }],
+      ["DescribeStream", { StreamArn, ExclusiveStartShardId: ShardId }],
+      ["DescribeStream", { StreamArn, ShardFilter: { Type: "CHILD_SHARDS", ShardId } }],
+      ["GetShardIterator", { ...shard, ShardIteratorType: "AT_SEQUENCE_NUMBER", SequenceNumber }],
+      ["GetRecords", { ShardIterator, Limit: 1 }],
+    ];
+  }
+  throw new Error("the stream has no records");
+}
