@@ -39,6 +39,14 @@ export function keyRangesOf(
   conditions: readonly Condition[],
 ): KeyRanges | undefined {
   const schema = schemaOf(table, index);
+  // With two conditions on the sort key, DynamoDB does not check the partition key's type: another type matches nothing.
+  const onSortKey = conditions.filter((one) => schema.sort.some(({ name }) => sortConditionOf(one, name)));
+  const isMistyped = (one: Condition): boolean =>
+    schema.partition.some(({ name, type }) =>
+      equalities(one, name)?.every((value) => value[type] === undefined),
+    );
+  if (onSortKey.length > 1 && conditions.some(isMistyped))
+    return { partitionKeys: [], partitions: [], isCovered: conditions.map(() => true) };
   const all = conditions.reduce<Condition | undefined>(
     (left, right) => (left === undefined ? right : { kind: "and", left, right }),
     undefined,

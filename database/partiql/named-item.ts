@@ -30,10 +30,11 @@ export function namedItem(
     const at = rest.findIndex((node) => equalValue(node, attribute, values) !== undefined);
     if (at < 0) return undefined;
     const value = equalValue(rest[at]!, attribute, values)!;
-    if (value[attribute.type] === undefined) throw mistypedKey(attribute);
     setAttribute(key, attribute.name, value);
     rest.splice(at, 1);
   }
+  for (const attribute of sort === undefined ? [partition] : [partition, sort])
+    if (key[attribute.name]![attribute.type] === undefined) throw mistypedKey(attribute);
   return { key, rest };
 }
 

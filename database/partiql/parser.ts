@@ -30,9 +30,11 @@ import { parseWhere } from "./where-parser.js";
 /** Texts are at most 8 KB. Programs that write values into them find nothing here, and must not fill the memory. */
 const CACHED_STATEMENTS = 200;
 
+const NO_TABLE = "Expected identifier for simple path";
+
 const statements = new ParseCache<ParsedStatement>(parse, CACHED_STATEMENTS);
 
-/** Throws ValidationException that says where the statement is wrong. */
+/** Throws ValidationException that says why the statement is wrong. */
 export function parseStatement(text: string): ParsedStatement {
   return statements.get(text);
 }
@@ -52,6 +54,7 @@ function parseAny(reader: StatementReader): Statement {
   if (reader.takeKeyword("FROM")) return parseUpdateFrom(reader);
   if (reader.takeKeyword("DELETE")) return parseDelete(reader);
   if (reader.isKeyword("EXISTS") && reader.isSymbol("(", 1)) return parseExists(reader);
+  if (reader.isKeyword("IS", 1)) throw validationError("Unsupported operation: IsType");
   throw reader.syntaxError("Expected data manipulation");
 }
 
@@ -79,17 +82,16 @@ function parsePaths(reader: StatementReader): readonly PathNode[] {
 }
 
 /** A table, then an index if there is one. */
-function parseSource(reader: StatementReader): readonly string[] {
+function parseSource(reader: StatementReader, noTable?: string): readonly string[] {
   const names: string[] = [];
-  do names.push(reader.name(names.length === 0 ? "Expected a table name" : "Invalid path dot component"));
+  do names.push(reader.name(names.length === 0 ? noTable : "Invalid path dot component"));
   while (reader.takeSymbol("."));
   if (!reader.isKeyword("LIMIT")) refuseAlias(reader);
   return names;
 }
 
 function refuseAlias(reader: StatementReader): void {
-  if (reader.isKeyword("AS") || reader.isName())
-    throw reader.errorAt("Aliasing is not supported", reader.token);
+  if (reader.isKeyword("AS") || reader.isName()) throw validationError("Aliasing is not supported");
 }
 
 function parseOrder(reader: StatementReader): readonly OrderTerm[] {
@@ -106,7 +108,11 @@ function parseOrder(reader: StatementReader): readonly OrderTerm[] {
 
 function parseInsert(reader: StatementReader): Statement {
   reader.expectKeyword("INTO");
-  const table = reader.name("Expected a table name");
+  const table = reader.name(NO_TABLE);
+  if (reader.isSymbol("."))
+    throw validationError("FROM clause may only contain a single table name in data manipulation statements");
+  if (reader.isName() && reader.isKeyword("VALUE", 1))
+    throw reader.syntaxError("Unexpected token after expression");
   reader.expectKeyword("VALUE");
   const item = reader.value(0);
   if (reader.isKeyword("RETURNING")) throw validationError("RETURNING is not supported in INSERT");
@@ -152,9 +158,9 @@ function parseExists(reader: StatementReader): ExistsStatement {
 
 /** Only tables are written to. */
 function parseTable(reader: StatementReader): string {
-  const [table, index] = parseSource(reader);
+  const [table, index] = parseSource(reader, NO_TABLE);
   if (index === undefined) return table!;
-  throw validationError("FROM clause may only contain a single table name in data manipulation statements");
+  throw validationError("This operation is not supported on an index");
 }
 
 function parseChanges(reader: StatementReader): UpdateStatement["actions"] {
@@ -189,7 +195,7 @@ function parseReturning(reader: StatementReader): Returns {
   const clause = `${which.text} ${when.text}`.toUpperCase();
   const found = RETURNING.find(([text]) => text === clause);
   if (found === undefined || !reader.takeSymbol("*")) {
-    throw reader.syntaxError("Expected ( MODIFIED | ALL ) ( NEW | OLD ) * in the returning clause", which);
+    throw reader.syntaxError("Expected ( MODIFIED | ALL ) ( NEW | OLD ) * in the returning clause");
   }
   return found[1];
 }

@@ -1,6 +1,6 @@
 /**
- * Walks the tokens of a PartiQL statement, and reads what its grammars share: names, paths and values. Errors say where
- * they are, as `line:column:length`, all counted from 1.
+ * Walks the tokens of a PartiQL statement, and reads what its grammars share: names, paths and values. Some errors say
+ * where they are, as `line:column:length`, all counted from 1.
  *
  *     path   =  name { "." name | "[" integer "]" | "[" string "]" }
  *     value  =  string | number | TRUE | FALSE | NULL | "?" | "[" value, … "]" | "{" string ":" value, … "}"
@@ -9,6 +9,8 @@
 import type { AttributeValue } from "../../core/items/attribute-value.js";
 import { validationError, type CoveyError } from "../../core/errors.js";
 import { NESTING_LEVELS_MAX, TOO_DEEP } from "../../core/items/item-codec.js";
+import { hasHugeExponent } from "../validation/older-messages.js";
+import { KEYWORDS } from "./keywords.js";
 import { OPERATORS_MAX } from "../expressions/parser.js";
 import type { PathElement, PathNode, ValueNode } from "../expressions/syntax.js";
 import { tokenizer, type TokenOf } from "../expressions/tokens.js";
@@ -38,8 +40,9 @@ type Token = TokenOf<(typeof KINDS)[number]>;
 /** Words that are never names, unless in double quotes. */
 const RESERVED: ReadonlySet<string> = new Set([
   ...["SELECT", "FROM", "WHERE", "ORDER", "SET", "REMOVE", "RETURNING"],
-  ...["AND", "OR", "NOT", "IN", "BETWEEN", "IS", "MISSING", "NULL", "TRUE", "FALSE"],
+  ...["AND", "OR", "NOT", "IN", "BETWEEN", "LIKE", "IS", "MISSING", "NULL", "TRUE", "FALSE"],
 ]);
+const OPERATOR = /^(AND|OR|IN|IS|LIKE|BETWEEN|<>|[<>!]?=|[<>])$/i;
 const LIST_INDEX = /^\d{1,9}$/;
 
 export class StatementReader {
@@ -54,6 +57,9 @@ export class StatementReader {
   constructor(text: string) {
     this.#text = text;
     this.#tokens = tokenize(text);
+    const isUnreadable = (token: Token): boolean =>
+      token.kind === "unknown" || (token.kind === "number" && hasHugeExponent(token.text));
+    if (this.#tokens.some(isUnreadable)) throw this.syntaxError("");
   }
 
   /** The token to be read next. */
@@ -98,9 +104,17 @@ export class StatementReader {
     if (!this.takeKeyword(word)) throw this.syntaxError(`Expected ${word}`);
   }
 
-  /** The statement cannot be read any further than `token`. */
-  syntaxError(what: string, token = this.token): CoveyError {
-    return this.errorAt(`Statement wasn't well formed, can't be processed: ${what}`, token);
+  syntaxError(what: string): CoveyError {
+    return validationError(`Statement wasn't well formed, can't be processed: ${what}`);
+  }
+
+  /** Why no operand or table name can start with the next token. */
+  #unexpected(): string {
+    const { kind, text } = this.token;
+    if (kind === "end" && OPERATOR.test(this.#tokens[this.#at - 1]?.text ?? ""))
+      return "Missing right-hand side expression of infix operator";
+    if (OPERATOR.test(text)) return "Unexpected operator";
+    return RESERVED.has(text.toUpperCase()) ? "Unexpected keyword" : "Unexpected term";
   }
 
   errorAt(message: string, { start, end }: Token): CoveyError {
@@ -121,8 +135,8 @@ export class StatementReader {
     return kind === "quotedName" || (kind === "name" && !RESERVED.has(text.toUpperCase()));
   }
 
-  name(problem = "Unexpected term"): string {
-    if (!this.isName()) throw this.syntaxError(problem);
+  name(problem?: string): string {
+    if (!this.isName()) throw this.syntaxError(problem ?? this.#unexpected());
     const { kind, text } = this.advance();
     return kind === "name" ? text : nonEmpty(unquoted(text));
   }
@@ -130,7 +144,7 @@ export class StatementReader {
   path(): PathNode {
     const elements: PathElement[] = [this.name()];
     for (;;) {
-      if (this.takeSymbol(".")) elements.push(this.name("Invalid path dot component"));
+      if (this.takeSymbol(".")) elements.push(this.#afterDot());
       else if (this.takeSymbol("[")) elements.push(this.#bracketed());
       else return { kind: "path", elements, hasAlias: false };
     }
@@ -159,6 +173,12 @@ export class StatementReader {
     return elements;
   }
 
+  #afterDot(): string {
+    const problem = "Invalid path dot component";
+    if (KEYWORDS.has(this.token.text.toUpperCase())) throw this.syntaxError(problem);
+    return this.name(problem);
+  }
+
   #bracketed(): PathElement {
     const token = this.advance();
     if (token.kind === "string") {
@@ -166,7 +186,7 @@ export class StatementReader {
       return nonEmpty(unquoted(token.text));
     }
     if (token.kind !== "number" || !LIST_INDEX.test(token.text)) {
-      throw this.syntaxError("Invalid path component", token);
+      throw this.syntaxError("Invalid path component");
     }
     this.expectSymbol("]");
     return Number(token.text);
@@ -183,11 +203,13 @@ export class StatementReader {
       case "parameter":
         return { kind: "parameter", index: this.parameterCount++ };
       case "name":
+        if (this.isSymbol("("))
+          throw this.errorAt(`Unsupported data type: ${token.text} under key root`, token);
         return { kind: "scalar", value: this.#wordValue(token) };
       case "symbol":
         return this.#composite(token, level);
       default:
-        throw this.syntaxError("Unexpected term", token);
+        throw this.syntaxError("Unexpected term");
     }
   }
 
@@ -200,7 +222,7 @@ export class StatementReader {
       case "NULL":
         return { NULL: true };
       default:
-        throw this.syntaxError("Unexpected term", token);
+        throw this.syntaxError("Unexpected term");
     }
   }
 
@@ -209,7 +231,7 @@ export class StatementReader {
       case "-":
       case "+": {
         const number = this.advance();
-        if (number.kind !== "number") throw this.syntaxError("Unexpected term", number);
+        if (number.kind !== "number") throw this.syntaxError("Unexpected term");
         const sign = token.text === "-" ? "-" : "";
         return { kind: "scalar", value: { N: sign + number.text } };
       }
@@ -219,17 +241,17 @@ export class StatementReader {
         return { kind: "map", entries: this.listUntil("}", () => this.#entry(level + 1)) };
       case "<<": {
         const members = this.listUntil(">>", () => this.#template(level + 1));
-        if (members.length === 0) throw this.errorAt("Empty bags are not supported", token);
+        if (members.length === 0) throw validationError("Empty bags are not supported");
         return { kind: "set", members };
       }
       default:
-        throw this.syntaxError("Unexpected term", token);
+        throw this.syntaxError("Unexpected term");
     }
   }
 
   #entry(level: number): readonly [string, ValueTemplate] {
     const token = this.advance();
-    if (token.kind !== "string") throw this.syntaxError("Expected an attribute name in single quotes", token);
+    if (token.kind !== "string") throw this.syntaxError("Expected an attribute name in single quotes");
     this.expectSymbol(":");
     return [unquoted(token.text), this.#template(level)];
   }

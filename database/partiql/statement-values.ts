@@ -5,7 +5,8 @@ import {
   type Item,
   type MutableItem,
 } from "../../core/items/attribute-value.js";
-import { validationError } from "../../core/errors.js";
+import { CoveyError, validationError } from "../../core/errors.js";
+import { normalizeNumber } from "../../core/items/decimal.js";
 import { Substitutions } from "../expressions/expressions.js";
 import type { ParsedStatement, ValueTemplate } from "./statement.js";
 
@@ -24,9 +25,32 @@ export function valuesOf(
     throw validationError("Number of parameters in request and statement don't match.");
   }
   if (values.length === 0) return {};
+  for (const template of values) {
+    const attributes =
+      statement.kind === "insert" && template.kind === "map"
+        ? template.entries.map(([, value]) => value)
+        : [template];
+    for (const attribute of attributes) checkNumbers(attribute, "root");
+  }
   const made = Object.fromEntries(values.map((template, i) => [`:${i}`, valueOf(template, parameters)]));
   // A new item is not a value in an item, and may nest one level deeper: it is checked as a whole.
   return statement.kind === "insert" ? made : new Substitutions(undefined, made).values!;
+}
+
+/** Throws ValidationException that says where in its attribute a number literal is out of range. */
+function checkNumbers(template: ValueTemplate, path: string): void {
+  if (template.kind === "list")
+    template.elements.forEach((element, i) => checkNumbers(element, `${path}[${i}]`));
+  if (template.kind === "map")
+    for (const [name, value] of template.entries) checkNumbers(value, `${path}.${name}`);
+  if (template.kind !== "scalar" || template.value.N === undefined) return;
+  try {
+    normalizeNumber(template.value.N);
+  } catch (error) {
+    if (error instanceof CoveyError && error.message.endsWith("supported range"))
+      throw validationError(`${error.message} under ${path}`);
+    throw error;
+  }
 }
 
 function valueOf(template: ValueTemplate, parameters: readonly AttributeValue[]): AttributeValue {

@@ -10,6 +10,10 @@ const STREAMS_OPERATIONS = new Set(["DescribeStream", "GetRecords", "GetShardIte
 
 /** Operations of DynamoDB that Covey does not answer. */
 const UNSUPPORTED_OPERATIONS: ReadonlySet<string> = new Set([
+  "CancelBulkOperation",
+  "DescribeBulkOperation",
+  "ListBulkOperations",
+  "StartBulkPutItems",
   "CreateBackup",
   "CreateGlobalTable",
   "DeleteBackup",

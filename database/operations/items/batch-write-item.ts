@@ -22,6 +22,7 @@ import { checkedTable, checkIndexKeys } from "../../tables/index-keys.js";
 import type { TableMeter } from "../../tables/table-meter.js";
 import { addressOfItem, addressOfKey } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
+import { withOlderMessages } from "../../validation/older-messages.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import {
@@ -105,7 +106,7 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
   },
 
   async run(request, context, services) {
-    const writes = validatedWrites(request);
+    const writes = withOlderMessages(() => validatedWrites(request));
     const { generation } = services.tables;
     const tables = tablesOf(services.tables, request.RequestItems);
     const placed = writes.map((write) => place(write, tables.get(write.tableName)!, context));

@@ -53,6 +53,12 @@ export async function select(
   const checked = checkedSelect(request.parsed, owner.parameters);
   const page = pageMembers(request);
   const source = await readSource(page, services);
+  const schema = schemaOf(source.table, source.index);
+  if (schema.partition.length > 1 || schema.sort.length > 1) {
+    throw validationError(
+      "PartiQL statements cannot be executed on tables with multi-attribute HASH keys or multi-attribute RANGE keys.",
+    );
+  }
   const keys = keyRangesOf(source.table, source.index, checked.conditions);
   const directions = directionsOf(request.parsed.statement, source, keys);
   if (after === undefined) {
@@ -68,7 +74,7 @@ export async function select(
   const filter = checked.conjuncts.filter((_, i) => keys?.isCovered[i] !== true);
   const bound = boundClauses(checked, filter);
   checkProjected(page, source, bound.projection);
-  if (keys !== undefined) refuseUnprojectedFilter(source, bound.condition);
+  if (keys?.isCovered.includes(true)) refuseUnprojectedFilter(source, bound.condition);
   refusePathsIntoKeys(source.table, bound.projection?.paths);
   refusePathsIntoKeys(source.table, bound.condition?.paths);
 

@@ -4,6 +4,7 @@
  */
 import { CoveyError } from "../../../core/errors.js";
 import { UnfitItemError } from "../../tables/unfit-item.js";
+import { olderMessage } from "../../validation/older-messages.js";
 
 const REWRITTEN: readonly (readonly [RegExp, string])[] = [
   [/^\d+ validation errors? detected: /, ""],
@@ -37,7 +38,7 @@ export function atStatement<T>(position: number, check: () => T): T {
 function reworded(error: unknown, prefix: string): unknown {
   if (!(error instanceof CoveyError) || error.code !== "ValidationException") return error;
   const message = REWRITTEN.reduce((text, [from, to]) => text.replace(from, to), error.message);
-  return new CoveyError(error.code, prefix + message, {
+  return new CoveyError(error.code, prefix + olderMessage(message), {
     outcome: error.outcome,
     cause: error,
     ...(error.details && { details: error.details }),

@@ -87,3 +87,34 @@ it("refuses an attribute that is defined twice", async () => {
   expect(await message("CreateTable", { ...tableRequest("two", "h:S"), ...twice })).toBe(expected);
   expect(await message("UpdateTable", { ...NEW_INDEX, ...twice })).toBe(expected);
 });
+
+it("accepts and refuses the same SELECTs as DynamoDB", async () => {
+  await createTable(node, "two", "p:S s:S", {
+    globalIndexes: ["keys h:S - KEYS_ONLY", "multi h:S,i:S - ALL"],
+  });
+  for (const from of [
+    "two.keys WHERE (h = 'u' AND hid = 'r') OR (h = 'v')",
+    "two WHERE p = true AND (s >= 'a' AND s <= 'b')",
+  ])
+    expect(await node.run("ExecuteStatement", { Statement: `SELECT * FROM ${from}` })).toEqual({ Items: [] });
+  expect(await message("ExecuteStatement", { Statement: "SELECT * FROM two.multi" })).toMatch(
+    /multi-attribute HASH/,
+  );
+});
+
+it.each([
+  ["2e126", "supported range under root"],
+  ["{'q': 2e126}", "supported range under root.q"],
+  ["[1, 2e126]", "supported range under root[1]"],
+  ["<<'x', 'x'>>", "Input collection [x, x] contains duplicates."],
+])("reports the literal %s", async (value, end) => {
+  const Statement = `INSERT INTO one VALUE {'p': 'a', 'v': ${value}}`;
+  expect((await message("ExecuteStatement", { Statement })).slice(-end.length)).toBe(end);
+});
+
+it("uses the older messages for values in BatchWriteItem", async () => {
+  const RequestItems = { one: [{ PutRequest: { Item: { ...Key, n: { N: "" } } } }] };
+  expect(await message("BatchWriteItem", { RequestItems })).toBe(
+    "The parameter cannot be converted to a numeric value",
+  );
+});

@@ -61,7 +61,7 @@ describe("BatchExecuteStatement", () => {
       {
         Error: {
           Code: "ValidationError",
-          Message: "Statement wasn't well formed, can't be processed: Expected data manipulation at 1:1:5",
+          Message: "Statement wasn't well formed, can't be processed: Expected data manipulation",
         },
       },
       {

@@ -139,7 +139,7 @@ describe("ExecuteTransaction", () => {
     ["SELECT * FROM users", "Select statements within ExecuteTransaction must specify the primary key"],
     [`SELECT * FROM Things."by-group"`, "Reads on indices are not supported within transactions."],
     ["SELECT * FROM users WHERE user_id = ?", "Number of parameters in request and statement don't match."],
-    ["DELETE users", "Statement wasn't well formed, can't be processed: Expected FROM at 1:8:5"],
+    ["DELETE users", "Statement wasn't well formed, can't be processed: Expected FROM"],
     ["DELETE FROM users WHERE user_id = 2 RETURNING ALL OLD *", "RETURNING clause is not supported"],
     ["UPDATE users SET v = 1, v = 2 WHERE user_id = 2", "Two document paths overlap"],
     ["EXISTS(SELECT * FROM users WHERE user_id = 2)", "EXISTS() must contain a single item read"],

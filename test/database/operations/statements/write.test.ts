@@ -191,7 +191,7 @@ describe("statements that write", () => {
     ["INSERT INTO Things VALUE {'pk': 'a'}", "Key attribute should be present in the item: Key sk"],
     [
       "INSERT INTO Things VALUE {'pk': 'a', 'sk': 1e126}",
-      "Number overflow. Attempting to store a number with magnitude larger than supported range",
+      "Number overflow. Attempting to store a number with magnitude larger than supported range under root",
     ],
     [
       "INSERT INTO Things VALUE {'pk': 'a', 'sk': 1, 's': <<1, 'a'>>}",

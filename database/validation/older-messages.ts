@@ -1,0 +1,28 @@
+/** BatchWriteItem and PartiQL report invalid values with DynamoDB's older messages. */
+import { CoveyError, validationError } from "../../core/errors.js";
+
+const EXPONENT_MAX = 2 ** 31 - 1;
+
+/** Whether a number is written with an exponent that does not fit in 32 bits. */
+export function hasHugeExponent(number: string): boolean {
+  return Number(/e[+-]?(\d+)$/i.exec(number)?.[1]) > EXPONENT_MAX;
+}
+
+export function olderMessage(message: string): string {
+  return message
+    .replace(/(converted to a numeric value): $/, "$1")
+    .replace(/(?<=^[^"]{0,80}Input collection \[)".*"(?=\])/s, (members) =>
+      members.slice(1, -1).replaceAll('", "', ", "),
+    );
+}
+
+/** Runs `check`, and throws its ValidationException with the older message. */
+export function withOlderMessages<T>(check: () => T): T {
+  try {
+    return check();
+  } catch (error) {
+    if (error instanceof CoveyError && error.code === "ValidationException")
+      throw validationError(olderMessage(error.message));
+    throw error;
+  }
+}
