@@ -7,6 +7,7 @@ import { request as httpRequest, type IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
 import { text } from "node:stream/consumers";
 import type { Command } from "commander";
+import { TLS_SETTINGS } from "../core/connections/tls-settings.js";
 import { administratorKey } from "../access/secret/administrator.js";
 import { readSecrets, type SecretSource } from "../access/secret/secret-source.js";
 import { ANY_NODE_NAME, authorityCertificates, isClusterBundle } from "../access/tls/authority.js";
@@ -185,6 +186,7 @@ export class Connection {
         ? unsigned
         : signRequest({ method, path, headers: unsigned, body }, { ...scope, credentials });
     const trust = {
+      ...TLS_SETTINGS,
       ca,
       ...(serverName !== undefined && { servername: serverName }),
     };

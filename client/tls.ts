@@ -1,4 +1,5 @@
 /** TLS for the client's connections. */
+import { TLS_SETTINGS } from "../core/connections/tls-settings.js";
 import { CallCredentials, ChannelCredentials, experimental } from "@grpc/grpc-js";
 import { once } from "node:events";
 import { isIP } from "node:net";
@@ -41,6 +42,7 @@ class TlsCredentials extends ChannelCredentials {
     return {
       connect: async (plain) => {
         const socket = connect({
+          ...TLS_SETTINGS,
           socket: plain,
           host,
           ...(isIP(host) === 0 && { servername: host }),

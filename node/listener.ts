@@ -46,10 +46,39 @@ class CountedResponse<Request extends IncomingMessage> extends ServerResponse<Re
   }
 }
 
-/** A server that closes a connection with too many pipelined requests (W7). `node:http` would start them all at once. */
+/** With two of one of these, a proxy might act on one and the node on the other (RFC 9112, section 3.2). */
+const SINGLE_HEADERS: ReadonlySet<string> = new Set([
+  "host",
+  "authorization",
+  "content-type",
+  "content-encoding",
+  "origin",
+  "sec-fetch-site",
+  "x-amz-target",
+  "amz-sdk-invocation-id",
+  "amz-sdk-request",
+]);
+
+function repeatsSingleHeader({ rawHeaders }: IncomingMessage): boolean {
+  const seen = new Set<string>();
+  for (let i = 0; i < rawHeaders.length; i += 2) {
+    const name = rawHeaders[i]!.toLowerCase();
+    if (seen.has(name)) return true;
+    if (SINGLE_HEADERS.has(name)) seen.add(name);
+  }
+  return false;
+}
+
+/**
+ * A server that refuses a request with two of a header that must be unique, and closes a connection with too many
+ * pipelined requests (W7). `node:http` would start them all at once.
+ */
 export function createHttpServer(options: ServerOptions, handle: RequestListener): Server {
   return createServer({ ...options, ServerResponse: CountedResponse }, (request, response) => {
-    if (!request.socket.destroyed) handle(request, response);
+    if (request.socket.destroyed) return;
+    if (repeatsSingleHeader(request))
+      response.writeHead(400, { Connection: "close", "Content-Length": 0 }).end();
+    else handle(request, response);
   });
 }
 

@@ -1,6 +1,6 @@
 import { AwsClient } from "aws4fetch";
 import type { ObjectStore } from "./json-lines.js";
-import { replyTo, short } from "./post.js";
+import { checkedUrl, originOf, replyTo, short } from "./post.js";
 
 const TIMEOUT_MS = 60_000;
 
@@ -34,7 +34,7 @@ export class Bucket implements ObjectStore {
     });
     const base = endpoint?.replace(/\/$/, "") ?? `https://s3.${region}.amazonaws.com`;
     const folder = prefix === "" ? "" : `${prefix.replace(/\/$/, "")}/`;
-    this.#url = `${base}/${bucket}/${folder.split("/").map(encodeURIComponent).join("/")}`;
+    this.#url = `${checkedUrl(base, "AWS_SECRET_ACCESS_KEY")}/${bucket}/${folder.split("/").map(encodeURIComponent).join("/")}`;
   }
 
   async put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
@@ -47,6 +47,6 @@ export class Bucket implements ObjectStore {
       signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
     });
     const { response, text } = await replyTo(url, sent);
-    if (!response.ok) throw new Error(`${url} returned status ${response.status}: ${short(text)}`);
+    if (!response.ok) throw new Error(`${originOf(url)} returned status ${response.status}: ${short(text)}`);
   }
 }

@@ -30,7 +30,7 @@ export class Folder implements ObjectStore {
   async put(name: string, bytes: Uint8Array): Promise<void> {
     const path = join(this.#path, name);
     await this.#makeDirectories(dirname(path));
-    const file = await open(`${path}.part`, "w");
+    const file = await open(`${path}.part`, "w", 0o600);
     try {
       await file.writeFile(bytes);
       await file.sync();

@@ -15,16 +15,18 @@ export function isUnavailable(status: number): boolean {
   return status >= 500 || UNAVAILABLE.has(status);
 }
 
+/** What messages and logs show of a URL: its path and query may hold a token. */
+export function originOf(url: string, base?: string): string {
+  return URL.canParse(url, base) ? new URL(url, base).origin : "an invalid URL";
+}
+
 /** Returns `url`. Throws StartError unless requests can be sent there. */
-export function checkedUrl(url: string): string {
+export function checkedUrl(url: string, credentialsVariable = "COVEY_SINK_AUTHORIZATION"): string {
   const parsed = URL.canParse(url) ? new URL(url) : undefined;
   if (parsed?.protocol !== "http:" && parsed?.protocol !== "https:")
-    throw new StartError("configuration", `${url} is not an http:// or https:// URL`);
+    throw new StartError("configuration", "the URL is not an http:// or https:// URL");
   if (parsed.username !== "" || parsed.password !== "")
-    throw new StartError(
-      "configuration",
-      "the URL contains a password: set COVEY_SINK_AUTHORIZATION instead",
-    );
+    throw new StartError("configuration", `the URL contains a password: set ${credentialsVariable} instead`);
   return url;
 }
 
@@ -40,6 +42,9 @@ export async function post(
   },
 ): Promise<Reply> {
   const { body, headers, authorization, signal } = request;
+  // The error of `fetch` would quote the value.
+  if (authorization !== undefined && /[\r\n]/.test(authorization.trim()))
+    throw new Error("COVEY_SINK_AUTHORIZATION contains a line break");
   const sent = fetch(url, {
     method: "POST",
     // A redirect would be followed with a GET, which delivers nothing.
@@ -52,9 +57,11 @@ export async function post(
   const { status } = response;
   const isRedirect = status >= 300 && status < 400;
   if (isRedirect) {
-    throw new Error(`${url} returned status ${status}, a redirect to ${response.headers.get("location")}`);
+    throw new Error(
+      `${originOf(url)} returned status ${status}, a redirect to ${originOf(response.headers.get("location") ?? "", url)}`,
+    );
   }
-  if (isUnavailable(status)) throw new Error(`${url} returned status ${status}: ${short(text)}`);
+  if (isUnavailable(status)) throw new Error(`${originOf(url)} returned status ${status}: ${short(text)}`);
   return { status, text };
 }
 
@@ -70,7 +77,7 @@ export async function replyTo(
     const { message, cause } = error as Error & { cause?: NodeJS.ErrnoException };
     // Of several addresses that were tried, there is a code and no message.
     const reason = cause === undefined ? message : cause.message || cause.code;
-    throw new Error(`${url} did not respond: ${reason}`, { cause: error });
+    throw new Error(`${originOf(url)} did not respond: ${reason}`, { cause: error });
   }
 }
 

@@ -7,7 +7,7 @@
  */
 import { createHash } from "node:crypto";
 import { DecimalNumber, type NativeItem, type NativeValue, type StreamRecord } from "../client/index.js";
-import { checkedUrl, isUnavailable, post, short } from "./post.js";
+import { checkedUrl, isUnavailable, originOf, post, short } from "./post.js";
 import { groupsOf, type Refusal, type Sink, type SinkSource } from "./sink.js";
 
 const REQUEST_BYTES_MAX = 5 * 1024 * 1024;
@@ -77,15 +77,16 @@ export class SearchIndex implements Sink {
       signal,
       headers: { "content-type": "application/x-ndjson" },
     });
-    if (status >= 300) throw new Error(`${this.#url} returned status ${status}: ${short(text)}`);
+    if (status >= 300) throw new Error(`${originOf(this.#url)} returned status ${status}: ${short(text)}`);
     const outcomes = outcomesOf(text);
     if (outcomes?.length !== actions.length)
-      throw new Error(`${this.#url} did not respond like a search index: ${short(text)}`);
+      throw new Error(`${originOf(this.#url)} did not respond like a search index: ${short(text)}`);
     return outcomes.flatMap(({ status: outcome, error }, i) => {
       // An index that has a newer version has all that it needs.
       if (error === undefined || outcome === CONFLICT) return [];
       const reason = `status ${outcome}: ${error.type}: ${error.reason}`;
-      if (isUnavailable(outcome) || error.type === INDEX_CLOSED) throw new Error(`${this.#url}: ${reason}`);
+      if (isUnavailable(outcome) || error.type === INDEX_CLOSED)
+        throw new Error(`${originOf(this.#url)}: ${reason}`);
       return [{ record: actions[i]!.record, reason }];
     });
   }

@@ -59,7 +59,7 @@ export function sizeOfDirectory(path: string, nodesAsked: number | undefined): C
 /** Makes the directory, if need be, and marks it. Throws StartError when it cannot be written. */
 export function claimDirectory(path: string, { nodes, founders }: ClusterSize): void {
   try {
-    mkdirSync(path, { recursive: true });
+    mkdirSync(path, { recursive: true, mode: 0o700 });
     writeFileSync(join(path, MARKER), `${JSON.stringify({ format: FORMAT, nodes, founders })}\n`);
   } catch (error) {
     throw unusable(path, error);

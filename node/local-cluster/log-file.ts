@@ -23,8 +23,8 @@ export class LogFile {
   constructor(path: string) {
     this.path = path;
     try {
-      mkdirSync(dirname(path), { recursive: true });
-      this.descriptor = openSync(path, "a+");
+      mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+      this.descriptor = openSync(path, "a+", 0o600);
     } catch (cause) {
       throw new StartError("directory-unwritable", `${path} cannot be written: ${(cause as Error).message}`, {
         cause,

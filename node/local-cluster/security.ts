@@ -33,11 +33,11 @@ export async function prepareSecurity({ data, secure }: LocalClusterOptions): Pr
     const variables = {
       AWS_SHARED_CREDENTIALS_FILE: credentials,
       AWS_CA_BUNDLE: ca,
-      NODE_EXTRA_CA_CERTS: ca,
       COVEY_CLUSTER_SECRET_FILE: source.clusterSecretFile,
     };
     lines.push("to use the cluster as its administrator:");
     for (const [name, path] of Object.entries(variables)) if (path) lines.push(`  export ${name}="${path}"`);
+    lines.push("in JavaScript, give ca.pem to the one client as its `ca`: see docs/security/tls.md");
   }
   return { secretFile: source.clusterSecretFile, lines };
 }

@@ -54,6 +54,8 @@ const TABLE_CHANGES: ReadonlySet<string> = new Set([
   "DeleteResourcePolicy",
 ]);
 const TEXT_LENGTH_MAX = 1_024;
+/** That of the longest valid resource policy. */
+const POLICY_LENGTH_MAX = 20 * 1024;
 const MEMBERS_MAX = 24;
 
 /** Returns `answer`. If the operation changes a table, its outcome is recorded (W4). `input` is not validated yet. */
@@ -68,6 +70,7 @@ export function audited<Answer>(
   const parameters = {
     tableName: textOf(TableName),
     resourceArn: textOf(ResourceArn),
+    policy: textOf(others["Policy"] ?? others["ResourcePolicy"], POLICY_LENGTH_MAX),
     members: Object.keys(others)
       .filter((name) => /^\w{1,64}$/.test(name))
       .slice(0, MEMBERS_MAX),
@@ -81,6 +84,6 @@ export function audited<Answer>(
   return answer;
 }
 
-function textOf(value: unknown): string | undefined {
-  return typeof value === "string" ? value.slice(0, TEXT_LENGTH_MAX) : undefined;
+function textOf(value: unknown, lengthMax = TEXT_LENGTH_MAX): string | undefined {
+  return typeof value === "string" ? value.slice(0, lengthMax) : undefined;
 }

@@ -5,6 +5,7 @@
  */
 import type { Server, Socket } from "node:net";
 import { createSecureContext, createServer, type TLSSocket } from "node:tls";
+import { TLS_SETTINGS } from "../../core/connections/tls-settings.js";
 import { connectionKey, type Strangers } from "../../core/connections/strangers.js";
 import { ANY_NODE_NAME } from "../../access/tls/authority.js";
 import { describeCertificate, type IssuedCertificate } from "../../access/tls/node-certificates.js";
@@ -100,12 +101,12 @@ export class TlsAcceptor {
   #createTerminator({ pem }: IssuedCertificate, operator: KeyPair | undefined): Server {
     const hasPeers = this.#protocol === "h2";
     const own = hasPeers ? pem : { cert: pem.cert, key: pem.key };
-    const ownContext = createSecureContext(own);
+    const ownContext = createSecureContext({ ...own, ...TLS_SETTINGS });
     const server = createServer({
       ...own,
       ...operator,
       SNICallback: (name, choose) => choose(null, name === ANY_NODE_NAME ? ownContext : undefined),
-      minVersion: "TLSv1.2",
+      ...TLS_SETTINGS,
       ALPNProtocols: [this.#protocol],
       // Clients have no certificate. The services for peers insist on one (C2).
       requestCert: hasPeers,

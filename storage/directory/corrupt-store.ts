@@ -45,7 +45,7 @@ export async function setAside(directory: string, sync: FileSync): Promise<void>
 export async function setForeignAside(directory: string, number: number, sync: FileSync): Promise<string> {
   const aside = join(directory, `${FOREIGN_NAME}-${number}`);
   const names = (await readdir(directory)).filter((name) => !name.startsWith(FOREIGN_NAME));
-  await mkdir(aside);
+  await mkdir(aside, { mode: 0o700 });
   for (const name of names) await rename(join(directory, name), join(aside, name));
   await syncDirectory(aside, sync);
   await syncDirectory(directory, sync);

@@ -9,7 +9,7 @@
  * `os` durability, a machine that stopped while the node was running (R14). Another one is found by comparing the store's
  * edition with the one remembered here (store-keeper.ts).
  */
-import { readdir, readFile, rm } from "node:fs/promises";
+import { chmod, readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { makeDirectories } from "./make-directories.js";
@@ -304,6 +304,10 @@ async function prepare(path: string, sync: FileSync): Promise<void> {
   }
   const foreign = entries.find((entry) => !NOT_FOREIGN.has(entry));
   if (foreign !== undefined && !entries.includes(FILE_NAME)) throw new ForeignDirectoryError(path, foreign);
+  await chmod(path, 0o700).catch((cause: NodeJS.ErrnoException) => {
+    // The root of a mounted volume may belong to another user. The store's directory in it is private anyway.
+    if (cause.code !== "EPERM") throw new DirectoryNotWritableError(path, cause);
+  });
 }
 
 /** Leaves the lock, which is held, and the identity, which is replaced last: until then the directory stays retired. */

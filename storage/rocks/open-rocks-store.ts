@@ -94,7 +94,7 @@ export async function openRocksStore(options: RocksStoreOptions): Promise<RocksS
   const { directory, clock, fileSync = systemFileSync, openFilesMax = OPEN_FILES_ALL } = options;
   const database = join(directory, "rocksdb");
   try {
-    await mkdir(database, { recursive: true });
+    await mkdir(database, { recursive: true, mode: 0o700 });
     await ensureBallast(directory, options.ballastBytes ?? BALLAST_BYTES_DEFAULT);
     await syncDirectory(directory, fileSync);
   } catch (cause) {

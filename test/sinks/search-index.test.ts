@@ -81,7 +81,7 @@ describe("a search index", () => {
       for (const body of ["", "<html>Log in</html>", "{}", "null", '{"errors":false,"items":[]}']) {
         receiver.answer = () => ({ status: 200, body });
         await expect(astray.deliver([recordOf("a", 1)], NEVER)).rejects.toThrow(
-          `/_bulk did not respond like a search index: ${body}`,
+          `${receiver.url} did not respond like a search index: ${body}`,
         );
       }
     } finally {

@@ -114,7 +114,7 @@ describe("a webhook", () => {
     receiver.answer = ({ path }) =>
       path === "/login" ? { status: 200 } : { status: 302, headers: { location: "/login" } };
     const delivery = webhook().deliver([recordOf("a", 1)], NEVER);
-    await expect(delivery).rejects.toThrow("returned status 302, a redirect to /login");
+    await expect(delivery).rejects.toThrow(`returned status 302, a redirect to ${receiver.url}`);
     expect(receiver.requests.map(({ path }) => path)).toEqual(["/"]);
   });
 

@@ -3,6 +3,7 @@
  * hundred times the code, for three kinds of object and two verbs. Objects are read again at each look instead of being watched:
  * a look costs one small request, and nothing is missed when a connection breaks.
  */
+import { TLS_SETTINGS } from "../../../core/connections/tls-settings.js";
 import { readFile } from "node:fs/promises";
 import { request as httpRequest } from "node:http";
 import { request as httpsRequest } from "node:https";
@@ -57,6 +58,7 @@ export class ApiClient {
         const options = {
           method,
           agent: false,
+          ...TLS_SETTINGS,
           ca,
           signal: AbortSignal.timeout(TIMEOUT_MS),
           headers: {

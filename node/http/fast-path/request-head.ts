@@ -83,10 +83,23 @@ export function readHead(bytes: Buffer): RequestHead | typeof INCOMPLETE | typeo
   return { headers, bodyStart: end + 4, bodyBytes: contentLength };
 }
 
+/** A second one of a header that must be unique is refused in `createHttpServer`. */
 function isOrdinary(name: string, value: string, before: RequestHeaders): boolean {
   switch (name) {
     case "host":
       return before.host === undefined;
+    case "authorization":
+      return before.authorization === undefined;
+    case "content-type":
+      return before.contentType === undefined;
+    case "x-amz-target":
+      return before.target === undefined;
+    case "amz-sdk-invocation-id":
+      return before.invocationId === undefined;
+    case "amz-sdk-request":
+      return before.sdkRequest === undefined;
+    case "sec-fetch-site":
+      return before.fetchSite === undefined;
     case "connection":
       return value === "keep-alive" || value.toLowerCase() === "keep-alive";
     case "content-length":

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:https";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
+import { connect as connectTls } from "node:tls";
 import { pino } from "pino";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
@@ -45,6 +46,23 @@ it.each([
   expect(await echo(endpoint, body)).toBe(body);
   expect(await endpoint.handedOver()).toBe(handedOver);
   await expect.poll(() => endpoint.figure("covey_http_connections")).toBe(0);
+});
+
+it.each(["localhost", "node.covey.invalid"])("refuses CBC suites in TLS 1.2, as %s", async (servername) => {
+  const { port } = await serve();
+  const handshake = async (ciphers: string): Promise<void> => {
+    const socket = connectTls({
+      host: "127.0.0.1",
+      port,
+      servername,
+      ciphers,
+      maxVersion: "TLSv1.2",
+      rejectUnauthorized: false,
+    });
+    await once(socket, "secureConnect").finally(() => socket.destroy());
+  };
+  await handshake("ECDHE-ECDSA-AES128-GCM-SHA256");
+  await expect(handshake("ALL:!AESGCM:!CHACHA20")).rejects.toThrow();
 });
 
 it("tells a client without TLS what to do, and executes nothing", async () => {

@@ -139,7 +139,8 @@ describe("with verify", () => {
   it("refuses a second target before the signed one", async () => {
     const { headers, body } = signed();
     const targets = ["DynamoDB_20120810.GetItem", HEADERS["x-amz-target"]];
-    expect(await outcome({ headers: { ...headers, "x-amz-target": targets }, body })).toBe(MISMATCH);
+    const reply = await endpoint.send({ headers: { ...headers, "x-amz-target": targets }, body });
+    expect([reply.status, endpoint.database.calls]).toEqual([400, []]);
   });
 
   it("does not go by a cached signing key once the secret has changed or gone", async () => {

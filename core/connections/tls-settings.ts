@@ -1,0 +1,6 @@
+/** For TLS with a node or with Kubernetes: forward secrecy and authenticated encryption only, so no CBC (C6). */
+export const TLS_SETTINGS = {
+  minVersion: "TLSv1.2",
+  ciphers:
+    "TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256:TLS_AES_128_GCM_SHA256:ECDHE+AESGCM:ECDHE+CHACHA20",
+} as const;
