@@ -27,6 +27,7 @@ interface Traits {
   readonly key?: "Item" | "Key" | "KeyConditionExpression";
 }
 
+/** A test compares these with the traits that the server's operations declare. */
 const TRAITS: Readonly<Record<string, Traits>> = {
   PutItem: { effect: "write", key: "Item" },
   UpdateItem: { effect: "write", key: "Key" },
@@ -43,6 +44,9 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   BatchGetItem: { effect: "read" },
   TransactGetItems: { effect: "read" },
   DescribeTable: { effect: "read" },
+  DescribeContinuousBackups: { effect: "read" },
+  DescribeEndpoints: { effect: "read" },
+  DescribeLimits: { effect: "read" },
   ListTables: { effect: "read" },
   GetResourcePolicy: { effect: "read" },
   ListTagsOfResource: { effect: "read" },

@@ -17,7 +17,7 @@ import { IndexMender, type MenderOptions } from "./attachments/mender.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { Database, RequestContext } from "./database.js";
 import type { FeedDriver } from "./feed/feed-driver.js";
-import { OPERATIONS } from "./operations/index.js";
+import { operationNamed, OPERATIONS } from "./operations/index.js";
 import { AuthorizedTables } from "./operations/needs/authorized-tables.js";
 import { type Operation, type Services } from "./operations/operation.js";
 import { wasCatalogStale } from "./operations/stale-catalog.js";
@@ -70,8 +70,7 @@ interface BackgroundWork {
 }
 
 class Coordinator implements Database {
-  readonly operations: ReadonlySet<string>;
-  readonly #byName: ReadonlyMap<string, Operation>;
+  readonly operations: ReadonlySet<string> = new Set(OPERATIONS.map(({ name }) => name));
   readonly #services: Services;
   readonly #freshness: Freshness;
   /** What runs beside requests. */
@@ -116,8 +115,6 @@ class Coordinator implements Database {
       account: dependencies.account ?? (() => new Account([], this.#services.config)),
       config: { ...DEFAULT_CONFIG, ...config },
     };
-    this.#byName = new Map(OPERATIONS.map((operation) => [operation.name, operation]));
-    this.operations = new Set(this.#byName.keys());
   }
 
   start(): void {
@@ -130,7 +127,7 @@ class Coordinator implements Database {
   }
 
   async execute(name: string, input: unknown, context: RequestContext): Promise<Uint8Array> {
-    const operation = this.#byName.get(name);
+    const operation = operationNamed(name);
     if (operation === undefined) throw new CoveyError("UnknownOperationException", "");
     const startMs = this.#services.clock.monotonicMs();
     let failure: ErrorCode | undefined;

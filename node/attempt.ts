@@ -1,6 +1,7 @@
 /** One attempt of a client at an operation, as far as it decides what a refusal by this node is worth. */
 import { refusalOfRetry, type CoveyError } from "../core/errors.js";
 import type { OperationId } from "../core/ids.js";
+import { effectOf } from "../database/operations/index.js";
 
 export interface RequestAttempt {
   /** `undefined`: none that this node knows. */
@@ -9,22 +10,13 @@ export interface RequestAttempt {
   readonly operationId: OperationId | undefined;
   /** An earlier attempt may have taken effect, or be under way. */
   readonly retry: boolean;
+  /** The request as JSON; absent until it is parsed. */
+  readonly input?: unknown;
 }
 
-/** The operations that are recognised by their ids (R11). Statements are taken for writes, which some of them are. */
-const WRITES: ReadonlySet<string> = new Set([
-  "PutItem",
-  "UpdateItem",
-  "DeleteItem",
-  "BatchWriteItem",
-  "TransactWriteItems",
-  "ExecuteStatement",
-  "BatchExecuteStatement",
-  "ExecuteTransaction",
-]);
-
-export function isWrite({ operation, operationId }: RequestAttempt): boolean {
-  return operationId !== undefined && operation !== undefined && WRITES.has(operation);
+/** Whether it is a write that nodes recognise by its id (R11). */
+export function isWrite({ operation, operationId, input }: RequestAttempt): boolean {
+  return operationId !== undefined && effectOf(operation, input) === "write";
 }
 
 /**

@@ -11,7 +11,7 @@ import { createClusterService } from "./grpc/cluster-service.js";
 import { createDatabaseService } from "./grpc/database-service.js";
 import { GrpcIntake } from "./grpc/grpc-intake.js";
 import { createGrpcServer, type GrpcService } from "./grpc/grpc-server.js";
-import { OperationRunner } from "./grpc/operation-runner.js";
+import { CallRunner } from "./grpc/call-runner.js";
 import { PipelineHandler } from "./grpc/pipeline-service.js";
 import { createDynamoDbServer } from "./http/dynamodb-server.js";
 import { Arrivals } from "../replication/requests/arrivals.js";
@@ -61,7 +61,7 @@ export class Endpoints {
 
   constructor(options: EndpointsOptions) {
     this.#options = options;
-    this.#database = new BoundedReads(options.database, options.memory.reads, options.clock);
+    this.#database = new BoundedReads(options.database, options.memory, options.clock);
     this.#arrivals = new Arrivals(options.clock);
   }
 
@@ -103,7 +103,7 @@ export class Endpoints {
     const { config, clock, logger, tracer, metrics, memory, status, transport, stores, topology } =
       this.#options;
     const { requestTimeoutMs, requestsInFlightMax, shutdownGraceMs, grpcHost, grpcPort } = config;
-    const runner = new OperationRunner({
+    const runner = new CallRunner({
       database: this.#database,
       clock,
       arrivedMs: () => this.#arrivals.earliestMs(),

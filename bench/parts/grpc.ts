@@ -18,7 +18,7 @@ import { createClusterService } from "../../node/grpc/cluster-service.js";
 import type { ClusterView, NodeView } from "../../node/grpc/cluster-view.js";
 import { createDatabaseService } from "../../node/grpc/database-service.js";
 import { createGrpcServer } from "../../node/grpc/grpc-server.js";
-import { OperationRunner } from "../../node/grpc/operation-runner.js";
+import { CallRunner } from "../../node/grpc/call-runner.js";
 import { PipelineHandler } from "../../node/grpc/pipeline-service.js";
 import { MemoryAccount } from "../../node/memory/memory-account.js";
 import { RequestMetrics } from "../../node/metrics/request-metrics.js";
@@ -218,7 +218,7 @@ async function serve(): Promise<void> {
       waitingFor: "",
     }),
   };
-  const runner = new OperationRunner({
+  const runner = new CallRunner({
     database,
     clock,
     arrivedMs: () => clock.monotonicMs(),

@@ -27,6 +27,7 @@ import { putResourcePolicy } from "./policies/put-resource-policy.js";
 import { query } from "./items/query.js";
 import { scan } from "./items/scan.js";
 import { tagResource } from "./tables/tag-resource.js";
+import type { Effect, RawInput } from "./traits.js";
 import { transactGetItems } from "./transactions/transact-get-items.js";
 import { transactWriteItems } from "./transactions/transact-write-items.js";
 import { untagResource } from "./tables/untag-resource.js";
@@ -69,3 +70,21 @@ export const OPERATIONS: readonly Operation[] = [
   updateTable,
   updateTimeToLive,
 ];
+
+const BY_NAME: ReadonlyMap<string, Operation> = new Map(
+  OPERATIONS.map((operation) => [operation.name, operation]),
+);
+
+/** Undefined if Covey has no such operation. */
+export function operationNamed(name: string | undefined): Operation | undefined {
+  return name === undefined ? undefined : BY_NAME.get(name);
+}
+
+/**
+ * The effect of a request, or undefined for an unknown operation. `input` is its parsed JSON, valid or not. Without it,
+ * a request that may be a write counts as one.
+ */
+export function effectOf(name: string | undefined, input: unknown): Effect | undefined {
+  const effect = operationNamed(name)?.effect;
+  return typeof effect === "function" ? effect((input ?? {}) as RawInput) : effect;
+}

@@ -12,6 +12,7 @@ import type { TableStatistics } from "../tables/table-statistics.js";
 import type { TableSweeper } from "../tables/table-sweeper.js";
 import type { Transactions } from "../transactions/transactions.js";
 import type { StructureShape } from "../validation/shape.js";
+import type { OperationTraits, RawInput } from "./traits.js";
 
 /** What operations use of the catalog. */
 export type Tables = Pick<
@@ -54,16 +55,14 @@ export interface Services {
  * One DynamoDB operation. Requests are checked in the service's order: types and constraints by `shape`, then by `run`
  * values and expressions, the table, the item. `Request` says in TypeScript what `shape` says as data.
  */
-export interface Operation<Request = unknown> {
-  /** The operation's DynamoDB name. */
-  readonly name: string;
+export interface Operation<Request = unknown> extends OperationTraits {
   readonly shape: StructureShape;
   /** The response comes from the catalog, so the catalog is refreshed first (C5). Default false. */
   readonly describesCatalog?: boolean;
   /** Sees the parsed JSON body before its shape is checked. */
   readonly checkFirst?: (input: unknown) => void;
   /** The tables that a request is about, when it has no `TableName` or `RequestItems`. `input` may be invalid. */
-  readonly tablesIn?: (input: Readonly<Record<string, unknown>>) => readonly string[];
+  readonly tablesIn?: (input: RawInput) => readonly string[];
   /**
    * Everything that the caller must be allowed before `run` begins (P2). Called only if policies are enforced, once the shape
    * is valid. It may throw CoveyError for an invalid request, but never one that depends on a table.

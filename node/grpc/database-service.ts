@@ -11,12 +11,12 @@ import { ownerOf } from "../security/pass.js";
 import { conversions } from "./conversions.js";
 import { StreamFollowers, type FollowerOptions } from "./follow-stream.js";
 import type { GrpcService } from "./grpc-server.js";
-import type { OperationRunner } from "./operation-runner.js";
+import type { CallRunner } from "./call-runner.js";
 import type { PipelineHandler } from "./pipeline-service.js";
 import { serviceError } from "./status.js";
 
 export interface DatabaseServiceOptions {
-  readonly runner: OperationRunner;
+  readonly runner: CallRunner;
   readonly pipeline: PipelineHandler;
   /** What answers are taken from. */
   readonly answers: MemoryShare;
@@ -62,8 +62,8 @@ function unaryHandler(
           if (pass?.allowance?.admitJudging() === false) throw allowanceExhausted();
           return request.toJson(call.request);
         },
-        output: (body) => {
-          const heldBytes = holdAnswer(answers, body.length, operation);
+        output: (body, input) => {
+          const heldBytes = holdAnswer(answers, body.length, operation, input);
           // The library says so when the client has got the answer, too.
           if (heldBytes > 0 && !call.cancelled) call.once("cancelled", () => answers.release(heldBytes));
           else answers.release(heldBytes);

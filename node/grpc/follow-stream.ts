@@ -14,7 +14,7 @@ import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { passOf } from "./grpc-gate.js";
 import { ownerOf } from "../security/pass.js";
-import type { OperationRunner } from "./operation-runner.js";
+import type { CallRunner } from "./call-runner.js";
 import { serviceError } from "./status.js";
 
 type Request = covey.v1.FollowStreamRequest.$Properties;
@@ -22,7 +22,7 @@ type Response = covey.v1.FollowStreamResponse.$Properties;
 type Call = ServerWritableStream<Request, Response>;
 
 export interface FollowerOptions {
-  readonly runner: OperationRunner;
+  readonly runner: CallRunner;
   readonly clock: Clock;
   /** What pages are taken from until the client has them. */
   readonly answers: MemoryShare;

@@ -19,7 +19,7 @@ import { onPassEnd, passOf } from "./grpc-gate.js";
 import { ownerOf, passEnded, type Pass } from "../security/pass.js";
 import { CallSession } from "./call-session.js";
 import type { ClusterView } from "./cluster-view.js";
-import type { OperationRunner } from "./operation-runner.js";
+import type { CallRunner } from "./call-runner.js";
 import { errorMessage, serviceError } from "./status.js";
 
 type Frame = covey.v1.PipelineRequest.$Properties;
@@ -29,7 +29,7 @@ type Reply = covey.v1.Reply.$Properties;
 type Stream = ServerDuplexStream<Frame, Replies>;
 
 export interface PipelineOptions {
-  readonly runner: OperationRunner;
+  readonly runner: CallRunner;
   readonly cluster: Pick<ClusterView, "nodeId" | "epoch" | "proposerOf">;
   readonly clock: Clock;
   /** What calls and replies are taken from. */
@@ -165,10 +165,8 @@ class PipelineStream {
       .run({
         ...attemptOf(call),
         input: () => parseInput(call.body as Buffer),
-        output: (body) => {
-          const bytes = holdAnswer(answers, body.length, call.operation!);
-          this.#heldBytes += bytes;
-          this.#heldForFrame += bytes;
+        output: (body, input) => {
+          this.#hold(holdAnswer(answers, body.length, call.operation!, input));
           return body;
         },
         session,
@@ -183,7 +181,12 @@ class PipelineStream {
             call,
           );
         },
-        (error: CoveyError) => this.#finish({ id: call.id!, error: errorMessage(error) }, call),
+        (thrown: CoveyError) => {
+          const error = errorMessage(thrown);
+          // A failed condition can return items.
+          this.#hold(holdAnswer(answers, error.details?.length ?? 0));
+          this.#finish({ id: call.id!, error }, call);
+        },
       );
   }
 
@@ -238,6 +241,11 @@ class PipelineStream {
         ? this.#stream.write(frame)
         : this.#stream.write(frame, () => !this.#closed && this.#release(heldBytes));
     if (!taken) this.#stream.pause();
+  }
+
+  #hold(bytes: number): void {
+    this.#heldBytes += bytes;
+    this.#heldForFrame += bytes;
   }
 
   #release(bytes: number): void {

@@ -11,18 +11,19 @@ import { UNVERIFIED_SCOPE } from "../../access/signatures/client-scope.js";
 import { requireSignature } from "../../access/signatures/signature-presence.js";
 import type { Clock } from "../../core/clock.js";
 import type { Strangers } from "../../core/connections/strangers.js";
-import { CoveyError, throttled } from "../../core/errors.js";
+import { CoveyError } from "../../core/errors.js";
 import type { TracePart } from "../../core/request-trace.js";
-import type { Database, RequestContext } from "../../database/database.js";
+import type { Database } from "../../database/database.js";
 import type { Logger } from "../logging.js";
 import { holdAnswer } from "../memory/held-answer.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
+import { errorForClient, OperationRunner } from "../operation-runner.js";
 import type { PageGuard } from "../page-guard.js";
 import { allowanceExhausted } from "../security/allowance.js";
 import type { Authentication, Connection, Gate, GateRequest } from "../security/gate.js";
-import { audited, ownerOf, type Pass } from "../security/pass.js";
+import { ownerOf, type Pass } from "../security/pass.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 import { acceptedCoding } from "./accepted-coding.js";
 import { compressBody, decodeBody } from "./compression.js";
@@ -84,6 +85,8 @@ interface Exchange {
   readonly iam: HandlerOptions["iam"];
   pass: Pass | undefined;
   attempt: SdkAttempt | undefined;
+  /** The request as JSON, once it is parsed. */
+  input: unknown;
   readonly requestId: string;
   readonly startMs: number;
   readonly trace: TracePart | undefined;
@@ -95,17 +98,13 @@ const NO_HEADERS: readonly string[] = [];
 const NO_BODY = new Uint8Array(0);
 const CLOSE: readonly string[] = ["Connection", "close"];
 
-/** As the service words it; whoever needs to know more finds the request id in the node's log. */
-const INTERNAL_MESSAGE =
-  "The request processing has failed because of an unknown error, exception or failure.";
-
 export class DynamoDbHandler {
   readonly #options: HandlerOptions;
   readonly #targets: Targets;
   readonly #attempts = new SdkAttempts();
   readonly #requestIds = new RequestIds();
   readonly #date: ResponseDate;
-  #requestsInFlight = 0;
+  readonly #runner: OperationRunner;
   #draining = false;
 
   constructor(options: HandlerOptions) {
@@ -113,11 +112,17 @@ export class DynamoDbHandler {
     this.#options = options;
     this.#date = new ResponseDate(options.clock);
     this.#targets = new Targets(options.database.operations, options.metrics);
+    const { requestTimeoutMs, requestsInFlightMax } = options.limits;
+    this.#runner = new OperationRunner("HTTP", {
+      database: options.database,
+      requestTimeoutMs,
+      requestsInFlightMax,
+    });
   }
 
   /** Requests that the database is working on. */
   get requestsInFlight(): number {
-    return this.#requestsInFlight;
+    return this.#runner.requestsInFlight;
   }
 
   get memory(): MemoryAccount {
@@ -175,6 +180,7 @@ export class DynamoDbHandler {
       iam: isForm(headers) ? this.#options.iam : undefined,
       pass: undefined,
       attempt: undefined,
+      input: undefined,
       requestId,
       startMs: this.#options.clock.monotonicMs(),
       trace: this.#options.tracer?.begin(target?.operation ?? "unknown", requestId, headers.traceparent),
@@ -186,7 +192,7 @@ export class DynamoDbHandler {
     let owner: string | undefined;
     let bytesTaken = 0;
     let bytesUnpacked = 0;
-    let heldBytes = 0;
+    let heldBytes: number;
     let problem: string | undefined;
     let answer: Answer;
     try {
@@ -217,7 +223,7 @@ export class DynamoDbHandler {
       const answering = this.#answer(exchange, target, body);
       allowance?.stop();
       answer = await answering;
-      heldBytes = holdAnswer(memory.answers.of(owner), answer.body.length, target?.operation);
+      heldBytes = holdAnswer(memory.answers.of(owner), answer.body.length, target?.operation, exchange.input);
     } catch (thrown) {
       if (thrown instanceof RequestAborted) {
         recorder.countError(thrown.name);
@@ -226,6 +232,8 @@ export class DynamoDbHandler {
       }
       problem = thrown instanceof Error ? thrown.name : "unknown";
       answer = this.#closingFloods(post.connection, this.#failure(exchange, recorder, thrown));
+      // A failed condition can return items.
+      heldBytes = holdAnswer(memory.answers.of(owner), answer.body.length);
     } finally {
       requests.release(bytesTaken);
       if (bytesUnpacked > 0) memory.unpacked.of(owner).release(bytesUnpacked);
@@ -272,27 +280,21 @@ export class DynamoDbHandler {
   }
 
   async #execute(exchange: Exchange, target: Target, input: unknown, contentType: string): Promise<Answer> {
-    const { operation, isBodiless } = target;
-    const { database, limits } = this.#options;
-    if (this.#requestsInFlight >= limits.requestsInFlightMax) throw throttled("HTTP requests to this node");
-    const { pass } = exchange;
     const { operationId, retry } = this.#attemptOf(exchange);
-    const context: RequestContext = {
+    exchange.input = input;
+    const body = await this.#runner.run({
+      operation: target.operation,
       operationId,
       retry,
-      authorize: pass?.authorize,
-      clientScope: pass?.scope,
+      input,
+      pass: exchange.pass,
       // From when the body was complete: a slow upload has a time limit of its own.
-      deadlineMs: this.#options.arrivedMs() + limits.requestTimeoutMs,
+      arrivedMs: this.#options.arrivedMs(),
+      timeoutMs: undefined,
+      session: undefined,
       trace: exchange.trace,
-    };
-    this.#requestsInFlight++;
-    try {
-      const body = await audited(pass, operation, input, database.execute(operation, input, context));
-      return this.#maybeCompressed(exchange.post.headers, contentType, isBodiless ? NO_BODY : body);
-    } finally {
-      this.#requestsInFlight--;
-    }
+    });
+    return this.#maybeCompressed(exchange.post.headers, contentType, target.hasResponseBody ? body : NO_BODY);
   }
 
   #attemptOf(exchange: Exchange): SdkAttempt {
@@ -330,18 +332,15 @@ export class DynamoDbHandler {
       };
       return { status: 413, contentType, body: Buffer.from(JSON.stringify(body)), headers: CLOSE };
     }
-    const cause =
-      thrown instanceof CoveyError ? thrown : this.#bug(exchange.requestId, exchange.post.headers, thrown);
-    const error = this.#attempts.failed(this.#attemptOf(exchange), cause);
+    const cause = this.#errorForClient(exchange.requestId, exchange.post.headers, thrown);
+    const error = this.#attempts.failed({ ...this.#attemptOf(exchange), input: exchange.input }, cause);
     recorder.countError(error.code);
     if (exchange.iam !== undefined) return formFailure(error, exchange.requestId);
     return { ...errorAnswer(error), contentType, headers: NO_HEADERS };
   }
 
-  /** Our own mistake: the log gets everything, the client nothing but a request id to quote. */
-  #bug(requestId: string, { target }: RequestHeaders, thrown: unknown): CoveyError {
-    this.#options.logger.error({ err: thrown, requestId, target }, "unhandled error in request");
-    return new CoveyError("InternalServerError", INTERNAL_MESSAGE, { outcome: "unknown", cause: thrown });
+  #errorForClient(requestId: string, { target }: RequestHeaders, thrown: unknown): CoveyError {
+    return errorForClient(thrown, this.#options.logger, { requestId, target });
   }
 
   /** What a browser or a load balancer asks for. Undefined for `/localnodes`, which may wait at the gate. */
@@ -368,7 +367,7 @@ export class DynamoDbHandler {
       strangers.trust(connection, ownerOf(pass));
       return text(200, "application/json", JSON.stringify(liveNodes()));
     } catch (thrown) {
-      const error = thrown instanceof CoveyError ? thrown : this.#bug(requestId, headers, thrown);
+      const error = this.#errorForClient(requestId, headers, thrown);
       const answer = { ...errorAnswer(error), contentType: DEFAULT_JSON_TYPE, headers: NO_HEADERS };
       return this.#closingFloods(connection, answer);
     }

@@ -2,13 +2,13 @@
  * From the `X-Amz-Target` header to the operation it asks for: one look-up per request. Only what the database answers is
  * in the table, so an operation that is not built yet is unknown, as the service says it, but with a message.
  */
+import { operationNamed } from "../../database/operations/index.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
 
-const DATABASE_PREFIX = "DynamoDB_20120810.";
-const STREAMS_PREFIX = "DynamoDBStreams_20120810.";
-const STREAMS_OPERATIONS = new Set(["DescribeStream", "GetRecords", "GetShardIterator", "ListStreams"]);
+const API_VERSION = "20120810";
+const DATABASE_PREFIX = `DynamoDB_${API_VERSION}.`;
 
-/** Operations of DynamoDB that Covey does not answer. */
+/** Operations of DynamoDB that Covey does not have. A test compares them with docs/compatibility.md. */
 const UNSUPPORTED_OPERATIONS: ReadonlySet<string> = new Set([
   "CancelBulkOperation",
   "DescribeBulkOperation",
@@ -27,7 +27,6 @@ const UNSUPPORTED_OPERATIONS: ReadonlySet<string> = new Set([
   "DescribeTableReplicaAutoScaling",
   "DisableKinesisStreamingDestination",
   "EnableKinesisStreamingDestination",
-  "ExecuteTransaction",
   "ExportTableToPointInTime",
   "ImportTable",
   "ListBackups",
@@ -38,8 +37,6 @@ const UNSUPPORTED_OPERATIONS: ReadonlySet<string> = new Set([
   "RestoreTableFromBackup",
   "RestoreTableToPointInTime",
   "SearchVectors",
-  "TransactGetItems",
-  "TransactWriteItems",
   "UpdateContinuousBackups",
   "UpdateContributorInsights",
   "UpdateGlobalTable",
@@ -51,12 +48,9 @@ const UNSUPPORTED_OPERATIONS: ReadonlySet<string> = new Set([
 /** The name under which requests are counted that ask for no operation. */
 const UNKNOWN = "unknown";
 
-/** Their answers have no body when they succeed. */
-const BODILESS_OPERATIONS = new Set(["TagResource", "UntagResource"]);
-
 export interface Target {
   readonly operation: string;
-  readonly isBodiless: boolean;
+  readonly hasResponseBody: boolean;
   readonly recorder: RequestRecorder;
 }
 
@@ -66,10 +60,10 @@ export class Targets {
 
   constructor(operations: ReadonlySet<string>, metrics: RequestMetrics) {
     for (const operation of operations) {
-      const prefix = STREAMS_OPERATIONS.has(operation) ? STREAMS_PREFIX : DATABASE_PREFIX;
-      this.#byHeader.set(prefix + operation, {
+      const { api, hasResponseBody } = operationNamed(operation)!;
+      this.#byHeader.set(`${api}_${API_VERSION}.${operation}`, {
         operation,
-        isBodiless: BODILESS_OPERATIONS.has(operation),
+        hasResponseBody,
         recorder: metrics.recorder("dynamodb", operation),
       });
     }

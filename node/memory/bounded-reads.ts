@@ -1,19 +1,14 @@
 /**
- * A database whose reads of many items wait for each other when their results might not fit the memory for them. All other
- * operations pass through: what they hold is in their requests.
+ * A database whose requests for many items wait for each other when their results might not fit in memory. That includes
+ * batches and transactions of writes that return items. All other requests pass through.
  */
 import type { Clock } from "../../core/clock.js";
 import { throttled } from "../../core/errors.js";
 import type { Database, RequestContext } from "../../database/database.js";
+import { effectOf, operationNamed } from "../../database/operations/index.js";
+import type { RawInput } from "../../database/operations/traits.js";
+import type { MemoryAccount } from "./memory-account.js";
 import type { MemoryShare } from "./memory-share.js";
-
-const MEBIBYTE = 1024 * 1024;
-
-/** A page holds up to 1 MiB of items, and as much again while its answer is made. */
-const PAGE_BYTES = 2 * MEBIBYTE;
-/** The longest item, and the longest answer to a batch. */
-const ITEM_BYTES = 400 * 1024;
-const BATCH_BYTES = 16 * MEBIBYTE;
 
 /** Where a request names no deadline. Milliseconds. */
 const WAIT_MS = 10_000;
@@ -26,13 +21,19 @@ interface Waiting {
 export class BoundedReads implements Pick<Database, "operations" | "execute"> {
   readonly #database: Pick<Database, "operations" | "execute">;
   readonly #memory: MemoryShare;
+  readonly #answers: MemoryShare;
   readonly #clock: Clock;
   /** In the order of their arrival. */
   readonly #waiting = new Set<Waiting>();
 
-  constructor(database: Pick<Database, "operations" | "execute">, memory: MemoryShare, clock: Clock) {
+  constructor(
+    database: Pick<Database, "operations" | "execute">,
+    memory: Pick<MemoryAccount, "reads" | "answers">,
+    clock: Clock,
+  ) {
     this.#database = database;
-    this.#memory = memory;
+    this.#memory = memory.reads;
+    this.#answers = memory.answers;
     this.#clock = clock;
   }
 
@@ -41,11 +42,20 @@ export class BoundedReads implements Pick<Database, "operations" | "execute"> {
   }
 
   execute(operation: string, input: unknown, context: RequestContext): Promise<Uint8Array> {
-    const resultBytes = resultBytesMax(operation, input);
+    const resultBytes = operationNamed(operation)?.resultBytesMax((input ?? {}) as RawInput) ?? 0;
     if (resultBytes === 0) return this.#database.execute(operation, input, context);
     // One must always fit, whatever the bound.
     const bytes = Math.min(resultBytes, Math.floor(this.#memory.bytesMax / 2));
-    return this.#read(bytes, context, () => this.#database.execute(operation, input, context));
+    return this.#read(bytes, context, () => {
+      if (effectOf(operation, input) !== "read") this.#requireRoomForAnswer(resultBytes);
+      return this.#database.execute(operation, input, context);
+    });
+  }
+
+  /** The response to a write cannot be refused afterwards, so the write does not start unless its response would fit. */
+  #requireRoomForAnswer(bytes: number): void {
+    const answers = this.#answers;
+    if (!answers.fits(Math.min(bytes, answers.bytesMax / 2))) throw throttled(`memory for ${answers.name}`);
   }
 
   async #read(bytes: number, context: RequestContext, read: () => Promise<Uint8Array>): Promise<Uint8Array> {
@@ -89,27 +99,4 @@ export class BoundedReads implements Pick<Database, "operations" | "execute"> {
       waiting.begin();
     }
   }
-}
-
-/** What is set aside for a result while it is read; 0 for operations of one item. `input` is not validated yet. */
-function resultBytesMax(operation: string, input: unknown): number {
-  switch (operation) {
-    case "Query":
-    case "Scan":
-      return PAGE_BYTES;
-    case "BatchGetItem":
-      return Math.min(BATCH_BYTES, keyCount(input) * ITEM_BYTES);
-    case "TransactGetItems":
-      return 4 * MEBIBYTE;
-    default:
-      return 0;
-  }
-}
-
-function keyCount(input: unknown): number {
-  const { RequestItems: tables } = (input ?? {}) as { RequestItems?: unknown };
-  let count = 0;
-  for (const table of Object.values(tables ?? {}) as ({ Keys?: unknown } | null)[])
-    if (Array.isArray(table?.Keys)) count += table.Keys.length;
-  return count;
 }

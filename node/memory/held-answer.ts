@@ -1,19 +1,18 @@
 /** Answers count from when they are made until the client has taken them. */
+import { effectOf } from "../../database/operations/index.js";
 import type { MemoryShare } from "./memory-share.js";
 
 /** Shorter ones are not counted: the socket takes them at once, or they are few. */
 const COUNTED_BYTES_MIN = 16 * 1024;
 
-/** What can be refused after it was done: nothing has changed. */
-const READS = new Set(["GetItem", "BatchGetItem", "TransactGetItems", "Query", "Scan", "GetRecords"]);
-
 /**
  * Takes an answer from the memory for answers; returns the bytes to release once the client has it.
  * Throws a ThrottlingException when a read's answer does not fit. A write's is always taken: it tells what has happened.
+ * So is an error response, which is passed without `operation`.
  */
-export function holdAnswer(answers: MemoryShare, bytes: number, operation: string | undefined): number {
+export function holdAnswer(answers: MemoryShare, bytes: number, operation?: string, input?: unknown): number {
   if (bytes < COUNTED_BYTES_MIN) return 0;
-  if (operation !== undefined && READS.has(operation)) answers.take(bytes);
+  if (effectOf(operation, input) === "read") answers.take(bytes);
   else answers.add(bytes);
   return bytes;
 }

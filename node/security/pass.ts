@@ -43,29 +43,18 @@ export function unrecognized(): CoveyError {
   );
 }
 
-const TABLE_CHANGES: ReadonlySet<string> = new Set([
-  "CreateTable",
-  "UpdateTable",
-  "DeleteTable",
-  "UpdateTimeToLive",
-  "TagResource",
-  "UntagResource",
-  "PutResourcePolicy",
-  "DeleteResourcePolicy",
-]);
 const TEXT_LENGTH_MAX = 1_024;
 /** That of the longest valid resource policy. */
 const POLICY_LENGTH_MAX = 20 * 1024;
 const MEMBERS_MAX = 24;
 
-/** Returns `answer`. If the operation changes a table, its outcome is recorded (W4). `input` is not validated yet. */
+/** Returns `answer`, and records the outcome of this change to a table (W4). `input` is not validated yet. */
 export function audited<Answer>(
-  pass: Pass | undefined,
+  pass: Pass,
   operation: string,
   input: unknown,
   answer: Promise<Answer>,
 ): Promise<Answer> {
-  if (pass === undefined || !TABLE_CHANGES.has(operation)) return answer;
   const { TableName, ResourceArn, ...others } = input as Record<string, unknown>;
   const parameters = {
     tableName: textOf(TableName),

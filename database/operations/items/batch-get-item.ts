@@ -32,6 +32,7 @@ import {
 import { itemNeed, reading } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
+import { itemsResultBytes, rawList, type RawInput } from "../traits.js";
 import { PROJECTION_PARAMETERS, readItems, readOptions } from "./read-members.js";
 
 interface KeysAndAttributes extends ExpressionMembers {
@@ -70,6 +71,10 @@ type Outcome = { readonly found: readonly (FoundItem | undefined)[] } | { readon
 
 export const batchGetItem: Operation<BatchGetItemRequest> = {
   name: "BatchGetItem",
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: ({ RequestItems: tables }) => itemsResultBytes(keyCount(tables)),
+  hasResponseBody: true,
   shape: structure("BatchGetItemInput", {
     RequestItems: requestItems(
       structure("KeysAndAttributes", {
@@ -113,6 +118,11 @@ export const batchGetItem: Operation<BatchGetItemRequest> = {
     return answer(request, asked, tables, reads, outcomes, services.meter);
   },
 };
+
+function keyCount(requestItems: unknown): number {
+  const tables = Object.values(requestItems ?? {}) as (RawInput | null)[];
+  return tables.reduce((count, table) => count + rawList(table?.["Keys"]).length, 0);
+}
 
 function validatedKeys(request: BatchGetItemRequest): readonly TableKeys[] {
   refuseMixedTables(Object.values(request.RequestItems));

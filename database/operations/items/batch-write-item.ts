@@ -74,6 +74,10 @@ type Outcome =
 
 export const batchWriteItem: Operation<BatchWriteItemRequest> = {
   name: "BatchWriteItem",
+  api: "DynamoDB",
+  effect: "write",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure(
     "BatchWriteItemInput",
     {

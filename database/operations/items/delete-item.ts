@@ -26,6 +26,10 @@ export interface DeleteItemRequest extends WriteRequest {
 
 export const deleteItem: Operation<DeleteItemRequest> = {
   name: "DeleteItem",
+  api: "DynamoDB",
+  effect: "write",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure(
     "DeleteItemInput",
     {

@@ -26,6 +26,10 @@ interface GetItemRequest extends ExpressionMembers {
 
 export const getItem: Operation<GetItemRequest> = {
   name: "GetItem",
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure(
     "GetItemInput",
     {

@@ -27,6 +27,10 @@ export interface PutItemRequest extends WriteRequest {
 
 export const putItem: Operation<PutItemRequest> = {
   name: "PutItem",
+  api: "DynamoDB",
+  effect: "write",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure(
     "PutItemInput",
     {

@@ -25,6 +25,7 @@ import { structure } from "../../validation/shape.js";
 import { itemNeed, paging } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
+import { PAGE_RESULT_BYTES } from "../traits.js";
 import { checkSelect, PAGE_BYTES_MAX, pageAnswer, startKeyValues, type PageMembers } from "./page-members.js";
 import { readOptions } from "./read-members.js";
 import { checkProjected, needsItems, readSource, refuseUnprojectedFilter } from "./read-source.js";
@@ -40,6 +41,10 @@ const PARAMETERS: ExpressionParameters = {
 
 export const query: Operation<QueryRequest> = {
   name: "Query",
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => PAGE_RESULT_BYTES,
+  hasResponseBody: true,
   shape: structure(
     "QueryInput",
     {

@@ -16,6 +16,7 @@ import { structure } from "../../validation/shape.js";
 import { itemNeed, paging } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
+import { PAGE_RESULT_BYTES } from "../traits.js";
 import { checkSelect, pageAnswer, startKeyValues, type PageMembers } from "./page-members.js";
 import { readOptions } from "./read-members.js";
 import { checkProjected, needsItems, readSource } from "./read-source.js";
@@ -36,6 +37,10 @@ const PARAMETERS: ExpressionParameters = {
 
 export const scan: Operation<ScanRequest> = {
   name: "Scan",
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => PAGE_RESULT_BYTES,
+  hasResponseBody: true,
   shape: structure(
     "ScanInput",
     {

@@ -32,6 +32,10 @@ const PARAMETERS: ExpressionParameters = {
 
 export const updateItem: Operation<UpdateItemRequest> = {
   name: "UpdateItem",
+  api: "DynamoDB",
+  effect: "write",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure(
     "UpdateItemInput",
     {

@@ -7,6 +7,10 @@ const NAME = "DeleteResourcePolicy";
 
 export const deleteResourcePolicy: Operation<PolicyChange> = {
   name: NAME,
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("DeleteResourcePolicyInput", {
     ResourceArn: RESOURCE_ARN,
     ExpectedRevisionId: REVISION_ID,

@@ -10,6 +10,10 @@ const NAME = "GetResourcePolicy";
 export const getResourcePolicy: Operation<{ readonly ResourceArn: string }> = {
   name: NAME,
   describesCatalog: true,
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("GetResourcePolicyInput", { ResourceArn: RESOURCE_ARN }),
   needs: (request, services) => [policyNeed(NAME, request.ResourceArn, services)],
 

@@ -24,6 +24,10 @@ const LOCKS_OUT =
 
 export const putResourcePolicy: Operation<PutResourcePolicyRequest> = {
   name: NAME,
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("PutResourcePolicyInput", {
     ResourceArn: RESOURCE_ARN,
     Policy: { kind: "string", required: true },

@@ -18,14 +18,18 @@ import { isUnprocessed, partOfOperation, PARTITIONS_AT_ONCE } from "../items/bat
 import { statementNeeds } from "./statement-need.js";
 import type { Operation, Services } from "../operation.js";
 import { mayDependOnCatalog, wasCatalogStale } from "../stale-catalog.js";
+import { rawList } from "../traits.js";
 import { selectItem, type SelectRequest } from "./select.js";
 import { inPartiqlWords } from "./statement-error.js";
 import {
   canonicalParameters,
+  effectOfStatements,
   existsOutsideTransaction,
   PARAMETERS,
+  resultBytesOfStatements,
   STATEMENT,
   tablesOfStatements,
+  validStatements,
 } from "./statement-members.js";
 import { isWrite, planWrite, runWriteStatement, type PlannedWrite } from "./write.js";
 
@@ -69,6 +73,10 @@ const CODES: Readonly<Partial<Record<ErrorCode, string>>> = {
 
 export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
   name: "BatchExecuteStatement",
+  api: "DynamoDB",
+  effect: ({ Statements: statements }) => effectOfStatements(rawList(statements)),
+  resultBytesMax: ({ Statements: statements }) => resultBytesOfStatements(rawList(statements)),
+  hasResponseBody: true,
   shape: structure("BatchExecuteStatementInput", {
     Statements: {
       kind: "list",
@@ -85,15 +93,14 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
   }),
   tablesIn: ({ Statements: statements }) =>
-    Array.isArray(statements)
-      ? tablesOfStatements(statements.map((one: Partial<StatementRequest> | null) => one?.Statement))
-      : [],
+    tablesOfStatements(rawList(statements).map((one) => one?.["Statement"])),
 
   needs(request, services) {
     return statementNeeds(request.Statements, { capacity: request.ReturnConsumedCapacity }, services);
   },
 
   async run(request, context, services) {
+    refuseMixed(request);
     const { ReturnConsumedCapacity: capacity, Statements: statements } = request;
     const { tables } = services;
     const planAll = (): Promise<Planned[]> =>
@@ -104,7 +111,6 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
       .flatMap((one) => (one.kind === "failed" ? one.error : []))
       .find(mayDependOnCatalog);
     if (await wasCatalogStale(refusal, context, tables, generation)) planned = await planAll();
-    refuseMixed(planned);
     refuseDuplicates(planned, services);
 
     const outcomes = await forEachBounded(planned, PARTITIONS_AT_ONCE, async (one, i) => {
@@ -157,9 +163,10 @@ async function plan(
   return planned instanceof CoveyError ? { kind: "failed", error: planned } : planned;
 }
 
-function refuseMixed(planned: readonly Planned[]): void {
-  const has = (kind: Planned["kind"]): boolean => planned.some((one) => one.kind === kind);
-  if (!has("read") || !has("write")) return;
+/** Goes by the text alone, as the operation's `effect` does: a statement counts even if it would fail on its own. */
+function refuseMixed({ Statements: statements }: BatchExecuteStatementRequest): void {
+  const kinds = validStatements(statements.map(({ Statement: text }) => text)).map(({ kind }) => kind);
+  if (!kinds.includes("select") || kinds.every((kind) => kind === "select" || kind === "exists")) return;
   throw validationError("Read and write requests together in the same batch is not supported.");
 }
 

@@ -6,10 +6,12 @@ import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { statementNeeds } from "./statement-need.js";
 import type { Operation } from "../operation.js";
+import { PAGE_RESULT_BYTES } from "../traits.js";
 import { select } from "./select.js";
 import { inPartiqlWords } from "./statement-error.js";
 import {
   canonicalParameters,
+  effectOfStatements,
   existsOutsideTransaction,
   PARAMETERS,
   STATEMENT,
@@ -29,6 +31,10 @@ interface ExecuteStatementRequest {
 
 export const executeStatement: Operation<ExecuteStatementRequest> = {
   name: "ExecuteStatement",
+  api: "DynamoDB",
+  effect: (input) => effectOfStatements([input]),
+  resultBytesMax: (input) => (effectOfStatements([input]) === "read" ? PAGE_RESULT_BYTES : 0),
+  hasResponseBody: true,
   shape: structure("ExecuteStatementInput", {
     Statement: STATEMENT,
     Parameters: PARAMETERS,

@@ -16,13 +16,21 @@ import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import { statementNeeds } from "./statement-need.js";
 import type { Operation, Services } from "../operation.js";
+import { rawList } from "../traits.js";
 import { canceled, NO_REASON, placeOrCancel, type CancellationReason } from "../transactions/cancellation.js";
 import { transactGetItems } from "../transactions/transact-get-items.js";
 import { checkAction, runTransaction, type TransactionWrite } from "../transactions/transact-write-items.js";
 import { ACTIONS_MAX, CLIENT_REQUEST_TOKEN } from "../transactions/transaction-members.js";
 import { transactionGetOf } from "./select.js";
 import { atStatement, inPartiqlWords } from "./statement-error.js";
-import { canonicalParameters, PARAMETERS, STATEMENT, tablesOfStatements } from "./statement-members.js";
+import {
+  canonicalParameters,
+  effectOfStatements,
+  PARAMETERS,
+  resultBytesOfStatements,
+  STATEMENT,
+  tablesOfStatements,
+} from "./statement-members.js";
 
 interface TransactStatement {
   readonly Statement: string;
@@ -47,6 +55,10 @@ const NO_TABLE: CancellationReason = { Code: "ResourceNotFound", Message: "Reque
 /** Statements as one transaction: all of them read, or all of them write or check. */
 export const executeTransaction: Operation<ExecuteTransactionRequest> = {
   name: "ExecuteTransaction",
+  api: "DynamoDB",
+  effect: ({ TransactStatements: statements }) => effectOfStatements(rawList(statements)),
+  resultBytesMax: ({ TransactStatements: statements }) => resultBytesOfStatements(rawList(statements)),
+  hasResponseBody: true,
   shape: structure("ExecuteTransactionInput", {
     TransactStatements: {
       kind: "list",
@@ -63,9 +75,7 @@ export const executeTransaction: Operation<ExecuteTransactionRequest> = {
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
   }),
   tablesIn: ({ TransactStatements: statements }) =>
-    Array.isArray(statements)
-      ? tablesOfStatements(statements.map((one: Partial<TransactStatement> | null) => one?.Statement))
-      : [],
+    tablesOfStatements(rawList(statements).map((one) => one?.["Statement"])),
 
   needs(request, services) {
     const envelope = { capacity: request.ReturnConsumedCapacity, transaction: "ExecuteTransaction" };

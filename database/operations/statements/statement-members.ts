@@ -3,7 +3,9 @@ import type { AttributeValue } from "../../../core/items/attribute-value.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { canonicalValue } from "../../../core/items/item-codec.js";
 import { parseStatement } from "../../partiql/parser.js";
+import type { Statement } from "../../partiql/statement.js";
 import type { Shape } from "../../validation/shape.js";
+import { itemsResultBytes, type RawInput } from "../traits.js";
 import { ACTIONS_MAX } from "../transactions/transaction-members.js";
 
 const STATEMENT_LENGTH_MAX = 8192;
@@ -21,18 +23,43 @@ export function canonicalParameters(parameters: readonly unknown[] = []): readon
   return parameters.map(canonicalValue);
 }
 
-/** The tables of statements, as far as they are valid. Also for refused requests, so it parses no more than a request may have. */
+/** Undefined if `text` is not a valid statement. */
+function validStatement(text: unknown): Statement | undefined {
+  if (typeof text !== "string" || text.length > STATEMENT_LENGTH_MAX) return undefined;
+  try {
+    return parseStatement(text).statement;
+  } catch (error) {
+    if (error instanceof CoveyError) return undefined;
+    throw error;
+  }
+}
+
+/** The valid ones among `texts`. Also for refused requests, so it parses no more than a request may have. */
+export function validStatements(texts: readonly unknown[]): readonly Statement[] {
+  return texts.slice(0, ACTIONS_MAX).flatMap((text) => validStatement(text) ?? []);
+}
+
 export function tablesOfStatements(texts: readonly unknown[]): readonly string[] {
-  const tables = texts.slice(0, ACTIONS_MAX).flatMap((text) => {
-    if (typeof text !== "string" || text.length > STATEMENT_LENGTH_MAX) return [];
-    try {
-      return [parseStatement(text).statement.table];
-    } catch (error) {
-      if (error instanceof CoveyError) return [];
-      throw error;
-    }
+  return [...new Set(validStatements(texts).map(({ table }) => table))];
+}
+
+/** One SELECT makes the request a read, because a request that mixes reads and writes is refused as a whole. */
+export function effectOfStatements(requests: readonly (RawInput | null)[]): "read" | "write" {
+  const isSelect = (request: RawInput | null): boolean =>
+    validStatement(request?.["Statement"])?.kind === "select";
+  return requests.slice(0, ACTIONS_MAX).some(isSelect) ? "read" : "write";
+}
+
+/** For batches and transactions, where a statement returns one item at most. */
+export function resultBytesOfStatements(requests: readonly (RawInput | null)[]): number {
+  const returning = requests.slice(0, ACTIONS_MAX).filter((request) => {
+    const statement = validStatement(request?.["Statement"]);
+    if (statement === undefined) return false;
+    if (statement.kind === "select" || request?.["ReturnValuesOnConditionCheckFailure"] === "ALL_OLD")
+      return true;
+    return "returns" in statement && statement.returns !== "NONE";
   });
-  return [...new Set(tables)];
+  return itemsResultBytes(returning.length);
 }
 
 export function existsOutsideTransaction(): CoveyError {

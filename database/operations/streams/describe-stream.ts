@@ -22,6 +22,10 @@ const LIMIT_MAX = 100;
 export const describeStream: Operation<DescribeStreamRequest> = {
   name: "DescribeStream",
   describesCatalog: true,
+  api: "DynamoDBStreams",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure(
     "DescribeStreamInput",
     {

@@ -13,6 +13,7 @@ import {
 import { structure } from "../../validation/shape.js";
 import { streamNeed } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
+import { PAGE_RESULT_BYTES } from "../traits.js";
 import { recordsJson } from "./record-json.js";
 import { decodeShardIterator, encodeShardIterator } from "./shard-iterator.js";
 import { notFound, shardId, streamOfArn, trimmed } from "./stream-lookup.js";
@@ -27,6 +28,10 @@ const BYTES_MAX = 1024 * 1024;
 
 export const getRecords: Operation<GetRecordsRequest> = {
   name: "GetRecords",
+  api: "DynamoDBStreams",
+  effect: "read",
+  resultBytesMax: () => PAGE_RESULT_BYTES,
+  hasResponseBody: true,
   shape: structure(
     "GetRecordsInput",
     {

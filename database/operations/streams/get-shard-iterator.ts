@@ -30,6 +30,10 @@ interface GetShardIteratorRequest {
 
 export const getShardIterator: Operation<GetShardIteratorRequest> = {
   name: "GetShardIterator",
+  api: "DynamoDBStreams",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure(
     "GetShardIteratorInput",
     {

@@ -19,6 +19,10 @@ const LIMIT_MAX = 100;
 export const listStreams: Operation<ListStreamsRequest> = {
   name: "ListStreams",
   describesCatalog: true,
+  api: "DynamoDBStreams",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure(
     "ListStreamsInput",
     {

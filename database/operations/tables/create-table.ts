@@ -31,6 +31,10 @@ const VALID_NAME = /^[\w.-]{3,255}$/;
 
 export const createTable: Operation<CreateTableRequest> = {
   name: "CreateTable",
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("CreateTableInput", {
     AttributeDefinitions: tableMembers.ATTRIBUTE_DEFINITIONS,
     TableName: members.TABLE_NAME,

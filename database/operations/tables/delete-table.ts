@@ -19,6 +19,10 @@ const OMITTED: ReadonlySet<string> = new Set([
 
 export const deleteTable: Operation<{ readonly TableName: string }> = {
   name: "DeleteTable",
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("DeleteTableInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
   needs: onTable("dynamodb:DeleteTable"),

@@ -9,6 +9,10 @@ import type { Operation } from "../operation.js";
 export const describeContinuousBackups: Operation<{ readonly TableName: string }> = {
   name: "DescribeContinuousBackups",
   describesCatalog: true,
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("DescribeContinuousBackupsInput", { TableName: members.TABLE_NAME }),
   needs: onTable("dynamodb:DescribeContinuousBackups"),
 

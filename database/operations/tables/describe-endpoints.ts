@@ -8,6 +8,10 @@ const CACHE_MINUTES = 1440;
 /** Every node answers every request, so the one that was asked is as good an endpoint as any. */
 export const describeEndpoints: Operation = {
   name: "DescribeEndpoints",
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("DescribeEndpointsInput", {}),
   needs: onAllTables("dynamodb:DescribeEndpoints"),
 

@@ -13,6 +13,10 @@ const LIMITS = {
 
 export const describeLimits: Operation = {
   name: "DescribeLimits",
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("DescribeLimitsInput", {}),
   needs: onAllTables("dynamodb:DescribeLimits"),
 

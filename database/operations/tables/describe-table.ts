@@ -9,6 +9,10 @@ import type { Operation } from "../operation.js";
 export const describeTable: Operation<{ readonly TableName: string }> = {
   name: "DescribeTable",
   describesCatalog: true,
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("DescribeTableInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
   needs: onTable("dynamodb:DescribeTable"),

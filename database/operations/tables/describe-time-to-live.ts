@@ -16,6 +16,10 @@ const STATUS: Readonly<Record<AttachmentState, string>> = {
 export const describeTimeToLive: Operation<{ readonly TableName: string }> = {
   name: "DescribeTimeToLive",
   describesCatalog: true,
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("DescribeTimeToLiveInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
   needs: onTable("dynamodb:DescribeTimeToLive"),

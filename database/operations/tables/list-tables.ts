@@ -14,6 +14,10 @@ const LIMIT_MAX = 100;
 export const listTables: Operation<ListTablesRequest> = {
   name: "ListTables",
   describesCatalog: true,
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("ListTablesInput", {
     Limit: { kind: "integer", javaType: "Integer", min: 1, max: LIMIT_MAX },
     ExclusiveStartTableName: { kind: "string", pattern: NAME_PATTERN, lengthMin: 3, lengthMax: 255 },

@@ -13,6 +13,10 @@ interface ListTagsOfResourceRequest {
 export const listTagsOfResource: Operation<ListTagsOfResourceRequest> = {
   name: "ListTagsOfResource",
   describesCatalog: true,
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("ListTagsOfResourceInput", {
     ResourceArn: members.TEXT,
     NextToken: { kind: "unsupported", feature: "Pages of tags" },

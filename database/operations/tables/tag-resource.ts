@@ -14,6 +14,10 @@ interface TagResourceRequest {
 
 export const tagResource: Operation<TagResourceRequest> = {
   name: "TagResource",
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: false,
   shape: structure("TagResourceInput", {
     ResourceArn: members.TEXT,
     Tags: members.TAGS,

@@ -14,6 +14,10 @@ interface UntagResourceRequest {
 
 export const untagResource: Operation<UntagResourceRequest> = {
   name: "UntagResource",
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: false,
   shape: structure("UntagResourceInput", {
     ResourceArn: members.TEXT,
     TagKeys: { kind: "list", of: members.TEXT },

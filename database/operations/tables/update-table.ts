@@ -18,6 +18,10 @@ type UpdateTableRequest = TableSettings & IndexUpdates;
 
 export const updateTable: Operation<UpdateTableRequest> = {
   name: "UpdateTable",
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("UpdateTableInput", {
     TableName: members.TABLE_NAME,
     AttributeDefinitions: { kind: "list", of: tableMembers.ATTRIBUTE_DEFINITIONS_ELEMENT },

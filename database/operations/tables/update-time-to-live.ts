@@ -25,6 +25,10 @@ interface UpdateTimeToLiveRequest {
 
 export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
   name: "UpdateTimeToLive",
+  api: "DynamoDB",
+  effect: "definition",
+  resultBytesMax: () => 0,
+  hasResponseBody: true,
   shape: structure("UpdateTimeToLiveInput", {
     TableName: members.TABLE_NAME,
     TimeToLiveSpecification: structure(

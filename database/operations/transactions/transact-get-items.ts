@@ -24,6 +24,7 @@ import { PROJECTION_PARAMETERS } from "../items/read-members.js";
 import { itemNeed, reading } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
+import { itemsResultBytes, rawList } from "../traits.js";
 import { canceled, CONFLICT, NO_REASON, placeOrCancel } from "./cancellation.js";
 import {
   ACTIONS_MAX,
@@ -58,6 +59,10 @@ const GET = structure("Get", {
 
 export const transactGetItems: Operation<TransactGetItemsRequest> = {
   name: "TransactGetItems",
+  api: "DynamoDB",
+  effect: "read",
+  resultBytesMax: ({ TransactItems: items }) => itemsResultBytes(rawList(items).length),
+  hasResponseBody: true,
   shape: structure("TransactGetItemsInput", {
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
     TransactItems: {

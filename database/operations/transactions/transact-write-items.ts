@@ -29,6 +29,7 @@ import type { PlacedWrite, WriteRequest } from "../items/write-members.js";
 import { itemNeed, writing } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
 import type { Operation, Services } from "../operation.js";
+import { itemsResultBytes, rawList, type RawInput } from "../traits.js";
 import { canceled, placeOrCancel, reasonOf } from "./cancellation.js";
 import {
   ACTIONS_MAX,
@@ -97,6 +98,10 @@ const KINDS = [
 
 export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
   name: "TransactWriteItems",
+  api: "DynamoDB",
+  effect: "write",
+  resultBytesMax: ({ TransactItems: items }) => itemsResultBytes(returningCount(items)),
+  hasResponseBody: true,
   shape: structure("TransactWriteItemsInput", {
     ReturnConsumedCapacity: members.RETURN_CONSUMED_CAPACITY,
     ReturnItemCollectionMetrics: members.RETURN_ITEM_COLLECTION_METRICS,
@@ -249,4 +254,14 @@ function answer(
     ...(capacities.length > 0 && { ConsumedCapacity: capacities }),
     ...(metrics.size > 0 && { ItemCollectionMetrics: Object.fromEntries(metrics) }),
   };
+}
+
+/** How many actions return their item if their condition fails. */
+function returningCount(items: unknown): number {
+  const isReturning = (action: unknown): boolean =>
+    (action as RawInput | null | undefined)?.["ReturnValuesOnConditionCheckFailure"] === "ALL_OLD";
+  return rawList(items)
+    .slice(0, ACTIONS_MAX)
+    .filter((item) => ["ConditionCheck", "Put", "Update", "Delete"].some((kind) => isReturning(item?.[kind])))
+    .length;
 }

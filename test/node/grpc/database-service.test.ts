@@ -219,7 +219,7 @@ describe("covey.v1.Database", () => {
     const call = callUnary(fixture.client, databaseMethods.PutItem, { tableName: "t" });
     await expect(call).rejects.toMatchObject({
       code: status.UNKNOWN,
-      details: "the request failed because of an internal error",
+      details: "The request processing has failed because of an unknown error, exception or failure.",
     });
   });
 

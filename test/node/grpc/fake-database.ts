@@ -3,7 +3,7 @@ import { pino } from "pino";
 import { Registry } from "prom-client";
 import { SystemClock } from "../../../core/system.js";
 import type { Database, RequestContext } from "../../../database/database.js";
-import { OperationRunner, type OperationRunnerOptions } from "../../../node/grpc/operation-runner.js";
+import { CallRunner, type CallRunnerOptions } from "../../../node/grpc/call-runner.js";
 import { RequestMetrics } from "../../../node/metrics/request-metrics.js";
 import { databaseMethods } from "../../../proto/services.js";
 
@@ -30,12 +30,9 @@ export class FakeDatabase implements Pick<Database, "operations" | "execute"> {
   }
 }
 
-export function runnerFor(
-  database: FakeDatabase,
-  options: Partial<OperationRunnerOptions> = {},
-): OperationRunner {
+export function runnerFor(database: FakeDatabase, options: Partial<CallRunnerOptions> = {}): CallRunner {
   const clock = new SystemClock();
-  return new OperationRunner({
+  return new CallRunner({
     database,
     clock,
     arrivedMs: () => clock.monotonicMs(),

@@ -8,7 +8,7 @@ import type { TopologyAdmin } from "../../../cluster/topology/topology-admin.js"
 import { GrpcIntake, type IntakeOptions } from "../../../node/grpc/grpc-intake.js";
 import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { createGrpcServer, type GrpcServer, type GrpcServerOptions } from "../../../node/grpc/grpc-server.js";
-import type { OperationRunnerOptions } from "../../../node/grpc/operation-runner.js";
+import type { CallRunnerOptions } from "../../../node/grpc/call-runner.js";
 import { PipelineHandler } from "../../../node/grpc/pipeline-service.js";
 import { gateInterceptor, type GrpcGateOptions } from "../../../node/grpc/grpc-gate.js";
 import type { covey } from "../../../proto/generated/covey.js";
@@ -74,7 +74,7 @@ export async function startFixture(
     shutdownGraceMs?: number;
     memoryBytesMax?: number;
     intake?: Partial<IntakeOptions>;
-    runner?: Partial<OperationRunnerOptions>;
+    runner?: Partial<CallRunnerOptions>;
     /** Default: all. */
     operations?: string[];
     /** Default: none, as of a node without a cluster. */

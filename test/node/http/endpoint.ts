@@ -47,7 +47,16 @@ export interface Call {
 
 /** Answers every operation with what `answer` returns, and remembers what it was asked. */
 export class ScriptedDatabase implements Pick<Database, "operations" | "execute"> {
-  readonly operations = new Set(["GetItem", "PutItem", "TagResource", "UntagResource", "ListStreams"]);
+  readonly operations = new Set([
+    "GetItem",
+    "PutItem",
+    "TagResource",
+    "UntagResource",
+    "ListStreams",
+    "ExecuteStatement",
+    "BatchExecuteStatement",
+    "ExecuteTransaction",
+  ]);
   readonly calls: Call[] = [];
   answer: (call: Call) => unknown = () => ({});
 

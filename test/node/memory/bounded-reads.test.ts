@@ -7,6 +7,7 @@ const MEBIBYTE = 1024 * 1024;
 
 let clock: ManualClock;
 let memory: MemoryShare;
+let answers: MemoryShare;
 let reads: BoundedReads;
 /** Those under way, in the order of their beginning. */
 let begun: { readonly operation: string; readonly finish: () => void }[];
@@ -14,10 +15,11 @@ let begun: { readonly operation: string; readonly finish: () => void }[];
 beforeEach(() => {
   clock = new ManualClock();
   memory = new MemoryShare("reads", 4 * MEBIBYTE);
+  answers = new MemoryShare("answers", 4 * MEBIBYTE);
   begun = [];
   const execute = (operation: string): Promise<Uint8Array> =>
     new Promise((resolve) => begun.push({ operation, finish: () => resolve(Buffer.from(operation)) }));
-  reads = new BoundedReads({ operations: new Set(["Query"]), execute }, memory, clock);
+  reads = new BoundedReads({ operations: new Set(["Query"]), execute }, { reads: memory, answers }, clock);
 });
 
 async function settle(): Promise<void> {
@@ -26,7 +28,7 @@ async function settle(): Promise<void> {
 
 it("lets as many pages be read at once as fit, and the others in their order", async () => {
   const operations = ["Query", "Scan", "Query", "Scan"];
-  const answers = operations.map((operation) => reads.execute(operation, {}, {}));
+  const responses = operations.map((operation) => reads.execute(operation, {}, {}));
   expect(begun.map(({ operation }) => operation)).toEqual(["Query", "Scan"]);
   begun[1]!.finish();
   await settle();
@@ -35,7 +37,7 @@ it("lets as many pages be read at once as fit, and the others in their order", a
   begun[2]!.finish();
   await settle();
   begun[3]!.finish();
-  expect((await Promise.all(answers)).map(String)).toEqual(operations);
+  expect((await Promise.all(responses)).map(String)).toEqual(operations);
   expect(memory.bytes).toBe(0);
 });
 
@@ -64,4 +66,36 @@ it("throttles what has waited until its deadline", async () => {
   await settle();
   expect(begun).toHaveLength(2);
   expect(memory).toMatchObject({ bytes: 2 * MEBIBYTE, refused: 1 });
+});
+
+const SELECT = { Statement: "/* a comment */ select * FROM t WHERE id = 1" };
+const UPDATE = { Statement: "UPDATE t SET a = 1 WHERE id = 1" };
+const ON_FAILURE = { ReturnValuesOnConditionCheckFailure: "ALL_OLD" };
+const RETURNING_WRITES: [string, object][] = [
+  [
+    "BatchExecuteStatement",
+    { Statements: [{ Statement: `${UPDATE.Statement} RETURNING ALL OLD *` }, UPDATE] },
+  ],
+  ["ExecuteTransaction", { TransactStatements: [{ ...UPDATE, ...ON_FAILURE }, UPDATE] }],
+  ["TransactWriteItems", { TransactItems: [{ Delete: ON_FAILURE }, { Put: {} }, null] }],
+];
+
+it.each<[string, object, number]>([
+  ["ExecuteStatement", SELECT, 2048],
+  ["ExecuteStatement", UPDATE, 0],
+  ["BatchExecuteStatement", { Statements: [SELECT, SELECT, { Statement: "?" }, null] }, 800],
+  ["BatchExecuteStatement", { Statements: [UPDATE, UPDATE] }, 0],
+  ["ExecuteTransaction", { TransactStatements: [SELECT, SELECT, SELECT] }, 1200],
+  ["GetRecords", {}, 2048],
+  ...RETURNING_WRITES.map(([operation, input]): [string, object, number] => [operation, input, 400]),
+])("reserves memory for the result of %s %j", (operation, input, kibibytes) => {
+  void reads.execute(operation, input, {});
+  expect(memory.bytes).toBe(kibibytes * 1024);
+});
+
+it.each(RETURNING_WRITES)("does not start a %s whose response would not fit", async (operation, input) => {
+  answers.add(answers.bytesMax);
+  await expect(reads.execute(operation, input, {})).rejects.toThrow(/limit: memory for answers/);
+  expect(begun).toEqual([]);
+  expect(memory.bytes).toBe(0);
 });

@@ -1,0 +1,96 @@
+/** One gRPC request to the database, whichever method brought it: converts, counts and traces it. */
+import { scopedId } from "../../access/signatures/client-scope.js";
+import type { Clock } from "../../core/clock.js";
+import { CoveyError, quoted, validationError } from "../../core/errors.js";
+import { OPERATION_ID_LENGTH_MAX } from "../../core/ids.js";
+import type { Session } from "../../replication/partitions.js";
+import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
+import type { Logger } from "../logging.js";
+import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
+import { errorForClient, OperationRunner, type OperationRunnerOptions } from "../operation-runner.js";
+import { passEnded, type Pass } from "../security/pass.js";
+import type { RequestTracer } from "../tracing/request-tracer.js";
+
+export interface CallRunnerOptions extends OperationRunnerOptions {
+  readonly clock: Clock;
+  /** When a request that is read now can have arrived, on the monotonic clock (see replication/requests/arrivals.ts). */
+  readonly arrivedMs: () => number;
+  readonly logger: Logger;
+  readonly tracer?: RequestTracer | undefined;
+  readonly metrics: RequestMetrics;
+}
+
+export interface CallRequest<Answer> extends Omit<RequestAttempt, "input"> {
+  readonly operation: string;
+  /** Makes the DynamoDB JSON, parsed; may throw CoveyError. */
+  readonly input: () => unknown;
+  /** Makes the response from the database's, which is UTF-8 JSON. Also gets the result of `input`. */
+  readonly output: (body: Uint8Array, input: unknown) => Answer;
+  /** Of the gRPC call; undefined if the server has no gate. */
+  readonly pass: Pass | undefined;
+  readonly session?: Session | undefined;
+  /** What the client allows, in milliseconds from now; `undefined` or 0: no bound of its own. */
+  readonly timeoutMs: number | undefined;
+}
+
+export class CallRunner {
+  readonly #options: CallRunnerOptions;
+  readonly #runner: OperationRunner;
+  readonly #recorders = new Map<string, RequestRecorder>();
+  readonly #unknown: RequestRecorder;
+
+  constructor(options: CallRunnerOptions) {
+    this.#options = options;
+    this.#runner = new OperationRunner("gRPC", options);
+    for (const operation of options.database.operations) {
+      this.#recorders.set(operation, options.metrics.recorder("grpc", operation));
+    }
+    this.#unknown = options.metrics.recorder("grpc", "unknown");
+  }
+
+  get requestsInFlight(): number {
+    return this.#runner.requestsInFlight;
+  }
+
+  /** Resolves to what `output` makes. Rejects with CoveyError and nothing else. */
+  async run<Answer>(request: CallRequest<Answer>): Promise<Answer> {
+    const { operation, operationId, retry, pass, session, timeoutMs } = request;
+    const recorder = this.#recorders.get(operation);
+    const arrivedMs = this.#options.arrivedMs();
+    const trace = this.#options.tracer?.begin(operation, operationId ?? "");
+    let input: unknown;
+    let problem: string | undefined;
+    try {
+      if (!recorder)
+        throw new CoveyError("UnknownOperationException", `unknown operation ${quoted(operation)}`);
+      if (pass?.renew() === false) throw passEnded();
+      if (operationId !== undefined && operationId.length > OPERATION_ID_LENGTH_MAX) {
+        throw validationError(
+          `the operation id has ${operationId.length} characters, more than ${OPERATION_ID_LENGTH_MAX}`,
+        );
+      }
+      input = request.input();
+      const body = await this.#runner.run({
+        operation,
+        operationId: scopedId(pass?.scope, operationId),
+        retry,
+        input,
+        pass,
+        arrivedMs,
+        timeoutMs,
+        session,
+        trace,
+      });
+      return request.output(body, input);
+    } catch (thrown) {
+      const cause = errorForClient(thrown, this.#options.logger, { operationId, operation });
+      const error = errorOfAttempt({ operation, operationId, retry, input }, cause);
+      problem = error.code;
+      (recorder ?? this.#unknown).countError(error.code);
+      throw error;
+    } finally {
+      trace?.end(problem);
+      recorder?.observeMs(this.#options.clock.monotonicMs() - arrivedMs);
+    }
+  }
+}

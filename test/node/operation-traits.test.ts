@@ -1,0 +1,97 @@
+/** The servers act on the traits that operations declare, and the remaining lists of names agree with them. */
+import { readFileSync } from "node:fs";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { traitsOf } from "../../client/request-route.js";
+import { CoveyError, throttled } from "../../core/errors.js";
+import { effectOf, OPERATIONS } from "../../database/operations/index.js";
+import { errorOfAttempt } from "../../node/attempt.js";
+import { unknownTargetMessage } from "../../node/http/targets.js";
+import { databaseMethods } from "../../proto/services.js";
+import { SingleNode } from "../support/single-node.js";
+import { Endpoint } from "./http/endpoint.js";
+
+const NAMES = OPERATIONS.map(({ name }) => name);
+const SELECT = { Statement: "SELECT * FROM things WHERE id = 1" };
+const UPDATE = { Statement: "UPDATE things SET a = 1 WHERE id = 1" };
+
+describe("lists of operation names", () => {
+  it("the client knows the effect of every operation", () => {
+    const onServer = NAMES.map((name) => [name, effectOf(name, undefined)]);
+    expect(NAMES.map((name) => [name, traitsOf(name).effect])).toEqual(onServer);
+  });
+
+  it("gRPC has a method for every operation, except three that only AWS tools call", () => {
+    const httpOnly = ["DescribeContinuousBackups", "DescribeEndpoints", "DescribeLimits"];
+    expect([...Object.keys(databaseMethods), ...httpOnly].sort()).toEqual([...NAMES].sort());
+  });
+
+  it("exactly the operations that Covey lacks are called unsupported", () => {
+    const page = readFileSync(new URL("../../docs/compatibility.md", import.meta.url), "utf8");
+    const all = [...page.matchAll(/^\| ([A-Z]\w+) +\| (?:works|not yet|not planned) +\|/gm)].map(
+      ([, name]) => name!,
+    );
+    const unsupported = all.filter((name) => unknownTargetMessage(`DynamoDB_20120810.${name}`) !== "");
+    expect(unsupported).toEqual(all.filter((name) => !NAMES.includes(name)));
+  });
+});
+
+it("traits can be read from any input", () => {
+  for (const value of [undefined, null, 5, "x", {}, [null, 5, [], { Statement: 5 }], { a: null }]) {
+    const members = ["RequestItems", "TransactItems", "Statement", "Statements", "TransactStatements"];
+    const input = Object.fromEntries(members.map((member) => [member, value]));
+    for (const { name, resultBytesMax } of OPERATIONS) {
+      expect(resultBytesMax(input)).toBeGreaterThanOrEqual(0);
+      expect(effectOf(name, input)).toBe(effectOf(name, undefined));
+    }
+  }
+});
+
+it("a throttled retry has an unknown outcome only if its statement may write", () => {
+  const attempt = { operation: "ExecuteStatement", operationId: "a", retry: true };
+  const outcomes = [SELECT, UPDATE, undefined].map(
+    (input) => errorOfAttempt({ ...attempt, input }, throttled("x")).outcome,
+  );
+  expect(outcomes).toEqual(["none", "unknown", "unknown"]);
+});
+
+it("a batch that counts as a read cannot write, even if its SELECT would fail", async () => {
+  const input = { Statements: [{ ...SELECT, Parameters: [{ N: "x" }] }, UPDATE] };
+  expect(effectOf("BatchExecuteStatement", input)).toBe("read");
+  const error = await new SingleNode().error("BatchExecuteStatement", input);
+  expect(error.message).toMatch(/^Read and write requests together/);
+});
+
+describe("when the memory for responses is full", () => {
+  const Item = { text: { S: "x".repeat(100_000) } };
+
+  async function fullEndpoint(): Promise<Endpoint> {
+    const endpoint = await new Endpoint().start();
+    onTestFinished(() => endpoint.stop());
+    endpoint.memory.answers.add(endpoint.memory.answers.bytesMax);
+    endpoint.database.answer = () => ({ Item });
+    return endpoint;
+  }
+
+  it.each([
+    ["ExecuteStatement", (statement: object) => statement],
+    ["BatchExecuteStatement", (statement: object) => ({ Statements: [statement] })],
+    ["ExecuteTransaction", (statement: object) => ({ TransactStatements: [statement] })],
+  ])("%s is refused if it reads, but not after it has written", async (operation, inputOf) => {
+    const endpoint = await fullEndpoint();
+    expect((await endpoint.call(operation, inputOf(SELECT))).text.slice(0, 200)).toMatch(
+      /memory for answers/,
+    );
+    expect((await endpoint.call(operation, inputOf(UPDATE))).status).toBe(200);
+  });
+
+  it("an error that returns an item is sent, and counts", async () => {
+    const endpoint = await fullEndpoint();
+    endpoint.database.answer = () => {
+      throw new CoveyError("ConditionalCheckFailedException", "failed", { details: { Item } });
+    };
+    const add = vi.spyOn(endpoint.memory.answers, "add");
+    const { body } = await endpoint.call("PutItem", {});
+    expect(body.length).toBeGreaterThan(100_000);
+    expect(add).toHaveBeenCalledWith(body.length);
+  });
+});
