@@ -10,6 +10,8 @@ export interface RequestContext extends WriteOptions {
   readonly authorize?: Authorize | undefined;
   /** Keeps the transaction tokens of principals apart (A5). Of a fixed length, without spaces. */
   readonly clientScope?: string | undefined;
+  /** Set by a batch for its statements: how many of them share the work budget. */
+  readonly sharedBy?: number | undefined;
 }
 
 export interface Database {

@@ -4,25 +4,38 @@
  */
 import { attributeOf, type AttributeValue, type Item } from "./attribute-value.js";
 import { compareNumbers } from "./decimal.js";
+import { Cost, type WorkBudget } from "./work-budget.js";
 
 const FIRST_SURROGATE = 0xd800;
 const AFTER_SURROGATES = 0xe000;
 
 /**
  * True when both are values of one type and equal. Both must be canonical. To compare many values with one `b`, pass the
- * same empty `sizes` each time: it keeps the number of members of the maps in `b`.
+ * same empty `sizes` each time: it keeps the number of members of the maps in `b`. Throws if `work` runs out.
  */
-export function sameValue(a: AttributeValue, b: AttributeValue, sizes?: Map<Item, number>): boolean {
-  if (a.S !== undefined) return a.S === b.S;
-  if (a.N !== undefined) return a.N === b.N;
-  if (a.B !== undefined) return a.B === b.B;
+export function sameValue(
+  a: AttributeValue,
+  b: AttributeValue,
+  work?: WorkBudget,
+  sizes?: Map<Item, number>,
+): boolean {
+  work?.spend(Cost.value);
+  if (a.S !== undefined) return sameText(a.S, b.S, work);
+  if (a.N !== undefined) return sameText(a.N, b.N, work);
+  if (a.B !== undefined) return sameText(a.B, b.B, work);
   if (a.BOOL !== undefined) return a.BOOL === b.BOOL;
   if (a.NULL !== undefined) return b.NULL !== undefined;
-  if (a.M !== undefined) return b.M !== undefined && sameMap(a.M, b.M, sizes);
-  if (a.L !== undefined) return b.L !== undefined && sameList(a.L, b.L, sizes);
-  if (a.SS !== undefined) return b.SS !== undefined && sameSet(a.SS, b.SS);
-  if (a.NS !== undefined) return b.NS !== undefined && sameSet(a.NS, b.NS);
-  return b.BS !== undefined && sameSet(a.BS, b.BS);
+  if (a.M !== undefined) return b.M !== undefined && sameMap(a.M, b.M, work, sizes);
+  if (a.L !== undefined) return b.L !== undefined && sameList(a.L, b.L, work, sizes);
+  if (a.SS !== undefined) return b.SS !== undefined && sameSet(a.SS, b.SS, work);
+  if (a.NS !== undefined) return b.NS !== undefined && sameSet(a.NS, b.NS, work);
+  return b.BS !== undefined && sameSet(a.BS, b.BS, work);
+}
+
+export function sameText(a: string, b: string | undefined, work: WorkBudget | undefined): boolean {
+  if (a.length !== b?.length) return false;
+  work?.spend(a.length * Cost.equalCharacter);
+  return a === b;
 }
 
 /**
@@ -53,29 +66,34 @@ function utf8Rank(unit: number): number {
   return unit >= FIRST_SURROGATE && unit < AFTER_SURROGATES ? unit + 0x10000 : unit;
 }
 
-function sameMap(a: Item, b: Item, sizes?: Map<Item, number>): boolean {
-  let count = 0;
-  for (const name in a) {
-    const other = attributeOf(b, name);
-    if (other === undefined || !sameValue(a[name]!, other, sizes)) return false;
-    count++;
-  }
-  const size = sizes?.get(b) ?? Object.keys(b).length;
+function sameMap(a: Item, b: Item, work?: WorkBudget, sizes?: Map<Item, number>): boolean {
+  const names = Object.keys(a);
+  const knownSize = sizes?.get(b);
+  const size = knownSize ?? Object.keys(b).length;
   sizes?.set(b, size);
-  return count === size;
+  work?.spend(Cost.mapMember * Math.max(names.length, knownSize === undefined ? size : 0));
+  return (
+    names.length === size &&
+    names.every((name) => {
+      const other = attributeOf(b, name);
+      return other !== undefined && sameValue(a[name]!, other, work, sizes);
+    })
+  );
 }
 
 function sameList(
   a: readonly AttributeValue[],
   b: readonly AttributeValue[],
+  work?: WorkBudget,
   sizes?: Map<Item, number>,
 ): boolean {
-  return a.length === b.length && a.every((element, index) => sameValue(element, b[index]!, sizes));
+  return a.length === b.length && a.every((element, index) => sameValue(element, b[index]!, work, sizes));
 }
 
 /** Members are canonical texts and each stands once. */
-function sameSet(a: readonly string[], b: readonly string[]): boolean {
+function sameSet(a: readonly string[], b: readonly string[], work?: WorkBudget): boolean {
   if (a.length !== b.length) return false;
+  work?.spend(a.reduce((units, member) => units + Cost.value + member.length * Cost.equalCharacter, 0));
   // These three lines decide for sorted sets, as stored ones are.
   const differs = a.findIndex((member, i) => member !== b[i]);
   if (differs < 0) return true;

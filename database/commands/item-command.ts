@@ -5,6 +5,8 @@
  *     update  2, key, returns, fails-with-item, clauses
  *     delete  3, key, returns, fails-with-item, clauses
  *
+ * Fails-with-item is the lowest bit of its byte; the other bits hold `sharedBy`.
+ *
  * For a table with keys, 4 bytes follow that nobody reads: a keyed function of the rest. The log keeps a checksum of each command
  * (R11), which without them would confirm a guess at the item (E3).
  */
@@ -24,6 +26,8 @@ interface ItemCommand {
   /** ReturnValuesOnConditionCheckFailure: ALL_OLD. */
   readonly failsWithItem: boolean;
   readonly clauses: Clauses;
+  /** How many writes of a batch or transaction share one work budget: 2 to 127. Absent: it has its own. */
+  readonly sharedBy?: number;
 }
 
 export interface PutCommand extends ItemCommand {
@@ -70,7 +74,18 @@ export function decodeItemCommand(bytes: Uint8Array): ItemWriteCommand {
   const code = reader.byte();
   const key = reader.bytes();
   const returns = RETURNS[reader.byte()] ?? "NONE";
-  const failsWithItem = reader.byte() === 1;
+  const flags = reader.byte();
+  const command = readRest(reader, code, key, returns, (flags & 1) === 1);
+  return flags > 1 ? { ...command, sharedBy: flags >> 1 } : command;
+}
+
+function readRest(
+  reader: ByteReader,
+  code: number,
+  key: Uint8Array,
+  returns: Returns,
+  failsWithItem: boolean,
+): ItemWriteCommand {
   const clauses = readClauses(reader);
   switch (code) {
     case Code.put:
@@ -97,7 +112,12 @@ function itemWriter(command: ItemWriteCommand, capacity: number): ByteWriter {
     .byte(Code[command.kind])
     .bytes(command.key)
     .byte(RETURNS.indexOf(command.returns))
-    .byte(command.failsWithItem ? 1 : 0);
+    .byte(((command.sharedBy ?? 0) << 1) | (command.failsWithItem ? 1 : 0));
   writeClauses(writer, command.clauses);
   return writer;
+}
+
+/** The command as one of `count` writes that share their request's work budget. */
+export function sharingBudget(command: ItemWriteCommand, count = 1): ItemWriteCommand {
+  return count > 1 ? { ...command, sharedBy: count } : command;
 }

@@ -2,7 +2,7 @@
  * The reads that travel to a replica of a partition.
  *
  *     get         1, clauses, key count, keys, 1 if it must tell whether an item is held
- *     page        2, flags, gte, lt, limit, bytes limit, clauses
+ *     page        2, flags, gte, lt, limit, bytes limit, clauses, work limit if any
  *     statistics  3, table id, count of local indexes, numbers of global indexes
  *     keys        4, gte, lt, limit: only the keys of a range
  *     stream      see stream-request.ts
@@ -45,6 +45,8 @@ export interface PageRequest {
   readonly limit: number;
   /** Evaluation stops with the row that reaches this many bytes. */
   readonly bytesMax: number;
+  /** Evaluation stops with the row whose filter reaches this much work. Default: the budget of a request. */
+  readonly workMax?: number;
   /** Count rows, return none. */
   readonly countOnly: boolean;
   /** The rows are local index entries: read the whole items from the table and evaluate those. */
@@ -109,6 +111,7 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
         .varint(request.limit)
         .varint(request.bytesMax);
       writeClauses(writer, request.clauses);
+      if (request.workMax !== undefined) writer.varint(request.workMax);
       return writer.finish();
     }
     case "statistics": {
@@ -164,6 +167,7 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
         limit: reader.varint(),
         bytesMax: reader.varint(),
         clauses: readClauses(reader),
+        ...(!reader.atEnd && { workMax: reader.varint() }),
       };
     }
     case Code.statistics:

@@ -3,7 +3,7 @@
  * page are joined by commas already.
  *
  *     get         (size + 1, JSON) or 0, for each of the first keys; nothing if a transaction holds one of the items
- *     page        flags, count, scanned count, evaluated bytes, fetched bytes, last key, items
+ *     page        flags, count, scanned count, evaluated bytes, fetched bytes, work, last key, items
  *     statistics  (count, bytes) of the table, each local index, and each global index asked for
  *     keys        key count, keys
  */
@@ -46,6 +46,8 @@ export interface Page {
   readonly bytes: number;
   /** Bytes of the items that were fetched from the table for index entries. */
   readonly fetchedBytes: number;
+  /** What the filter spent, in the units of a WorkBudget. Absent: nothing. */
+  readonly work?: number;
   /** The storage key of the last row evaluated, when a limit ended the page; `undefined` at the end of the range. */
   readonly lastKey: Uint8Array | undefined;
   /** JSON objects joined by commas. */
@@ -62,6 +64,7 @@ export function encodePage(page: Page): Uint8Array {
     .varint(page.scannedCount)
     .varint(page.bytes)
     .varint(page.fetchedBytes)
+    .varint(page.work ?? 0)
     .bytes(page.lastKey ?? new Uint8Array(0));
   page.items.forEach((item, i) => {
     if (i > 0) writer.raw(COMMA);
@@ -77,6 +80,7 @@ export function decodePage(bytes: Uint8Array): Page {
   const scannedCount = reader.varint();
   const evaluated = reader.varint();
   const fetchedBytes = reader.varint();
+  const work = reader.varint();
   const lastKey = reader.bytes();
   const items = bytes.subarray(reader.position);
   return {
@@ -84,6 +88,7 @@ export function decodePage(bytes: Uint8Array): Page {
     scannedCount,
     bytes: evaluated,
     fetchedBytes,
+    ...(work > 0 && { work }),
     lastKey: lastKey.length === 0 ? undefined : lastKey,
     items: items.length === 0 ? [] : [items],
   };

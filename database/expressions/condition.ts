@@ -6,7 +6,8 @@ import type { AttributeType, AttributeValue, Item } from "../../core/items/attri
 import { typeOf } from "../../core/items/attribute-value.js";
 import { base64Size } from "../../core/items/base64.js";
 import { hasSubstring } from "../../core/items/substring.js";
-import { compareValues, sameValue } from "../../core/items/value-comparison.js";
+import { compareValues, sameText, sameValue } from "../../core/items/value-comparison.js";
+import { Cost, WorkBudget } from "../../core/items/work-budget.js";
 import { valueAt, type Path } from "./path.js";
 import type { Comparison, ConditionKind, Joined } from "./syntax.js";
 import type { Comparator } from "./tokens.js";
@@ -35,56 +36,66 @@ export interface BoundCondition {
 
 const NO_ATTRIBUTES: Item = Object.freeze({});
 
-/** True when the item, or its absence, satisfies the condition. */
-export function evaluateCondition(condition: BoundCondition, item: Item | undefined): boolean {
-  return condition.root === undefined || holds(condition.root, item ?? NO_ATTRIBUTES);
+/** True when the item, or its absence, satisfies the condition. Throws WorkExceededError. */
+export function evaluateCondition(
+  condition: BoundCondition,
+  item: Item | undefined,
+  work = new WorkBudget(),
+): boolean {
+  return condition.root === undefined || holds(condition.root, item ?? NO_ATTRIBUTES, work);
 }
 
-function holds(condition: Condition, item: Item): boolean {
+function holds(condition: Condition, item: Item, work: WorkBudget): boolean {
   switch (condition.kind) {
     case "and":
-      return holds(condition.left, item) && holds(condition.right, item);
+      return holds(condition.left, item, work) && holds(condition.right, item, work);
     case "or":
-      return holds(condition.left, item) || holds(condition.right, item);
+      return holds(condition.left, item, work) || holds(condition.right, item, work);
     case "not":
-      return !holds(condition.condition, item);
+      return !holds(condition.condition, item, work);
     case "comparison":
-      return compare(condition.comparator, read(condition.left, item), read(condition.right, item));
+      return compare(
+        condition.comparator,
+        read(condition.left, item, work),
+        read(condition.right, item, work),
+        work,
+      );
     case "between": {
-      const value = read(condition.operand, item);
-      const low = read(condition.low, item);
-      return compare(">=", value, low) && compare("<=", value, read(condition.high, item));
+      const value = read(condition.operand, item, work);
+      const low = read(condition.low, item, work);
+      return compare(">=", value, low, work) && compare("<=", value, read(condition.high, item, work), work);
     }
     case "in": {
-      const value = read(condition.operand, item);
+      const value = read(condition.operand, item, work);
       return (
         value !== undefined &&
-        condition.candidates.some((candidate) => compare("=", value, read(candidate, item)))
+        condition.candidates.some((candidate) => compare("=", value, read(candidate, item, work), work))
       );
     }
     case "exists":
-      return read(condition.operand, item) !== undefined;
+      return read(condition.operand, item, work) !== undefined;
     case "type": {
-      const value = read(condition.operand, item);
+      const value = read(condition.operand, item, work);
       return value !== undefined && typeOf(value) === condition.type;
     }
     case "beginsWith":
-      return beginsWith(read(condition.operand, item), read(condition.prefix, item));
+      return beginsWith(read(condition.operand, item, work), read(condition.prefix, item, work), work);
     case "contains":
-      return contains(read(condition.operand, item), read(condition.part, item));
+      return contains(read(condition.operand, item, work), read(condition.part, item, work), work);
   }
 }
 
 /** The value of an operand; `undefined` when there is none, which no comparison but `<>` accepts. */
-function read(operand: BoundOperand, item: Item): AttributeValue | undefined {
+function read(operand: BoundOperand, item: Item, work: WorkBudget): AttributeValue | undefined {
+  work.spend(operand.kind === "path" ? Cost.value * operand.path.length : Cost.value);
   switch (operand.kind) {
     case "path":
       return valueAt(item, operand.path);
     case "value":
       return operand.value;
     case "size": {
-      const value = read(operand.operand, item);
-      const size = value && sizeOf(value);
+      const value = read(operand.operand, item, work);
+      const size = value && sizeOf(value, work);
       return size === undefined ? undefined : { N: String(size) };
     }
   }
@@ -95,10 +106,17 @@ function compare(
   comparator: Comparator,
   left: AttributeValue | undefined,
   right: AttributeValue | undefined,
+  work: WorkBudget,
 ): boolean {
   if (left === undefined || right === undefined) return comparator === "<>";
-  if (comparator === "=") return sameValue(left, right);
-  if (comparator === "<>") return !sameValue(left, right);
+  if (comparator === "=") return sameValue(left, right, work);
+  if (comparator === "<>") return !sameValue(left, right, work);
+  // Binaries are decoded in full; strings and numbers are read only as far as the shorter one goes.
+  const length =
+    left.B === undefined
+      ? Math.min(textLength(left), textLength(right))
+      : textLength(left) + textLength(right);
+  work.spend(Cost.character * length);
   const order = compareValues(left, right);
   if (order === undefined) return false;
   switch (comparator) {
@@ -114,33 +132,55 @@ function compare(
 }
 
 /** UTF-16 units of a string, bytes of a binary, elements of the rest; numbers, booleans and null have no size. */
-function sizeOf(value: AttributeValue): number | undefined {
+function sizeOf(value: AttributeValue, work: WorkBudget): number | undefined {
   if (value.S !== undefined) return value.S.length;
   if (value.B !== undefined) return base64Size(value.B);
-  if (value.M !== undefined) return Object.keys(value.M).length;
+  if (value.M !== undefined) {
+    const { length } = Object.keys(value.M);
+    work.spend(Cost.mapMember * length);
+    return length;
+  }
   return (value.L ?? value.SS ?? value.NS ?? value.BS)?.length;
 }
 
-function beginsWith(value: AttributeValue | undefined, prefix: AttributeValue | undefined): boolean {
-  if (value?.S !== undefined) return prefix?.S !== undefined && value.S.startsWith(prefix.S);
-  if (value?.B === undefined || prefix?.B === undefined) return false;
+function textLength(value: AttributeValue): number {
+  return (value.S ?? value.N ?? value.B ?? "").length;
+}
+
+function beginsWith(
+  value: AttributeValue | undefined,
+  prefix: AttributeValue | undefined,
+  work: WorkBudget,
+): boolean {
+  if (value === undefined || prefix === undefined) return false;
+  work.spend(Cost.character * textLength(prefix));
+  if (value.S !== undefined) return prefix.S !== undefined && value.S.startsWith(prefix.S);
+  if (value.B === undefined || prefix.B === undefined) return false;
   const start = Buffer.from(prefix.B, "base64");
-  return Buffer.from(value.B, "base64").subarray(0, start.length).equals(start);
+  return Buffer.from(value.B.slice(0, prefix.B.length), "base64").subarray(0, start.length).equals(start);
 }
 
 /** A substring, a part of a binary, a member of a set, or an element of a list. */
-function contains(value: AttributeValue | undefined, part: AttributeValue | undefined): boolean {
+function contains(
+  value: AttributeValue | undefined,
+  part: AttributeValue | undefined,
+  work: WorkBudget,
+): boolean {
   if (value === undefined || part === undefined) return false;
   if (value.L !== undefined) {
     const sizes = new Map<Item, number>();
-    return value.L.some((element) => sameValue(element, part, sizes));
+    return value.L.some((element) => sameValue(element, part, work, sizes));
   }
-  if (value.S !== undefined) return part.S !== undefined && hasSubstring(value.S, part.S);
-  if (part.S !== undefined) return value.SS?.includes(part.S) ?? false;
-  if (part.N !== undefined) return value.NS?.includes(part.N) ?? false;
-  if (part.B === undefined) return false;
-  if (value.B !== undefined) return hasSubstring(byteString(value.B), byteString(part.B));
-  return value.BS?.includes(part.B) ?? false;
+  if (value.S !== undefined || value.B !== undefined) {
+    work.spend(Cost.character * (textLength(value) + textLength(part)));
+    if (value.S !== undefined) return part.S !== undefined && hasSubstring(value.S, part.S);
+    return part.B !== undefined && hasSubstring(byteString(value.B), byteString(part.B));
+  }
+  const wanted = value.SS ? part.S : value.NS ? part.N : part.B;
+  const members = value.SS ?? value.NS ?? value.BS;
+  if (wanted === undefined || members === undefined) return false;
+  work.spend(Cost.element * members.length);
+  return members.some((member) => sameText(member, wanted, work));
 }
 
 /** One character for each byte. */

@@ -17,6 +17,7 @@ import { addNumbers, subtractNumbers } from "../../core/items/decimal.js";
 import { validationError } from "../../core/errors.js";
 import { checkNesting } from "../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX, valueSize } from "../../core/items/item-size.js";
+import { Cost, WorkBudget } from "../../core/items/work-budget.js";
 import { valueAt, type Path } from "./path.js";
 import { addPath, pathTree, sortedByIndex, type PathTree } from "./path-tree.js";
 import { project, projectionOf } from "./projection.js";
@@ -68,15 +69,20 @@ type Change =
 
 const DROP: Change = { kind: "drop" };
 const KEEP: Change = { kind: "keep" };
-/** The first actions of an update are not measured: most updates have no more, and the caller measures the item. */
+/** The first actions of an update are measured only if they can copy from the item: most updates have no more, and the caller measures the item. */
 const UNMEASURED_ACTIONS = 8;
 
 /**
  * The item after the update. `item` is not changed, but shares values with the result. `key` begins an item that does not
  * exist yet, and is what the update's operands can read of it. Throws ValidationException for operands and paths that do not fit the item.
  */
-export function applyUpdate(update: BoundUpdate, item: Item | undefined, key: Item): Updated {
-  const made = changedItem(update, item, key);
+export function applyUpdate(
+  update: BoundUpdate,
+  item: Item | undefined,
+  key: Item,
+  work = new WorkBudget(),
+): Updated {
+  const made = changedItem(update, item, key, work);
   return {
     item: made,
     updatedOld: () => shown(update.paths, item),
@@ -84,9 +90,14 @@ export function applyUpdate(update: BoundUpdate, item: Item | undefined, key: It
   };
 }
 
-function changedItem(update: BoundUpdate, item: Item | undefined, key: Item): Item | undefined {
+function changedItem(
+  update: BoundUpdate,
+  item: Item | undefined,
+  key: Item,
+  work: WorkBudget,
+): Item | undefined {
   const old = item ?? key;
-  const changes = changesOf(update, old);
+  const changes = changesOf(update, old, work);
   const isFlat = update.paths.every((path) => path.length === 1);
   if (item === undefined) {
     if (changes.length > 0 && changes.every((change) => change.kind !== "put")) return undefined;
@@ -105,11 +116,13 @@ function changedItem(update: BoundUpdate, item: Item | undefined, key: Item): It
 }
 
 /** Gives up when the new values alone are too large: each of hundreds of actions can copy the whole item. */
-function changesOf({ actions, mismatch }: BoundUpdate, old: Item): Change[] {
+function changesOf({ actions, mismatch }: BoundUpdate, old: Item, work: WorkBudget): Change[] {
   let bytes = 0;
   return actions.map((action, i) => {
-    const change = changeOf(action, old, mismatch);
-    if (i >= UNMEASURED_ACTIONS && change.kind === "put") bytes += valueSize(change.value);
+    const change = changeOf(action, old, mismatch, work);
+    const isCopy =
+      action.kind === "set" && action.value.kind !== "value" && action.value.kind !== "arithmetic";
+    if (change.kind === "put" && (isCopy || i >= UNMEASURED_ACTIONS)) bytes += valueSize(change.value);
     if (bytes > ITEM_BYTES_MAX) throw validationError(UPDATE_TOO_LARGE);
     return change;
   });
@@ -134,10 +147,12 @@ function shown(paths: readonly Path[], item: Item | undefined): Item | undefined
   return undefined;
 }
 
-function changeOf(action: UpdateAction, old: Item, mismatch: string): Change {
+function changeOf(action: UpdateAction, old: Item, mismatch: string, work: WorkBudget): Change {
+  if (action.kind === "add" || action.kind === "delete")
+    work.spend(Cost.setMember * (memberCount(valueAt(old, action.path)) + memberCount(action.value)));
   switch (action.kind) {
     case "set":
-      return { kind: "put", value: valueOf(action.value, old) };
+      return { kind: "put", value: valueOf(action.value, old, work) };
     case "remove":
       return DROP;
     case "add": {
@@ -154,7 +169,11 @@ function changeOf(action: UpdateAction, old: Item, mismatch: string): Change {
   }
 }
 
-function valueOf(node: UpdateValue, old: Item): AttributeValue {
+function memberCount(value: AttributeValue | undefined): number {
+  return (value?.SS ?? value?.NS ?? value?.BS)?.length ?? 0;
+}
+
+function valueOf(node: UpdateValue, old: Item, work: WorkBudget): AttributeValue {
   switch (node.kind) {
     case "value":
       return node.value;
@@ -164,16 +183,20 @@ function valueOf(node: UpdateValue, old: Item): AttributeValue {
       return value;
     }
     case "ifNotExists":
-      return valueAt(old, node.path) ?? valueOf(node.fallback, old);
+      return valueAt(old, node.path) ?? valueOf(node.fallback, old, work);
     case "listAppend": {
-      const left = valueOf(node.left, old);
-      const right = valueOf(node.right, old);
+      const left = valueOf(node.left, old, work);
+      const right = valueOf(node.right, old, work);
       if (left.L === undefined || right.L === undefined) throw validationError(INCORRECT_OPERAND);
-      return { L: [...left.L, ...right.L] };
+      const length = left.L.length + right.L.length;
+      // An element takes at least one byte. Nested calls could otherwise build a list of many millions.
+      if (length > ITEM_BYTES_MAX) throw validationError(UPDATE_TOO_LARGE);
+      work.spend(Cost.element * length);
+      return { L: left.L.concat(right.L) };
     }
     case "arithmetic": {
-      const left = valueOf(node.left, old);
-      const right = valueOf(node.right, old);
+      const left = valueOf(node.left, old, work);
+      const right = valueOf(node.right, old, work);
       if (left.N === undefined || right.N === undefined) throw validationError(INCORRECT_OPERAND);
       return { N: node.operator === "+" ? addNumbers(left.N, right.N) : subtractNumbers(left.N, right.N) };
     }

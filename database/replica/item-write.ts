@@ -8,6 +8,7 @@ import { compareBytes } from "../../core/bytes.js";
 import { CoveyError, type ErrorCode, validationError } from "../../core/errors.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX, itemSize } from "../../core/items/item-size.js";
+import { WorkBudget } from "../../core/items/work-budget.js";
 import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
 import { adoptedAttachments, type AdoptedAttachments } from "./attachment-list.js";
 import { bindTrusted, NO_CLAUSES, type BoundClauses } from "../commands/clauses.js";
@@ -161,6 +162,7 @@ class ItemWrite {
   readonly #stored: Uint8Array | undefined;
   #old: Item | undefined;
   #byService = false;
+  #budget: WorkBudget | undefined;
 
   constructor(command: ItemWriteCommand, table: TableDefinition, stored: Uint8Array | undefined) {
     this.#command = command;
@@ -272,10 +274,10 @@ class ItemWrite {
 
   /** Decides the condition, without looking into the item when it reads nothing but key attributes. */
   #holds(condition: BoundCondition): boolean {
-    if (this.#stored === undefined) return evaluateCondition(condition, undefined);
+    if (this.#stored === undefined) return evaluateCondition(condition, undefined, this.#work());
     const names = keyNames(this.#table.key);
     const onlyKeys = condition.paths.every((path) => path.length === 1 && names.includes(path[0] as string));
-    return evaluateCondition(condition, onlyKeys ? this.#keyItem() : this.#oldItem());
+    return evaluateCondition(condition, onlyKeys ? this.#keyItem() : this.#oldItem(), this.#work());
   }
 
   #conditionFailed(): Evaluation {
@@ -308,7 +310,7 @@ class ItemWrite {
   #updatedItem(bound: BoundClauses): NewItem | undefined {
     // Only a new item needs its key, which may have to be decrypted.
     const start = this.#oldItem() ?? this.#keyItem();
-    const updated = bound.update && applyUpdate(bound.update, this.#oldItem(), start);
+    const updated = bound.update && applyUpdate(bound.update, this.#oldItem(), start, this.#work());
     const item = updated === undefined ? start : updated.item;
     if (item === undefined) return undefined;
     const size = itemSize(item);
@@ -356,6 +358,11 @@ class ItemWrite {
       case "UPDATED_NEW":
         return encodeShown(made?.updated?.updatedNew());
     }
+  }
+
+  /** One budget for the condition and the update. */
+  #work(): WorkBudget {
+    return (this.#budget ??= new WorkBudget(this.#stored?.length, this.#command.sharedBy));
   }
 
   #oldItem(): Item | undefined {

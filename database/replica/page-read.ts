@@ -7,6 +7,7 @@ import { compareBytes } from "../../core/bytes.js";
 import { validationError } from "../../core/errors.js";
 import { RecordKind } from "../../core/record-kind.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
+import { REQUEST_WORK_MAX, WorkBudget, WorkExceededError } from "../../core/items/work-budget.js";
 import type { CachedView, PartitionView, Range, Row } from "../../replication/machine.js";
 import { isInOneCollection } from "../../core/items/key-layout.js";
 import { bindTrusted, type BoundClauses } from "../commands/clauses.js";
@@ -102,6 +103,7 @@ class PageUnderWay implements Page {
   readonly #tables: TableLookup;
   readonly #bound: BoundClauses;
   readonly #rowsMax: number;
+  #previousKey: Uint8Array | undefined;
   /** False for a Scan, whose rows must not displace others from the cache. */
   readonly #isQuery: boolean;
   /** Of the JSON in `items`. */
@@ -113,6 +115,7 @@ class PageUnderWay implements Page {
   scannedCount = 0;
   bytes = 0;
   fetchedBytes = 0;
+  work = 0;
   lastKey: Uint8Array | undefined;
 
   constructor(request: PageRequest, tables: TableLookup) {
@@ -128,7 +131,7 @@ class PageUnderWay implements Page {
   addBatch(rows: readonly Row[], items: readonly (Row | undefined)[]): void {
     const { gte, lt, limit } = this.next!;
     this.next = undefined;
-    for (let i = 0; i < rows.length; i++) if (this.#add(rows[i]!, items[i])) return;
+    for (let i = 0; i < rows.length; i++) if (this.#addWithinBudget(rows[i]!, items[i])) return;
     if (rows.length < limit) return;
     const last = rows[rows.length - 1]!.key;
     this.next = this.#request.reverse ? this.#batch(gte, last) : this.#batch(keyAfter(last), lt);
@@ -150,6 +153,20 @@ class PageUnderWay implements Page {
     return limit === 0 ? bounded : Math.min(limit - this.scannedCount, BATCH_ROWS_MAX);
   }
 
+  /** A row that needs too much work ends the page before it. Only as the first row does it fail the read. */
+  #addWithinBudget(row: Row, item: Row | undefined): boolean {
+    const { scannedCount, bytes, fetchedBytes } = this;
+    try {
+      const isLast = this.#add(row, item);
+      this.#previousKey = row.key;
+      return isLast;
+    } catch (error) {
+      if (!(error instanceof WorkExceededError) || this.#previousKey === undefined) throw error;
+      Object.assign(this, { scannedCount, bytes, fetchedBytes, lastKey: this.#previousKey });
+      return true;
+    }
+  }
+
   /** Takes a row and its item into account; answers whether it was the last one allowed. */
   #add(row: Row, item: Row | undefined): boolean {
     this.scannedCount++;
@@ -162,6 +179,7 @@ class PageUnderWay implements Page {
     const { bytesMax } = this.#request;
     const isLast =
       this.scannedCount === this.#rowsMax ||
+      this.work >= (this.#request.workMax ?? REQUEST_WORK_MAX) ||
       this.bytes + this.fetchedBytes >= bytesMax ||
       this.#itemBytes >= READ_BYTES_MAX;
     if (isLast) this.lastKey = row.key;
@@ -175,7 +193,12 @@ class PageUnderWay implements Page {
       return;
     }
     const item = decodeItem(json);
-    if (condition !== undefined && !evaluateCondition(condition, item)) return;
+    if (condition !== undefined) {
+      const budget = new WorkBudget(json.length);
+      const isMatch = evaluateCondition(condition, item, budget);
+      this.work += Math.ceil(budget.spent);
+      if (!isMatch) return;
+    }
     this.#keep(
       projection === undefined || this.#request.countOnly ? json : encodeItem(project(projection, item)),
     );

@@ -3,6 +3,7 @@
  * round trips for a few rows each, so steps ahead are read at the same time: twice as many after every round that found
  * little. A step that overshoots a limit is read again with what was left of it.
  */
+import { REQUEST_WORK_MAX } from "../../../core/items/work-budget.js";
 import type { PageRequest } from "../../commands/read-request.js";
 import type { Page } from "../../commands/read-result.js";
 import { PAGE_BYTES_MAX } from "./page-members.js";
@@ -12,7 +13,7 @@ const STEPS_AT_ONCE_MAX = 16;
 const SMALL_SHARE = 1 / 4;
 
 /** What a page may still evaluate. */
-export type Budget = Pick<PageRequest, "limit" | "bytesMax">;
+export type Budget = Pick<PageRequest, "limit" | "bytesMax" | "workMax">;
 
 export interface PageSteps {
   readonly count: number;
@@ -27,7 +28,7 @@ export async function readSteps({ count, limit, read }: PageSteps): Promise<Page
   let atOnce = 1;
   while (next < count) {
     const round = Math.min(atOnce, count - next);
-    const budget = totals.budget();
+    const budget = totals.budget(round);
     const pages = await Promise.all(Array.from({ length: round }, (_, i) => read(next + i, budget)));
     for (let i = 0; i < round; i++) {
       const page = totals.overshoots(pages[i]!) && i > 0 ? await read(next + i, totals.budget()) : pages[i]!;
@@ -50,14 +51,17 @@ export class PageOfSteps implements Page {
   scannedCount = 0;
   bytes = 0;
   fetchedBytes = 0;
+  work = 0;
   lastKey: Uint8Array | undefined;
 
   constructor(limit: number) {
     this.#limit = limit;
   }
 
-  budget(): Budget {
+  /** `steps` that run at the same time share the work that is left. */
+  budget(steps = 1): Budget {
     return {
+      workMax: Math.max(1, Math.floor((REQUEST_WORK_MAX - this.work) / steps)),
       limit: this.#limit === 0 ? 0 : this.#limit - this.scannedCount,
       bytesMax: Math.max(1, PAGE_BYTES_MAX - this.bytes - this.fetchedBytes),
     };
@@ -77,6 +81,7 @@ export class PageOfSteps implements Page {
     this.scannedCount += page.scannedCount;
     this.bytes += page.bytes;
     this.fetchedBytes += page.fetchedBytes;
+    this.work += page.work ?? 0;
     this.lastKey = page.lastKey;
     return page.lastKey !== undefined;
   }

@@ -3,7 +3,12 @@ import { validationError } from "../../../core/errors.js";
 import { partitionOfToken } from "../../../core/token.js";
 import type { Item } from "../../../core/items/attribute-value.js";
 import { itemWriteAnswer, type WriteAnswerMembers } from "../../answers/item-write.js";
-import { encodeItemCommand, type ItemWriteCommand, type Returns } from "../../commands/item-command.js";
+import {
+  encodeItemCommand,
+  sharingBudget,
+  type ItemWriteCommand,
+  type Returns,
+} from "../../commands/item-command.js";
 import { expectWritten, type Written } from "../../commands/write-result.js";
 import type { RequestContext } from "../../database.js";
 import type { ItemAddress } from "../../records/record-key.js";
@@ -84,7 +89,7 @@ export async function writeItem(
   const partition = partitionOfToken(address.token, partitions.partitionCount);
   const result = await partitions.write(
     partition,
-    encodeItemCommand(command, table.keyring?.lookup),
+    encodeItemCommand(sharingBudget(command, context.sharedBy), table.keyring?.lookup),
     context,
   );
   return expectWritten(openResult(table, command, result));

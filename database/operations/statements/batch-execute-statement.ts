@@ -114,7 +114,7 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
     refuseDuplicates(planned, services);
 
     const outcomes = await forEachBounded(planned, PARTITIONS_AT_ONCE, async (one, i) => {
-      const part = partOf(context, i);
+      const part = { ...partOf(context, i), sharedBy: planned.length };
       const outcome = await run(one, capacity, part, services);
       if (one.kind === "failed") return outcome;
       // Only this statement runs again: others may have taken effect (C3).

@@ -16,6 +16,7 @@ import {
 } from "../../answers/item-collection.js";
 import { writtenUnits } from "../../answers/item-write.js";
 import { jsonAnswer } from "../../answers/json-bytes.js";
+import { sharingBudget } from "../../commands/item-command.js";
 import { decodeWriteResult, type Written } from "../../commands/write-result.js";
 import type { RequestContext } from "../../database.js";
 import { openResult } from "../../sealing/sealed-result.js";
@@ -150,7 +151,7 @@ export async function runTransaction(
   const names = { clientToken: request.ClientRequestToken, request: writes.map(identityOf) };
   const actions = writes.map(({ table, address, isCheck, command }) => ({
     partition: partitionOfToken(address.token, partitions.partitionCount),
-    action: { isCheck, write: command, lookup: table.keyring?.lookup },
+    action: { isCheck, write: sharingBudget(command, writes.length), lookup: table.keyring?.lookup },
   }));
   const { isCommitted, results } = await transactions.write(actions, names, context);
   if (!isCommitted)
