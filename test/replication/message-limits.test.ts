@@ -198,6 +198,7 @@ test("the largest topology fits in the messages about it, and so does a digest o
   const replicas = nodes.slice(-replicationFactor);
   const topology: Topology = {
     clusterId: name,
+    arnScope: { region: "x".repeat(32), accountId: "0".repeat(12) },
     epoch: big,
     partitionCount: partitions,
     replicationFactor,
