@@ -187,6 +187,8 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
   let client: Client;
   let stream: PipelineClient;
   let calls = 0;
+  /** The revision id of each table's policy, which error messages quote. */
+  const revisions = new Map<string, string>();
 
   const http: Send = async (operation, input) => {
     const headers = signedRequest(operation);
@@ -247,7 +249,10 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
       const answers: unknown[] = [];
       for (const [table, send] of ways) {
         const request = JSON.parse(JSON.stringify(input).replaceAll(T, table)) as Json;
-        const answer = JSON.stringify(await send(operation, request)).replaceAll(table, T);
+        const response = (await send(operation, request)) as Json;
+        if (operation === "PutResourcePolicy") revisions.set(table, String(response["RevisionId"]));
+        let answer = JSON.stringify(response).replaceAll(table, T);
+        if (revisions.has(table)) answer = answer.replaceAll(`id ${revisions.get(table)}`, "id REVISION");
         answers.push(comparable(JSON.parse(answer)));
       }
       expect(answers[1]).toEqual(answers[0]);

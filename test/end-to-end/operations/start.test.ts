@@ -100,7 +100,10 @@ describe("npm start", () => {
     const exported = [...cluster.output.matchAll(/export (\w+)="(.*)"/g)].map(
       ([, name, value]) => [name!, value!] as const,
     );
-    const script = `new (require("@aws-sdk/client-dynamodb").DynamoDB)({ endpoint: "${endpoint}", region: "local" })
+    // The JavaScript SDK ignores AWS_CA_BUNDLE, so the client is given the file, as docs/security/tls.md says.
+    const script = `const ca = require("node:fs").readFileSync(process.env.AWS_CA_BUNDLE);
+      const requestHandler = { httpsAgent: { ca } };
+      new (require("@aws-sdk/client-dynamodb").DynamoDB)({ endpoint: "${endpoint}", region: "local", requestHandler })
       .listTables().then(({ TableNames }) => console.log(TableNames))`;
     const options = { env: Object.fromEntries(exported), encoding: "utf8", stdio: "pipe" } as const;
     expect(execFileSync(process.execPath, ["-e", script], options)).toBe("[]\n");
