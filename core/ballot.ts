@@ -5,6 +5,7 @@
  *
  * Source: Lamport, "Paxos Made Simple", section 2.2 (proposal numbers).
  */
+import type { ByteReader, ByteWriter } from "./byte-writer.js";
 import type { BootId, NodeId } from "./ids.js";
 
 export interface Ballot {
@@ -27,4 +28,13 @@ export function compareBallots(a: Ballot, b: Ballot): number {
 
 export function sameBallot(a: Ballot, b: Ballot): boolean {
   return a.round === b.round && a.boot === b.boot && a.nodeId === b.nodeId;
+}
+
+export function writeBallot(writer: ByteWriter, ballot: Ballot): ByteWriter {
+  return writer.varint(ballot.round).string(ballot.nodeId).varint(ballot.boot);
+}
+
+/** Throws MalformedRecordError. */
+export function readBallot(reader: ByteReader): Ballot {
+  return { round: reader.varint(), nodeId: reader.string(), boot: reader.varint() };
 }

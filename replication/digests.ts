@@ -53,9 +53,9 @@ export class Digests {
     const now = this.#options.clock.monotonicMs();
     let applied = this.#appliedByPeer.get(from);
     if (applied === undefined) this.#appliedByPeer.set(from, (applied = new Map()));
-    for (const { partition, commitIndex, appliedIndex } of digest.partitions) {
-      applied.set(partition, appliedIndex);
-      this.#options.replicas.get(partition)?.catchUp.peerCommitted(from, commitIndex, now);
+    for (const progress of digest.partitions) {
+      applied.set(progress.partition, progress.appliedIndex);
+      this.#options.replicas.get(progress.partition)?.catchUp.peerCommitted(from, progress, now);
     }
   }
 
@@ -92,6 +92,7 @@ export class Digests {
         partition,
         epoch: consensus.configuration.epoch,
         commitIndex: consensus.commitIndex,
+        commitBallot: consensus.commitBallot,
         appliedIndex: visibleIndex,
       });
     }

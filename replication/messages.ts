@@ -27,6 +27,8 @@ export interface Digest {
     readonly partition: PartitionId;
     readonly epoch: Epoch;
     readonly commitIndex: LogIndex;
+    /** The ballot of the entry at `commitIndex` (R40). */
+    readonly commitBallot: Ballot;
     readonly appliedIndex: LogIndex;
   }[];
 }

@@ -22,6 +22,8 @@ export interface OpenReplicasOptions {
   readonly onSystemApplied?: OnApplied;
   /** Whether the store may have forgotten what it had synced: then its replicas have no vote until they are rebuilt (R16). */
   readonly distrusted?: () => boolean;
+  /** Whether the journal's last record was damaged: then replicas compare logs with their peers before they vote (R39). */
+  readonly hasDamagedTail?: () => boolean;
 }
 
 export class OpenReplicas {
@@ -138,7 +140,8 @@ export class OpenReplicas {
     const found = this.#options.distrusted?.() === true ? amnesiac(read) : read;
     // A learner begins with a copy: the log may not reach back to its first entry (R18).
     const waits = configuration.learners.includes(this.#context.self) && isBlank(found);
-    const restored = waits ? { ...found, complete: false } : found;
+    const hasDamagedTail = !found.forgotten && this.#options.hasDamagedTail?.() === true;
+    const restored = { ...found, complete: found.complete && !waits, hasDamagedTail };
     const replica = new PartitionReplica({
       context: this.#context,
       partition,

@@ -265,8 +265,8 @@ export class Recovery {
 }
 
 function copyOf({ consensus, transferring }: PartitionReplica): CopyState {
-  const { lastBallot, lastIndex, commitIndex, canVote } = consensus;
-  return { lastBallot, lastIndex, commitIndex, complete: canVote && !transferring };
+  const { lastBallot, lastIndex, commitIndex, isComplete } = consensus;
+  return { lastBallot, lastIndex, commitIndex, complete: isComplete && !transferring };
 }
 
 function stale({ epoch }: Topology): Refused {

@@ -153,7 +153,7 @@ groups:
           description: RocksDB on {{ $labels.instance }} slows down writes because compactions are behind.
           runbook_url: docs/runbooks/CoveyCompactionBehind.md
       - alert: CoveyCorruptionFound
-        expr: increase(covey_partitions_quarantined_total[1h]) + increase(covey_scrub_rows_different_total[1h]) > 0
+        expr: increase(covey_partitions_quarantined_total[1h]) + increase(covey_scrub_rows_different_total[1h]) > 0 or (covey_partitions_quarantined_total > 0 unless covey_partitions_quarantined_total offset 1h)
         labels:
           severity: warning
         annotations:

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { newId } from "../../core/system.js";
-import { DataDirectory } from "../../storage/directory/data-directory.js";
+import { DAMAGED_TAIL, DataDirectory } from "../../storage/directory/data-directory.js";
 import { forgetWatermark } from "../../storage/rocks/sync-watermark.js";
 import { StartError } from "../../core/start-error.js";
 import { storageProblem } from "../storage-problem.js";
@@ -16,7 +16,7 @@ export async function acceptLoss(path: string): Promise<string> {
     throw new StartError("directory-unusable", `${path} is not a Covey data directory`);
   try {
     const directory = await DataDirectory.open({ path, durability: "fsync", newId });
-    const reason = directory.distrusted;
+    const reason = directory.distrusted ?? (directory.hasDamagedTail ? DAMAGED_TAIL : undefined);
     await forgetWatermark(directory.storePath);
     await directory.acceptLoss();
     await directory.close();

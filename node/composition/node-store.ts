@@ -2,6 +2,8 @@
  * A node's store, and whether it may be trusted (R16). A store that has forgotten what it had synced, contradicts itself, or
  * is not the one that this node had, stays this node's store without a vote: its replicas ask the other voters how much it
  * may have promised and accepted, and are copied anew (replication/partition/lost-memory.ts). Once all of them are, it is trusted again.
+ *
+ * If only the journal's last record is damaged, the replicas ask the same question but keep their data (R39).
  */
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import type { Replica } from "../../replication/consensus/replica.js";
@@ -11,6 +13,7 @@ import { votersOf } from "../../ring/configuration.js";
 import { CachedStore } from "../../storage/cache/cached-store.js";
 import type { CacheFigures, RowCache } from "../../storage/cache/row-cache.js";
 import { removeSetAside, setAside, setForeignAside } from "../../storage/directory/corrupt-store.js";
+import { DAMAGED_TAIL } from "../../storage/directory/data-directory.js";
 import { StoreCorruptError, StoreOutdatedError } from "../../storage/errors.js";
 import { systemFileSync } from "../../storage/directory/file-sync.js";
 import { openRocksStore } from "../../storage/rocks/open-rocks-store.js";
@@ -77,7 +80,7 @@ export class NodeStore {
   /** One line for operators; empty while the store is trusted. */
   get complaint(): string {
     const reason = this.#options.directory.distrusted;
-    if (reason === undefined) return "";
+    if (reason === undefined) return this.#tailComplaint;
     if (this.#replication === undefined) return `rebuilding all replicas from other nodes (${reason})`;
     const missing = this.#missing;
     const waits = `rebuilding replicas from other nodes, ${missing.length} left (${reason})`;
@@ -86,12 +89,19 @@ export class NodeStore {
     return `${waits}; no other node has ${alone} of them: to accept the data loss, stop this node and run covey accept-loss`;
   }
 
+  get #tailComplaint(): string {
+    if (!this.#options.directory.hasDamagedTail) return "";
+    const left = this.#replication === undefined ? "" : `, ${this.#recoveringTails.length} left`;
+    return `comparing logs with all other replicas${left} (${DAMAGED_TAIL})`;
+  }
+
   /** Opens the store, or an empty one in the place of one that is corrupt or another node's. Throws `StorageError`. */
   async open(partitionCount: number): Promise<CachedStore> {
     const { directory, config, logger } = this.#options;
     let store = await this.#openReadable(partitionCount);
     if (store.recoveredBelowSync && !directory.isLossAccepted)
       await directory.distrust("the store lacks writes that were synced");
+    if (store.hasDamagedTail && !directory.isLossAccepted) await directory.noteDamagedTail();
     if ((await admitStore(store, directory)) === "foreign") {
       await store.close();
       const { storePath, bootCount } = directory;
@@ -108,6 +118,10 @@ export class NodeStore {
       logger.error(
         { reason: directory.distrusted },
         "store has no vote until its replicas are rebuilt from other nodes; if no other node has them, stop this node and run covey accept-loss",
+      );
+    else if (directory.hasDamagedTail)
+      logger.warn(
+        `${DAMAGED_TAIL} and may have held acknowledged writes; each replica votes again after all of its peers have replied. If one of them is gone for good, stop this node and run covey accept-loss`,
       );
     return cached;
   }
@@ -151,7 +165,7 @@ export class NodeStore {
     const { clock, directory, onFailure } = this.#options;
     this.#replication = replication;
     this.#memory!.start(peers, () => onFailure(new StoreOutdatedError(directory.path)));
-    if (!this.distrusted) return;
+    if (!this.distrusted && !directory.hasDamagedTail) return;
     this.#cancel = clock.every(CHECK_MS, () => {
       this.#checking ??= this.#check()
         .catch(onFailure)
@@ -167,22 +181,42 @@ export class NodeStore {
   }
 
   async #check(): Promise<void> {
+    await this.#checkTails();
+    await this.#checkRebuilt();
+    if (!this.distrusted && !this.#options.directory.hasDamagedTail) this.#cancel();
+  }
+
+  async #checkTails(): Promise<void> {
+    const { directory, logger } = this.#options;
+    if (!directory.hasDamagedTail || this.#recoveringTails.length > 0) return;
+    // The recovered promises and entries must be durable first.
+    await this.#store!.write([], { sync: "always" });
+    await directory.clearDamagedTail();
+    logger.info("all replicas have recovered from the damaged journal record");
+  }
+
+  async #checkRebuilt(): Promise<void> {
     const { directory, logger } = this.#options;
     const reason = directory.distrusted;
     if (reason === undefined || this.#missing.length > 0) return;
     await directory.trust();
     // A replica that was opened meanwhile began without a vote, and a restart must not give it one.
     if (this.#missing.length > 0) return directory.distrust(reason);
-    this.#cancel();
     await removeSetAside(directory.storePath);
     logger.info("all replicas rebuilt, store can vote again");
   }
 
   /** Replicas that have no vote yet. */
   get #missing(): Replica[] {
-    return [...this.#replication!.replicas()]
-      .map(({ consensus }) => consensus)
-      .filter(({ canVote }) => !canVote);
+    return this.#replicas.filter(({ canVote }) => !canVote);
+  }
+
+  get #recoveringTails(): Replica[] {
+    return this.#replicas.filter(({ isRecoveringTail }) => isRecoveringTail);
+  }
+
+  get #replicas(): Replica[] {
+    return [...this.#replication!.replicas()].map(({ consensus }) => consensus);
   }
 
   #open(partitionCount: number) {

@@ -286,6 +286,7 @@ export class Participant {
     return new ReplicationDriver({
       diskStalled,
       distrusted,
+      hasDamagedTail: () => directory.hasDamagedTail,
       continueTrace: tracer?.continueTrace,
       self: directory.nodeId,
       startId: directory.startId,

@@ -3,8 +3,8 @@
  */
 import { MESSAGE_BYTES_MAX } from "../../replication/message-limits.js";
 
-/** Ends with different versions part. Builds of version 1 may not know encrypted tables, and would write plaintext to them (E6). */
-export const PROTOCOL_VERSION = 2;
+/** Nodes with different versions refuse each other. */
+export const PROTOCOL_VERSION = 3;
 
 /** Bytes of an id, a topic or an operation id (64 characters of at most 4 bytes). */
 export const ID_BYTES_MAX = 256;

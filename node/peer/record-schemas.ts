@@ -85,6 +85,7 @@ const position: Schema<Digest["partitions"][number]> = (io, position) => ({
   epoch: io.unsigned(2, position.epoch),
   commitIndex: io.unsigned(3, position.commitIndex),
   appliedIndex: io.unsigned(4, position.appliedIndex),
+  commitBallot: io.ballot(5, position.commitBallot),
 });
 
 const failure: Schema<Failure> = (io, failure) => ({
@@ -187,6 +188,8 @@ export const RECORDS: {
     partition: io.unsigned32(1, message.partition),
     epoch: io.unsigned(2, message.epoch),
     ballot: io.ballot(3, message.ballot),
+    lastBallot: io.ballot(13, message.lastBallot),
+    lastIndex: io.unsigned(14, message.lastIndex),
   })),
   promised: record(12, (io, message) => ({
     kind: "promised",

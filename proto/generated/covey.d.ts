@@ -1269,6 +1269,12 @@ export namespace covey {
                 /** Prepare ballot. */
                 ballot?: (covey.peer.v1.Ballot.$Properties|null);
 
+                /** The end of the candidate's log. */
+                lastBallot?: (covey.peer.v1.Ballot.$Properties|null);
+
+                /** Prepare lastIndex. */
+                lastIndex: number;
+
                 /**
                  * Creates a new Prepare instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1309,6 +1315,12 @@ export namespace covey {
 
                     /** Prepare ballot */
                     ballot?: (covey.peer.v1.Ballot.$Properties|null);
+
+                    /** The end of the candidate's log. */
+                    lastBallot?: (covey.peer.v1.Ballot.$Properties|null);
+
+                    /** Prepare lastIndex */
+                    lastIndex?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3739,6 +3751,9 @@ export namespace covey {
                     /** Position appliedIndex. */
                     appliedIndex: number;
 
+                    /** The ballot of the entry at commit_index. */
+                    commitBallot?: (covey.peer.v1.Ballot.$Properties|null);
+
                     /**
                      * Creates a new Position instance using the specified properties.
                      * @param [properties] Properties to set
@@ -3782,6 +3797,9 @@ export namespace covey {
 
                         /** Position appliedIndex */
                         appliedIndex?: (number|null);
+
+                        /** The ballot of the entry at commit_index. */
+                        commitBallot?: (covey.peer.v1.Ballot.$Properties|null);
 
                         /** Unknown fields preserved while decoding when enabled */
                         $unknowns?: Uint8Array[];

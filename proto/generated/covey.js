@@ -1752,6 +1752,8 @@ export const covey = $root.covey = (() => {
                 Prepare.prototype.partition = 0;
                 Prepare.prototype.epoch = 0;
                 Prepare.prototype.ballot = null;
+                Prepare.prototype.lastBallot = null;
+                Prepare.prototype.lastIndex = 0;
 
                 Prepare.create = function(properties) {
                     return new Prepare(properties);
@@ -1770,6 +1772,10 @@ export const covey = $root.covey = (() => {
                         writer.uint32(16).uint64(message.epoch);
                     if (message.ballot != null && $Object.hasOwnProperty.call(message, "ballot"))
                         $root.covey.peer.v1.Ballot.encode(message.ballot, writer.uint32(26).fork(), _depth + 1).ldelim();
+                    if (message.lastBallot != null && $Object.hasOwnProperty.call(message, "lastBallot"))
+                        $root.covey.peer.v1.Ballot.encode(message.lastBallot, writer.uint32(106).fork(), _depth + 1).ldelim();
+                    if (message.lastIndex != null && $Object.hasOwnProperty.call(message, "lastIndex") && (typeof message.lastIndex === "object" ? message.lastIndex.low || message.lastIndex.high : message.lastIndex !== 0))
+                        writer.uint32(112).uint64(message.lastIndex);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -1825,6 +1831,21 @@ export const covey = $root.covey = (() => {
                                 if (wireType !== 2)
                                     break;
                                 message.ballot = $root.covey.peer.v1.Ballot.decode(reader, reader.size(), $undefined, _depth + 1, message.ballot);
+                                continue;
+                            }
+                        case 13: {
+                                if (wireType !== 2)
+                                    break;
+                                message.lastBallot = $root.covey.peer.v1.Ballot.decode(reader, reader.size(), $undefined, _depth + 1, message.lastBallot);
+                                continue;
+                            }
+                        case 14: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.lastIndex = value;
+                                else
+                                    delete message.lastIndex;
                                 continue;
                             }
                         }
@@ -5432,6 +5453,7 @@ export const covey = $root.covey = (() => {
                     Position.prototype.epoch = 0;
                     Position.prototype.commitIndex = 0;
                     Position.prototype.appliedIndex = 0;
+                    Position.prototype.commitBallot = null;
 
                     Position.create = function(properties) {
                         return new Position(properties);
@@ -5452,6 +5474,8 @@ export const covey = $root.covey = (() => {
                             writer.uint32(24).uint64(message.commitIndex);
                         if (message.appliedIndex != null && $Object.hasOwnProperty.call(message, "appliedIndex") && (typeof message.appliedIndex === "object" ? message.appliedIndex.low || message.appliedIndex.high : message.appliedIndex !== 0))
                             writer.uint32(32).uint64(message.appliedIndex);
+                        if (message.commitBallot != null && $Object.hasOwnProperty.call(message, "commitBallot"))
+                            $root.covey.peer.v1.Ballot.encode(message.commitBallot, writer.uint32(42).fork(), _depth + 1).ldelim();
                         if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                             for (let i = 0; i < message.$unknowns.length; ++i)
                                 writer.raw(message.$unknowns[i]);
@@ -5519,6 +5543,12 @@ export const covey = $root.covey = (() => {
                                         message.appliedIndex = value;
                                     else
                                         delete message.appliedIndex;
+                                    continue;
+                                }
+                            case 5: {
+                                    if (wireType !== 2)
+                                        break;
+                                    message.commitBallot = $root.covey.peer.v1.Ballot.decode(reader, reader.size(), $undefined, _depth + 1, message.commitBallot);
                                     continue;
                                 }
                             }

@@ -5,7 +5,7 @@
  * The replica asks, so it sets the pace: the number of partitions that catch up at once and the bytes that all of them
  * get in a second are bounded per node.
  */
-import { BALLOT_NONE, sameBallot, type Ballot } from "../../core/ballot.js";
+import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import { compareBytes } from "../../core/bytes.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { nextInteger } from "../../core/random.js";
@@ -14,6 +14,7 @@ import type { Mutation, Row } from "../../storage/store.js";
 import type {
   CatchUpRequest,
   CaughtUp,
+  Digest,
   HintOffer,
   LogEntry,
   Promised,
@@ -22,6 +23,7 @@ import type {
 } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { sourceFor, votersOf } from "../../ring/configuration.js";
+import { EMPTY_LOG } from "../consensus/messages.js";
 import { isReplica } from "../consensus/quorum.js";
 import {
   APPLIED_KEY,
@@ -60,9 +62,12 @@ interface CatchingUpReplica extends TransferredReplica {
   readonly visibleIndex: LogIndex;
   /** It does not know what it has promised or accepted: a transfer would give it its vote too soon. */
   readonly hasLostMemory: boolean;
+  quarantine(cause: unknown): void;
   beginTransfer(): void;
   finishTransfer(applied: Applied, locks: readonly Row[]): void;
 }
+
+type Commit = Pick<Digest["partitions"][number], "epoch" | "commitIndex" | "commitBallot">;
 
 interface Installing {
   /** What the snapshot shows. */
@@ -76,7 +81,7 @@ export class CatchUp {
   readonly #context: NodeContext;
   readonly #replica: CatchingUpReplica;
   /** How far each peer has committed, by its last digest. */
-  readonly #peers = new Map<NodeId, LogIndex>();
+  readonly #peers = new Map<NodeId, Commit>();
   /** The same by its first digest: what this replica missed before it was opened. */
   readonly #toldFirst = new Map<NodeId, LogIndex>();
   /** Peers that did not give what they were asked for, until they tell again how far they are. */
@@ -115,6 +120,12 @@ export class CatchUp {
     if (compareEnds(accepted, this.#accepted) > 0) this.#accepted = accepted;
   }
 
+  /** The greatest end that this replica's log has, or may have had. Its index is Infinity while that is unknown. */
+  get acceptedEnd(): Applied {
+    const { lastIndex: index, lastBallot: ballot } = this.#replica.consensus;
+    return compareEnds({ index, ballot }, this.#accepted) > 0 ? { index, ballot } : this.#accepted;
+  }
+
   /** Nothing beyond this end counts on this replica (see lost-memory.ts). */
   acceptedAtMost(end: Applied): void {
     if (compareEnds(end, this.#accepted) < 0) this.#accepted = end;
@@ -135,8 +146,14 @@ export class CatchUp {
   }
 
   /** A peer told how far it has committed. */
-  peerCommitted(peer: NodeId, commitIndex: LogIndex, nowMs: number): void {
-    this.#peers.set(peer, commitIndex);
+  peerCommitted(peer: NodeId, commit: Commit, nowMs: number): void {
+    const { commitIndex } = commit;
+    const ownIndex = this.#replica.consensus.commitIndex;
+    const order = this.#compareCommitBallots(commit);
+    // Ballots never decrease along a log, so either case is a conflict. The replica with the older ballot gives way (R40).
+    if (order < 0 && commitIndex >= ownIndex) return;
+    if (order > 0 && commitIndex <= ownIndex) this.#conflictWith(peer);
+    this.#peers.set(peer, commit);
     if (!this.#toldFirst.has(peer)) this.#toldFirst.set(peer, commitIndex);
     this.#passedOver.delete(peer);
     if (commitIndex > this.#replica.consensus.commitIndex) this.#behindSinceMs ??= nowMs;
@@ -162,6 +179,7 @@ export class CatchUp {
         this.#askTransfer(this.#namedSource(best.commitIndex) ?? best.peer, nowMs);
       return;
     }
+    if (!this.#replica.consensus.canVote) return;
     const isBehind = best !== undefined && best.commitIndex > this.#replica.consensus.commitIndex;
     const source = isBehind ? best.peer : this.#standIn();
     if (source === undefined) {
@@ -206,6 +224,18 @@ export class CatchUp {
     }
   }
 
+  /** Positive if the peer's last committed entry has a newer ballot than ours. 0 if they are in different epochs (R31). */
+  #compareCommitBallots({ epoch, commitBallot }: Commit): number {
+    const { consensus } = this.#replica;
+    return epoch === consensus.configuration.epoch ? compareBallots(commitBallot, consensus.commitBallot) : 0;
+  }
+
+  #conflictWith(peer: NodeId): void {
+    const { commitIndex } = this.#replica.consensus;
+    const conflict = `the log committed here (up to entry ${commitIndex}) conflicts with that of node ${peer}`;
+    this.#replica.quarantine(new Error(`${conflict}: acknowledged writes may have been lost`));
+  }
+
   #passOver(peer: NodeId): void {
     this.#peers.delete(peer);
     this.#passedOver.add(peer);
@@ -213,7 +243,7 @@ export class CatchUp {
 
   #bestPeer(): { peer: NodeId; commitIndex: LogIndex } | undefined {
     let best: { peer: NodeId; commitIndex: LogIndex } | undefined;
-    for (const [peer, commitIndex] of this.#peers) {
+    for (const [peer, { commitIndex }] of this.#peers) {
       if (!isReplica(this.#replica.consensus.configuration, peer)) continue;
       if (!this.#context.transport.isLinked(peer)) continue;
       if (best === undefined || commitIndex > best.commitIndex) best = { peer, commitIndex };
@@ -228,7 +258,7 @@ export class CatchUp {
     const isAble = (peer: NodeId): boolean =>
       transport.isLinked(peer) &&
       !this.#passedOver.has(peer) &&
-      (this.#peers.get(peer) ?? newest) + SOURCE_LAG_MAX >= newest;
+      (this.#peers.get(peer)?.commitIndex ?? newest) + SOURCE_LAG_MAX >= newest;
     return sourceFor(self, this.#replica.consensus.configuration, isAble);
   }
 
@@ -283,6 +313,12 @@ export class CatchUp {
     if (message.trimmed) {
       this.#transferWanted = true;
       return;
+    }
+    if (this.#replica.consensus.conflictsWith(message.entries)) {
+      const commit = this.#peers.get(from);
+      if (commit !== undefined && this.#compareCommitBallots(commit) > 0) return this.#conflictWith(from);
+      this.#offers.delete(from);
+      return this.#passOver(from);
     }
     const news = message.entries.filter(({ index }) => index > this.#replica.consensus.commitIndex);
     this.#context.handoff.entriesCaughtUp += news.length;
@@ -340,8 +376,7 @@ export class CatchUp {
       // What we have beyond the snapshot may be what a majority relies on. If we still have it, entries can help, and
       // must; if not, another peer may have more, or this one later.
       const shown = { index: chunk.appliedIndex, ballot: chunk.appliedBallot };
-      const own = { index: consensus.lastIndex, ballot: consensus.lastBallot };
-      const accepted = compareEnds(own, this.#accepted) > 0 ? own : this.#accepted;
+      const accepted = this.acceptedEnd;
       if (compareEnds(accepted, shown) > 0) {
         if (consensus.canVote) this.#transferWanted = false;
         else this.#outgrow(from);
@@ -423,7 +458,7 @@ export class CatchUp {
     const { header } = this.#replica.consensus;
     this.#shortSinceMs ??= clock.monotonicMs();
     if (clock.monotonicMs() - this.#shortSinceMs < SHORT_MS) return;
-    transport.send(peer, { kind: "prepare", ...header, ballot: this.#question });
+    transport.send(peer, { kind: "prepare", ...header, ballot: this.#question, ...EMPTY_LOG });
   }
 
   get #question(): Ballot {

@@ -8,16 +8,18 @@
 import { compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import type { BallotPromise } from "./ballot-promise.js";
-import type {
-  Accept,
-  CaughtUp,
-  CommitAnswer,
-  Confirm,
-  Fetch,
-  LogEntry,
-  Prepare,
-  PreVote,
-  Promised,
+import {
+  compareLogs,
+  type Accept,
+  type CaughtUp,
+  type CommitAnswer,
+  type Confirm,
+  type Fetch,
+  type LogEnd,
+  type LogEntry,
+  type Prepare,
+  type PreVote,
+  type Promised,
 } from "./messages.js";
 import type { OutgoingMessages } from "./outgoing-messages.js";
 import { isVoter } from "./quorum.js";
@@ -27,7 +29,12 @@ import { headerOf, type ReplicaParts } from "./replica-parts.js";
 
 export class Acceptor {
   /** False: it is without its data (wiped, or in a transfer), takes entries of nobody and promises nothing (R16). */
-  canVote: boolean;
+  isComplete: boolean;
+  /**
+   * Set while the log may lack entries that a damaged journal record held (R39): any log that reaches this end has them.
+   * While it is `"unknown"`, a promise may be lost too.
+   */
+  requiredEnd: LogEnd | "unknown" | undefined;
   readonly #parts: ReplicaParts;
   readonly #log: ReplicaLog;
   readonly #promise: BallotPromise;
@@ -37,13 +44,23 @@ export class Acceptor {
   #heardMs = -Infinity;
 
   /** `standAside`: someone else leads or tries to, so this replica neither leads nor campaigns any more. */
-  constructor(parts: ReplicaParts, canVote: boolean, standAside: () => void) {
-    this.canVote = canVote;
+  constructor(parts: ReplicaParts, isComplete: boolean, standAside: () => void) {
+    this.isComplete = isComplete;
     this.#parts = parts;
     this.#log = parts.log;
     this.#promise = parts.promise;
     this.#outgoing = parts.outgoing;
     this.#standAside = standAside;
+  }
+
+  get canVote(): boolean {
+    return this.isComplete && this.requiredEnd !== "unknown";
+  }
+
+  /** Whether this log holds every entry that this replica may have lost (R39). */
+  reachesRequiredEnd(log: LogEnd): boolean {
+    const end = this.requiredEnd;
+    return end === undefined || (end !== "unknown" && compareLogs(log, end) >= 0);
   }
 
   /** The node that was last promised; undefined before the first promise, or when that node votes no more. */
@@ -80,7 +97,8 @@ export class Acceptor {
     const order = compareBallots(message.ballot, before);
     // Round 0 is nobody's ballot: it only asks (see lost-memory.ts).
     const asked = message.ballot.round === 0;
-    const granted = !asked && (order > 0 || (order === 0 && from === before.nodeId));
+    const isNewest = order > 0 || (order === 0 && from === before.nodeId);
+    const granted = !asked && isNewest && this.reachesRequiredEnd(message);
     if (granted && order > 0) {
       this.#standAside();
       this.#promise.raise(message.ballot);
@@ -132,6 +150,9 @@ export class Acceptor {
         return this.#refuse(from, message.ballot, this.#log.startOfBallot(message.previousIndex));
       }
     }
+    // The sender is deposed, or replicas have committed different entries. Catching up detects the latter (R40).
+    if (this.#log.conflictsAt(message.previousIndex, message.previousBallot)) return;
+    if (this.#log.conflictsWith(message.entries)) return;
     const verified = message.previousIndex + message.entries.length;
     this.#log.adopt(message.entries);
     this.#log.verified(message.ballot, verified);
@@ -167,6 +188,7 @@ export class Acceptor {
   caughtUp(message: CaughtUp): void {
     const first = message.entries[0];
     if (first === undefined || first.index > this.#log.commitIndex + 1 || !this.canVote) return;
+    if (this.#log.conflictsWith(message.entries)) return;
     const last = message.entries.at(-1)!;
     // Its ballot was elected: an older one of ours is beaten, and no replica holds more than it has promised.
     if (compareBallots(last.ballot, this.#promise.ballot) > 0) {

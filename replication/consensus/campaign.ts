@@ -5,22 +5,16 @@
  *
  * Sources: Lamport, "Paxos Made Simple", section 2.2 (phase 1); Ongaro's thesis, section 9.6 (pre-vote).
  */
-import { compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
+import { sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { nextBetween } from "../../core/random.js";
 import { votersOf } from "../../ring/configuration.js";
 import type { BallotPromise } from "./ballot-promise.js";
-import type { Fetched, PreVoteReply, Promised } from "./messages.js";
+import { compareLogs, type Fetched, type LogEnd, type PreVoteReply, type Promised } from "./messages.js";
 import type { OutgoingMessages } from "./outgoing-messages.js";
 import { Tally } from "./quorum.js";
 import type { ReplicaLog } from "./replica-log.js";
 import { headerOf, type ReplicaParts } from "./replica-parts.js";
-
-/** The end of a promiser's log. */
-interface LogEnd {
-  readonly lastBallot: Ballot;
-  readonly lastIndex: LogIndex;
-}
 
 type Stage =
   | { readonly kind: "none" }
@@ -102,7 +96,12 @@ export class Campaign {
       sinceMs: nowMs,
     };
     for (const to of this.#otherVoters())
-      this.#outgoing.sendAfterWrite(to, { kind: "prepare", ...headerOf(this.#parts), ballot });
+      this.#outgoing.sendAfterWrite(to, {
+        kind: "prepare",
+        ...headerOf(this.#parts),
+        ballot,
+        ...this.#ownEnd(),
+      });
   }
 
   preVoteReplied(from: NodeId, message: PreVoteReply, nowMs: number): void {
@@ -150,6 +149,11 @@ export class Campaign {
     if (message.trimmed || trimmed) {
       // Only a transfer can help us; the other one has everything and may lead.
       this.#outgoing.send(from, { kind: "takeOver", ...headerOf(this.#parts), ballot });
+      this.giveUp(nowMs);
+      return undefined;
+    }
+    // Adopting this log would undo a committed entry (R40).
+    if (message.lastIndex < this.#log.commitIndex || this.#log.conflictsWith(message.entries)) {
       this.giveUp(nowMs);
       return undefined;
     }
@@ -210,7 +214,7 @@ export class Campaign {
     let bestLog = this.#ownEnd();
     for (const [nodeId, log] of promises) {
       if (nodeId === this.#self) continue;
-      const order = compareBallots(log.lastBallot, bestLog.lastBallot) || log.lastIndex - bestLog.lastIndex;
+      const order = compareLogs(log, bestLog);
       if (order > 0) {
         best = nodeId;
         bestLog = log;

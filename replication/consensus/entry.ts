@@ -2,8 +2,10 @@
  * What an entry of a partition's log says. Replication stores and sends entries as bytes and decodes them only to apply
  * them or to find a repeated operation.
  */
+import { readBallot, writeBallot, type Ballot } from "../../core/ballot.js";
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import type { Effect } from "../machine.js";
+import type { LogEntry } from "./messages.js";
 
 /** The no-op that opens a ballot (R3): nothing older counts as committed before it is. */
 export interface OpenEntry {
@@ -36,7 +38,15 @@ const DELETE_RANGE = 3;
 /** Puts the value of the first effect under another key: an index entry or a stream record often is the item itself. */
 const PUT_FIRST = 4;
 
-export const OPEN_ENTRY_BYTES: Uint8Array = Uint8Array.of(OPEN);
+/** An OPEN records the ballot of the entry before it, so that it cannot be appended to a different log (R40). */
+export function encodeOpenEntry(previousBallot: Ballot): Uint8Array {
+  return writeBallot(new ByteWriter(48).byte(OPEN), previousBallot).finish();
+}
+
+/** The ballot of the entry before this one in its proposer's log. Every ballot's first entry is an OPEN (R3). */
+export function previousBallotOf({ ballot, bytes }: LogEntry): Ballot {
+  return bytes[0] === OPEN ? readBallot(new ByteReader(bytes, 1)) : ballot;
+}
 
 export function encodeWriteEntry(entry: WriteEntry): Uint8Array {
   let capacity = 64 + entry.operationId.length + entry.result.length;

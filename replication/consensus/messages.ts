@@ -2,7 +2,7 @@
  * What the replicas of one partition say to each other to agree on its log: every message that replica.ts handles. The
  * other messages are in replication/messages.ts.
  */
-import type { Ballot } from "../../core/ballot.js";
+import { BALLOT_NONE, compareBallots, type Ballot } from "../../core/ballot.js";
 import type { Epoch, LogIndex, PartitionId } from "../../core/ids.js";
 
 /** An entry as it is stored and sent: the ballot under which it was first proposed, and opaque bytes (see entry.ts). */
@@ -10,6 +10,19 @@ export interface LogEntry {
   readonly index: LogIndex;
   readonly ballot: Ballot;
   readonly bytes: Uint8Array;
+}
+
+/** The last entry of a log. */
+export interface LogEnd {
+  readonly lastBallot: Ballot;
+  readonly lastIndex: LogIndex;
+}
+
+export const EMPTY_LOG: LogEnd = { lastBallot: BALLOT_NONE, lastIndex: 0 };
+
+/** Positive if `a` is the more advanced log (R2). */
+export function compareLogs(a: LogEnd, b: LogEnd): number {
+  return compareBallots(a.lastBallot, b.lastBallot) || a.lastIndex - b.lastIndex;
 }
 
 /** What every message about a partition begins with. */
@@ -39,19 +52,17 @@ export interface PreVoteReply extends BallotHeader {
   readonly promised: Ballot;
 }
 
-/** Phase 1 (R1). */
-export interface Prepare extends BallotHeader {
+/** Phase 1 (R1). It names the end of the candidate's log, for voters that may have lost entries (R39). */
+export interface Prepare extends BallotHeader, LogEnd {
   readonly kind: "prepare";
 }
 
 /** Sent only after the promise is on stable storage (R1, R14). */
-export interface Promised extends BallotHeader {
+export interface Promised extends BallotHeader, LogEnd {
   readonly kind: "promised";
   /** False: `promised` beat the asked ballot. */
   readonly granted: boolean;
   readonly promised: Ballot;
-  readonly lastBallot: Ballot;
-  readonly lastIndex: LogIndex;
   readonly commitIndex: LogIndex;
 }
 

@@ -8,7 +8,7 @@
 import { compareBallots, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { isQuorum } from "../../ring/configuration.js";
-import { OPEN_ENTRY_BYTES } from "./entry.js";
+import { encodeOpenEntry } from "./entry.js";
 import { FollowerProgress } from "./follower-progress.js";
 import type { Accepted, AcceptRefused, Confirmed } from "./messages.js";
 import { isVoter, quorumReached, replicasOf } from "./quorum.js";
@@ -47,7 +47,7 @@ export class Proposer {
     this.#log = parts.log;
     this.ballot = ballot;
     this.sinceMs = nowMs;
-    this.openIndex = this.#log.append(ballot, OPEN_ENTRY_BYTES);
+    this.openIndex = this.#appendOpen();
     this.#configuredIndex = this.openIndex;
     this.#followEveryone(nowMs);
   }
@@ -142,7 +142,7 @@ export class Proposer {
     if (!isNewEpoch) return;
     for (const follower of this.#followers.values()) follower.reconfigured();
     this.#reads.sendAgain();
-    this.#configuredIndex = this.#log.append(this.ballot, OPEN_ENTRY_BYTES);
+    this.#configuredIndex = this.#appendOpen();
   }
 
   /** How far a follower's log is known to match ours. */
@@ -212,6 +212,10 @@ export class Proposer {
       nodeId === this.#self ? Infinity : (this.#followers.get(nodeId)?.confirmedRound ?? 0),
     );
     return this.#reads.takeReady(confirmedRound, this.#log.commitIndex);
+  }
+
+  #appendOpen(): LogIndex {
+    return this.#log.append(this.ballot, encodeOpenEntry(this.#log.lastBallot));
   }
 
   #followEveryone(nowMs: number): void {

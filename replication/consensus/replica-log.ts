@@ -2,8 +2,9 @@
  * One replica's log: its end in memory, what of it is committed, and what of that is yet to be written and applied. Only
  * what is not committed can be cut off (R4).
  */
-import { BALLOT_NONE, sameBallot, type Ballot } from "../../core/ballot.js";
+import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
+import { previousBallotOf } from "./entry.js";
 import type { LogTail } from "./log-tail.js";
 import type { LogEntry } from "./messages.js";
 import type { LogWrite } from "./replica-output.js";
@@ -40,6 +41,11 @@ export class ReplicaLog {
     return this.#commitIndex;
   }
 
+  /** The ballot of the entry at the commit index. */
+  get commitBallot(): Ballot {
+    return this.tail.ballotAt(this.#commitIndex)!;
+  }
+
   get lastIndex(): LogIndex {
     return this.tail.lastIndex;
   }
@@ -66,6 +72,24 @@ export class ReplicaLog {
     return entry.index;
   }
 
+  /** Whether a log whose entry at `index` has this ballot is known to differ from our committed entries (R40). */
+  conflictsAt(index: LogIndex, ballot: Ballot): boolean {
+    if (index > this.#commitIndex) return false;
+    const ours = this.tail.ballotAt(index);
+    if (ours !== undefined) return !sameBallot(ours, ballot);
+    // Our entry is no longer in memory, but ballots never decrease along a log.
+    return compareBallots(ballot, this.tail.ballotAt(this.tail.baseIndex)!) > 0;
+  }
+
+  /** The same for a log that holds these contiguous entries. */
+  conflictsWith(entries: readonly LogEntry[]): boolean {
+    for (const entry of entries) {
+      if (entry.index > this.#commitIndex) return this.conflictsAt(entry.index - 1, previousBallotOf(entry));
+      if (this.conflictsAt(entry.index, entry.ballot)) return true;
+    }
+    return false;
+  }
+
   /** Makes our log agree with `entries`, which follow a matching prefix: only uncommitted conflicts are cut (R4). */
   adopt(entries: readonly LogEntry[]): void {
     for (const entry of entries) {
@@ -81,7 +105,7 @@ export class ReplicaLog {
     }
   }
 
-  /** Drops `from` and everything after it. Throws when that is committed. */
+  /** Drops `from` and everything after it. Throws if that is committed: callers check `conflictsWith` first. */
   truncate(from: LogIndex): void {
     if (from <= this.#commitIndex) {
       throw new Error(
@@ -169,9 +193,9 @@ export class ReplicaLog {
     this.#committed = [];
   }
 
-  /** A transfer replaced everything up to `index`; the log goes on after it (R18). */
+  /** A transfer replaced everything up to `index`; the log continues after it (R18). After a conflict, it may go back (R40). */
   reset(index: LogIndex, ballot: Ballot): void {
-    if (index < this.#commitIndex)
+    if (index < this.#commitIndex && !this.conflictsAt(index, ballot))
       throw new Error(`transfer at index ${index} is older than commit index ${this.#commitIndex}`);
     this.tail.reset(index, ballot);
     this.#commitIndex = index;

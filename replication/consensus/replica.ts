@@ -23,6 +23,7 @@ import type {
   Accepted,
   AcceptRefused,
   CommitQuestion,
+  LogEnd,
   LogEntry,
   ConsensusMessage,
   MessageHeader,
@@ -71,6 +72,8 @@ export class Replica {
       readonly commitIndex: LogIndex;
       readonly tail: LogTail;
       readonly canVote: boolean;
+      /** The newest promise and entries may be lost: no vote until `requireAtLeast` (R39). */
+      readonly hasDamagedTail?: boolean;
     };
   }) {
     const { partition, self, boot, restored, ...shared } = options;
@@ -80,6 +83,7 @@ export class Replica {
     const parts = { log: this.#log, promise: this.#promise, outgoing: this.#outgoing };
     this.#parts = { partition, self, settings: DEFAULT_REPLICA_SETTINGS, ...shared, ...parts };
     this.#acceptor = new Acceptor(this.#parts, restored.canVote, () => this.#standAside());
+    if (restored.hasDamagedTail === true) this.#acceptor.requiredEnd = "unknown";
     this.#campaign = new Campaign(this.#parts);
   }
 
@@ -102,6 +106,11 @@ export class Replica {
     return this.#log.commitIndex;
   }
 
+  /** The ballot of the entry at the commit index. */
+  get commitBallot(): Ballot {
+    return this.#log.commitBallot;
+  }
+
   get lastIndex(): LogIndex {
     return this.#log.lastIndex;
   }
@@ -116,6 +125,21 @@ export class Replica {
 
   get canVote(): boolean {
     return this.#acceptor.canVote;
+  }
+
+  /** False while only a transfer can give this replica its vote back. */
+  get isComplete(): boolean {
+    return this.#acceptor.isComplete;
+  }
+
+  /** True until the log again holds all that a damaged journal record may have held, and that is being written (R39). */
+  get isRecoveringTail(): boolean {
+    return this.#acceptor.requiredEnd !== undefined;
+  }
+
+  /** Whether a log with these contiguous entries is known to differ from our committed entries (R40). */
+  conflictsWith(entries: readonly LogEntry[]): boolean {
+    return this.#log.conflictsWith(entries);
   }
 
   get isLeading(): boolean {
@@ -212,6 +236,7 @@ export class Replica {
     this.#nowMs = nowMs;
     const isBusy = this.isLeading || this.isCampaigning;
     if (isBusy || !this.canVote || !isVoter(this.configuration, this.#parts.self)) return;
+    if (this.isRecoveringTail) return;
     if (options.skipPreVote === true) this.#campaign.prepare(nowMs);
     else this.#campaign.begin(nowMs);
   }
@@ -304,7 +329,7 @@ export class Replica {
   installed(index: LogIndex, ballot: Ballot): void {
     this.#log.reset(index, ballot);
     this.promiseAtLeast(ballot);
-    this.#acceptor.canVote = true;
+    this.#acceptor.isComplete = true;
   }
 
   /**
@@ -316,11 +341,20 @@ export class Replica {
   }
 
   /**
+   * Upper bounds of what a damaged journal record held (R39). From now on this replica accepts entries. Until its log
+   * reaches `end`, it does not campaign, and promises only to candidates whose logs do.
+   */
+  requireAtLeast(promised: Ballot, end: LogEnd): void {
+    this.promiseAtLeast(promised);
+    this.#acceptor.requiredEnd = end;
+  }
+
+  /**
    * From now on this replica has no say, until `installed` (R16). What it had in hand must not reach the disk any more,
    * where other data take its place.
    */
   forget(): void {
-    this.#acceptor.canVote = false;
+    this.#acceptor.isComplete = false;
     this.#log.forget();
     this.#outgoing.dropAfterWrite();
     this.#standAside();
@@ -353,6 +387,7 @@ export class Replica {
   takeOutput(): Output {
     const proposer = this.#proposer;
     proposer?.sendToFollowers(this.#nowMs);
+    if (this.#acceptor.reachesRequiredEnd(this.#log)) this.#acceptor.requiredEnd = undefined;
     let write: LogWrite | undefined;
     if (this.#log.isChanged || this.#promise.isChanged) {
       write = this.#log.takeWrite(++this.#mark, this.#promise.takeChange());

@@ -7,7 +7,7 @@
  * was given and not for what memory did to it before; and these records decide what a majority has agreed to (R15).
  */
 import { crc32 } from "node:zlib";
-import { BALLOT_NONE, compareBallots, type Ballot } from "../../core/ballot.js";
+import { BALLOT_NONE, compareBallots, readBallot, writeBallot, type Ballot } from "../../core/ballot.js";
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import { isCorruption } from "../../storage/errors.js";
@@ -210,12 +210,4 @@ function unseal(value: Uint8Array, seed: number, what: string): ByteReader {
 
 function seedOf(index: LogIndex): number {
   return ((index % 2 ** 32) ^ Math.floor(index / 2 ** 32)) >>> 0;
-}
-
-function writeBallot(writer: ByteWriter, ballot: Ballot): ByteWriter {
-  return writer.varint(ballot.round).string(ballot.nodeId).varint(ballot.boot);
-}
-
-function readBallot(reader: ByteReader): Ballot {
-  return { round: reader.varint(), nodeId: reader.string(), boot: reader.varint() };
 }

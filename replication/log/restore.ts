@@ -44,6 +44,8 @@ export interface Restored {
   readonly corruption?: unknown;
   /** What the replica has promised, or how much it has accepted, is not known (see lost-memory.ts). */
   readonly forgotten: boolean;
+  /** Its newest promise and entries may have been in a damaged journal record (R39). */
+  readonly hasDamagedTail?: boolean;
 }
 
 const WHOLE_LOG = { gte: LOG_START, lt: LOG_END, limit: 1_000 };

@@ -185,6 +185,8 @@ export class AppliedState {
     this.#generation++;
     this.#isAbandoned = false;
     this.#appliedIndex = index;
+    // After a conflict, the copy may end before our old log did (R40).
+    this.#visibleIndex = index;
     this.#options.locks.replaced(locks);
     this.#becameVisible(index, undefined);
     this.#options.onOutbox();

@@ -54,7 +54,8 @@ export class Leadership {
 
   /** Has no vote, or others are better asked. */
   get isUnfit(): boolean {
-    return !this.#consensus.canVote || this.#context.yields(this.#consensus.configuration);
+    const { canVote, isRecoveringTail, configuration } = this.#consensus;
+    return !canVote || isRecoveringTail || this.#context.yields(configuration);
   }
 
   get mayLead(): boolean {

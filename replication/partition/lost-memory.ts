@@ -12,9 +12,9 @@
  * - An entry that was committed with our help is in the log of at least one of them, and stays there. So nothing above
  *   the greatest of their ends, by (last ballot, last index), counts on us, and a copy that reaches it lacks nothing.
  *
- * A majority of them would not be enough: the one that matters may be missing from it. A voter that has no vote itself does
- * not answer, for it may have forgotten the same. If it has, it says that: nobody continues its ballots either, and what
- * was committed with its help and ours is in the log of a third one as long as those who forgot are no majority.
+ * A majority of them would not be enough: the one that matters may be missing from it. A voter that has forgotten too
+ * says so: nobody continues its ballots either, and an entry that was committed with its help and ours is in a third log
+ * as long as those who forgot are no majority.
  *
  * The question is a Prepare with a ballot that nobody can promise; its refusal says all that is needed. A replica that lost
  * its promise may grant this ballot, because no one can campaign with it.
@@ -22,6 +22,7 @@
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { NodeId } from "../../core/ids.js";
 import { majorityOf, votersOf } from "../../ring/configuration.js";
+import { EMPTY_LOG } from "../consensus/messages.js";
 import type { Replica } from "../consensus/replica.js";
 import type { NodeContext } from "../context/node-context.js";
 import { compareEnds, type Applied } from "../log/records.js";
@@ -40,11 +41,15 @@ export class LostMemory {
   readonly #question: Ballot;
   readonly #answers = new Map<NodeId, Memory>();
   readonly #forgetful = new Set<NodeId>();
+  readonly #hasForgotten: boolean;
 
+  /** `forgotten` is false if this replica may have lost nothing: only its last journal record is damaged (R39). */
   constructor(
     context: Pick<NodeContext, "self" | "boot" | "transport">,
     consensus: Pick<Replica, "partition" | "configuration">,
+    { forgotten } = { forgotten: true },
   ) {
+    this.#hasForgotten = forgotten;
     this.#context = context;
     this.#consensus = consensus;
     this.#question = { round: 0, nodeId: context.self, boot: context.boot };
@@ -53,7 +58,7 @@ export class LostMemory {
   /** Another replica asks for a promise, or the same as this one. */
   asked(from: NodeId, { partition, epoch, ballot }: Prepare): void {
     if (ballot.round !== 0) return;
-    const nothing = { promised: BALLOT_NONE, lastBallot: BALLOT_NONE, lastIndex: 0, commitIndex: 0 };
+    const nothing = { promised: BALLOT_NONE, ...EMPTY_LOG, commitIndex: 0 };
     const answer = { kind: "promised", partition, epoch, ballot, granted: true, ...nothing } as const;
     this.#context.transport.send(from, answer);
   }
@@ -62,8 +67,12 @@ export class LostMemory {
   heard(from: NodeId, message: Promised): void {
     const { ballot, granted, promised, lastBallot, lastIndex, partition, epoch } = message;
     if (sameBallot(ballot, this.#question)) {
-      if (granted) this.#forgetful.add(from);
-      else this.#answers.set(from, { promised, accepted: { index: lastIndex, ballot: lastBallot } });
+      if (granted) {
+        this.#forgetful.add(from);
+      } else {
+        this.#forgetful.delete(from);
+        this.#answers.set(from, { promised, accepted: { index: lastIndex, ballot: lastBallot } });
+      }
     }
     if (promised.nodeId !== this.#context.self || promised.round === 0) return;
     this.#context.transport.send(from, { kind: "takeOver", partition, epoch, ballot: promised });
@@ -74,21 +83,29 @@ export class LostMemory {
    * asked again. To be called about once a second.
    */
   recover(): Memory | undefined {
+    // During a move there are two sets of voters, and those that forgot could be a majority of either.
+    const isMoving = this.#consensus.configuration.voters.length > 1;
+    const mustWait = isMoving && (this.#hasForgotten || this.#forgetful.size > 0);
+    const memory = mustWait ? undefined : this.#greatestOf(this.#others);
+    if (memory === undefined) this.ask();
+    return memory;
+  }
+
+  /** Asks all other voters. A voter's newest reply replaces its earlier ones. */
+  ask(): void {
     const { configuration, partition } = this.#consensus;
-    const { self, transport } = this.#context;
-    const others = votersOf(configuration).filter((id) => id !== self);
-    const memory = configuration.voters.length > 1 ? undefined : this.#greatestOf(others);
-    if (memory !== undefined) return memory;
-    const { epoch } = configuration;
-    const ballot = this.#question;
-    for (const to of others) transport.send(to, { kind: "prepare", partition, epoch, ballot });
-    return undefined;
+    const question = { partition, epoch: configuration.epoch, ballot: this.#question, ...EMPTY_LOG };
+    for (const to of this.#others) this.#context.transport.send(to, { kind: "prepare", ...question });
+  }
+
+  get #others(): NodeId[] {
+    return votersOf(this.#consensus.configuration).filter((id) => id !== this.#context.self);
   }
 
   #greatestOf(others: readonly NodeId[]): Memory | undefined {
     let promised = BALLOT_NONE;
     let accepted: Applied = { index: 0, ballot: BALLOT_NONE };
-    let forgetful = 1;
+    let forgetful = this.#hasForgotten ? 1 : 0;
     for (const nodeId of others) {
       const answer = this.#answers.get(nodeId);
       if (answer === undefined) {

@@ -11,7 +11,6 @@ import { CatchUp } from "../catch-up/catch-up.js";
 import { CurrentReads } from "./current-reads.js";
 import { Leadership } from "./leadership.js";
 import { LogWriter } from "./log-writer.js";
-import { LostMemory } from "./lost-memory.js";
 import { LogKeeper } from "../log/log-keeper.js";
 import type { CachedView, PartitionMachine, PartitionView } from "../machine.js";
 import type { ReplicaMessage } from "../messages.js";
@@ -29,6 +28,7 @@ import type { Restored } from "../log/restore.js";
 import { ScrubSource } from "../scrub/scrub-source.js";
 import { StrongReads } from "./strong-reads.js";
 import type { Turn } from "../context/turn.js";
+import { VoteRecovery } from "./vote-recovery.js";
 import { WritePipeline } from "./write-pipeline.js";
 
 export class PartitionReplica {
@@ -48,13 +48,12 @@ export class PartitionReplica {
   readonly #reads: StrongReads;
   readonly #currentReads: CurrentReads;
   readonly #leadership: Leadership;
+  readonly #voteRecovery: VoteRecovery;
   readonly #onApplied: OnApplied | undefined;
 
   #transferring = false;
   /** What is on disk cannot be trusted, until a transfer has replaced it. */
   #isQuarantined = false;
-  /** While this replica does not know what it has promised or accepted. */
-  #lostMemory: LostMemory | undefined;
   #closed = false;
 
   constructor(options: {
@@ -98,6 +97,7 @@ export class PartitionReplica {
         commitIndex: restored.applied.index,
         tail: restored.tail,
         canVote: restored.complete,
+        hasDamagedTail: restored.hasDamagedTail === true,
       },
     });
     this.#positions = new Positions(this.consensus);
@@ -145,7 +145,8 @@ export class PartitionReplica {
     this.catchUp = new CatchUp({ context, replica: this });
     this.scrub = new ScrubSource({ context, replica: this });
     if (!restored.complete) this.catchUp.needTransfer(restored.accepted);
-    if (restored.forgotten) this.#lostMemory = new LostMemory(context, this.consensus);
+    const { consensus, catchUp } = this;
+    this.#voteRecovery = new VoteRecovery({ context, consensus, catchUp, forgotten: restored.forgotten });
     if (restored.corruption !== undefined) this.quarantine(restored.corruption);
   }
 
@@ -261,11 +262,11 @@ export class PartitionReplica {
         this.scrub.receive(from, message);
         break;
       case "prepare":
-        this.#lostMemory?.asked(from, message);
+        this.#voteRecovery.asked(from, message);
         this.consensus.receive(from, message, now);
         break;
       case "promised":
-        this.#lostMemory?.heard(from, message);
+        this.#voteRecovery.heard(from, message);
         this.catchUp.refused(from, message);
         this.consensus.receive(from, message, now);
         break;
@@ -331,7 +332,7 @@ export class PartitionReplica {
     nowMs: number,
     peers: { readonly appliedEverywhere: LogIndex; readonly preferred: NodeId | undefined },
   ): void {
-    if (this.#lostMemory !== undefined) this.#recoverMemory(this.#lostMemory);
+    if (this.#voteRecovery.maintain()) this.#context.wake(this);
     this.catchUp.maintain(nowMs);
     this.scrub.maintain(nowMs);
     this.operations.expire(nowMs);
@@ -453,15 +454,7 @@ export class PartitionReplica {
 
   /** True while this replica does not know what it has promised or accepted: a transfer would give it its vote too soon. */
   get hasLostMemory(): boolean {
-    return this.#lostMemory !== undefined;
-  }
-
-  #recoverMemory(lostMemory: LostMemory): void {
-    const memory = lostMemory.recover();
-    if (memory === undefined) return;
-    this.consensus.promiseAtLeast(memory.promised);
-    this.catchUp.acceptedAtMost(memory.accepted);
-    this.#lostMemory = undefined;
+    return this.#voteRecovery.hasLostMemory;
   }
 
   #loseVote(): void {

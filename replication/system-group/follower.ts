@@ -103,7 +103,7 @@ export class SystemGroupFollower implements SystemGroup {
       else this.#records.set(key, record);
     }
     const changed = [...changes.keys()];
-    this.#version = Math.max(this.#version, index);
+    this.#version = index;
     const waiters = this.#waiters;
     this.#waiters = waiters.filter((waiter) => waiter.version > this.#version);
     if (changed.length > 0) for (const listener of this.#listeners) listener(changed);

@@ -28,12 +28,10 @@ import { unlessMissing } from "./missing-file.js";
 import type { StoreKeeper } from "./store-keeper.js";
 import type { Durability } from "../store.js";
 
-export const DATA_FORMAT = 5;
-/**
- * Format 4 has no journal, and format 3 no sealed tables either. They become the current format when opened: older builds
- * would misread what follows.
- */
-const READABLE_FORMATS = [3, 4, DATA_FORMAT];
+export const DATA_FORMAT = 6;
+
+/** `hasDamagedTail`, in words for operators. */
+export const DAMAGED_TAIL = "the journal's last record is damaged";
 
 /** Kept when a retired directory is emptied: the rest of the cluster may have no other copy (K4, K5). */
 export const SECRET_FILE_NAME = "cluster-secret";
@@ -45,7 +43,7 @@ const BYTES_MAX = 64 * 1024;
 const NOT_FOREIGN = new Set([LOCK_NAME, `${FILE_NAME}.new`, "lost+found", SECRET_FILE_NAME]);
 
 const identitySchema = z.object({
-  format: z.literal(READABLE_FORMATS),
+  format: z.literal(DATA_FORMAT),
   nodeId: z.string().min(1),
   /** The secret key that the node id is made of; a copy of the directory has it too. Absent: the id is made of none. */
   key: z.string().optional(),
@@ -60,6 +58,8 @@ const identitySchema = z.object({
   storeEdition: z.int().min(0),
   /** Why the store may have forgotten something; absent when it has not. */
   distrusted: z.string().optional(),
+  /** The journal's last record was damaged, and some replicas have not compared their logs with their peers' yet (R39). */
+  damagedTail: z.literal(true).optional(),
   /** The node has left its cluster for good, and all its data are elsewhere: the next open begins with an empty directory. */
   retired: z.literal(true).optional(),
   /** An operator accepts what the store lacks: the next open takes it as it is. */
@@ -143,7 +143,7 @@ export class DataDirectory implements StoreKeeper {
               storeEdition: 0,
               run,
             }
-          : { ...before, format: DATA_FORMAT, bootCount: before.bootCount + 1, run };
+          : { ...before, bootCount: before.bootCount + 1, run };
       if (before === undefined && options.newKey !== undefined) setKey(identity, options.newKey());
       if (before !== undefined && mayHaveForgotten(before, run.machineBoot)) {
         identity.distrusted ??= "the machine stopped while the store ran with durability os";
@@ -185,6 +185,11 @@ export class DataDirectory implements StoreKeeper {
     return this.#identity.distrusted;
   }
 
+  /** Whether replicas must compare their logs with their peers' before they vote (R39). */
+  get hasDamagedTail(): boolean {
+    return this.#identity.damagedTail === true;
+  }
+
   /** Of the cluster secrets that the node last had. */
   get secretFingerprints(): readonly string[] {
     return this.#identity.secretFingerprints ?? [];
@@ -223,6 +228,16 @@ export class DataDirectory implements StoreKeeper {
     if (this.distrusted === undefined) await this.#change({ distrusted: reason });
   }
 
+  /** Records, durably, that the journal's last record was damaged. */
+  async noteDamagedTail(): Promise<void> {
+    await this.#change({ damagedTail: true });
+  }
+
+  /** Records, durably, that every replica has recovered from the damaged record. */
+  async clearDamagedTail(): Promise<void> {
+    await this.#change({ damagedTail: undefined });
+  }
+
   /** Records, durably, which cluster secrets the node has. */
   async recordSecrets(secretFingerprints: readonly string[]): Promise<void> {
     await this.#change({ secretFingerprints });
@@ -240,7 +255,7 @@ export class DataDirectory implements StoreKeeper {
 
   /** Ends distrust, durably, and has the next open take the store as it is: an operator accepts the loss (R33). */
   async acceptLoss(): Promise<void> {
-    await this.#change({ distrusted: undefined, lossAccepted: true });
+    await this.#change({ distrusted: undefined, damagedTail: undefined, lossAccepted: true });
   }
 
   /**
@@ -324,7 +339,7 @@ async function readIdentity(path: string): Promise<Identity | undefined> {
   if (bytes === undefined) return undefined;
   try {
     const { format } = parseDocument(z.object({ format: z.int() }), bytes, BYTES_MAX);
-    if (!READABLE_FORMATS.includes(format)) throw new UnknownFormatError(path, format);
+    if (format !== DATA_FORMAT) throw new UnknownFormatError(path, format);
     const identity = parseDocument(identitySchema, bytes, BYTES_MAX);
     if (identity.key !== undefined && !isKeyOf(identity.nodeId, identity.key))
       throw new FormatError("key", "does not match the node id");

@@ -20,7 +20,7 @@ const CHECKPOINT_BYTES = 8 * 1024 * 1024;
 const DONE = Promise.resolve();
 
 export interface CommitTarget extends BatchTarget {
-  /** Removes the previous run's salt from the database, and lets the journal be written. Called once, before `apply`. */
+  /** Removes the previous run's salt from the database. Called once, before `apply`. */
   releaseJournal(): Promise<void>;
   /** Makes everything that was applied before the call durable. One call at a time. */
   sync(): Promise<void>;
@@ -136,14 +136,22 @@ export class GroupCommit {
   }
 
   #sync(): Promise<void> {
-    if (this.#leftToCheckpoint > this.#checkpointed) return this.#checkpoints.next();
+    if (this.#leftToCheckpoint > this.#checkpointed) return this.#syncByCheckpoint();
     const { journal } = this.#options;
     const writes = this.#unsynced;
-    if (writes.length === 0) return DONE;
     this.#unsynced = [];
     const appended = journal.append({ first: this.#sequence - writes.length + 1, writes });
     if (journal.needsCheckpoint && this.#checkpoints.isIdle) this.checkpointSoon();
-    return appended ?? this.#checkpoints.next();
+    return appended ?? this.#syncByCheckpoint();
+  }
+
+  /**
+   * The database drops a damaged end of its log silently. An empty record after the checkpoint turns that loss into a
+   * gap in the journal (J8). It always fits, because the checkpoint has freed both halves.
+   */
+  async #syncByCheckpoint(): Promise<void> {
+    await this.#checkpoints.next();
+    await this.#options.journal.append({ first: this.#checkpointed + 1, writes: [] });
   }
 
   async #checkpoint(): Promise<void> {

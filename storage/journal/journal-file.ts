@@ -9,6 +9,7 @@ import { JOURNAL_NAME } from "../directory/corrupt-store.js";
 import { DURABLE_WRITES, replaceFile, type FileSync } from "../directory/file-sync.js";
 import { unlessMissing } from "../directory/missing-file.js";
 import type { JournalMedium } from "./journal.js";
+import { blankSectors, hasDamagedSector } from "./sectors.js";
 
 /** At full load, half of it lasts for a quarter of a second: time enough for a checkpoint. */
 const FILE_BYTES = 8 * 1024 * 1024;
@@ -33,12 +34,15 @@ export class JournalFile implements JournalMedium {
 
   /** All of it; undefined when it is missing or has the wrong size. */
   async read(): Promise<Buffer | undefined> {
-    return (await this.#isWhole()) ? readFile(this.#path) : undefined;
+    const size = (await unlessMissing(stat(this.#path)))?.size;
+    return size === FILE_BYTES ? readFile(this.#path) : undefined;
   }
 
-  /** Opens it for writing. Makes it first if `read` would find none. */
+  /** Opens it for writing. First replaces a file that is missing or damaged, so that old damage raises no alarm later. */
   async open(): Promise<void> {
-    if (!(await this.#isWhole())) await replaceFile(this.#path, Buffer.alloc(FILE_BYTES), this.#sync);
+    const file = await this.read();
+    if (file === undefined || hasDamagedSector(file))
+      await replaceFile(this.#path, blankSectors(FILE_BYTES), this.#sync);
     this.#handle = await open(this.#path, constants.O_WRONLY | DURABLE_WRITES);
   }
 
@@ -48,9 +52,5 @@ export class JournalFile implements JournalMedium {
 
   async close(): Promise<void> {
     await this.#handle?.close();
-  }
-
-  async #isWhole(): Promise<boolean> {
-    return (await unlessMissing(stat(this.#path)))?.size === FILE_BYTES;
   }
 }

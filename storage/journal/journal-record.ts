@@ -1,6 +1,6 @@
 /**
  * The journal's disk format. A record holds consecutive writes and takes whole blocks, so that a torn write damages no
- * earlier record. Integers are big-endian.
+ * earlier record. Its bytes are spread over checksummed sectors (sectors.ts). Integers are big-endian.
  *
  *     record   = salt (8 bytes) | CRC-32 of body (4) | length of body (4) | body | zeros up to the end of the block
  *     body     = sequence number of the first write (6) | write*
@@ -13,6 +13,7 @@
 import { crc32 } from "node:zlib";
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { Mutation } from "../store.js";
+import { hasDamagedSector, payloadBytesIn, payloadOf, sectorBytesFor, spreadOverSectors } from "./sectors.js";
 
 export const BLOCK_BYTES = 4096;
 export const SALT_BYTES = 8;
@@ -26,6 +27,11 @@ export interface JournalRecord {
   /** The sequence number of the first write; the others follow it. */
   readonly first: number;
   readonly writes: readonly (readonly Mutation[])[];
+}
+
+export interface FoundRecord extends JournalRecord {
+  /** The file offset after its last block. */
+  readonly end: number;
 }
 
 /** Encodes one record at a time into the same memory. */
@@ -57,26 +63,50 @@ export class JournalRecordWriter extends ByteWriter {
     const { buffer, used } = this;
     buffer.writeUInt32BE(crc32(buffer.subarray(HEAD_BYTES, used)), SALT_BYTES);
     buffer.writeUInt32BE(used - HEAD_BYTES, SALT_BYTES + 4);
-    const end = Math.ceil(used / BLOCK_BYTES) * BLOCK_BYTES;
-    return buffer.fill(0, used, end).subarray(0, end);
+    const blocks = buffer.subarray(0, blockBytesFor(used));
+    spreadOverSectors(blocks, used);
+    return blocks;
   }
 
   #hasRoomFor(bytes: number): boolean {
-    return this.used + bytes + OVERHEAD_BYTES_MAX <= this.buffer.length;
+    return this.used + bytes + OVERHEAD_BYTES_MAX <= payloadBytesIn(this.buffer.length);
   }
 }
 
-/** Every intact record with this salt, wherever it is in the file, oldest first. Their bytes are views of `file`. */
-export function findRecords(file: Buffer, salt: Uint8Array): JournalRecord[] {
-  const records: JournalRecord[] = [];
+/** Every intact record with this salt, wherever it is in the file, oldest first. */
+export function findRecords(file: Buffer, salt: Uint8Array): FoundRecord[] {
+  const records: FoundRecord[] = [];
   for (let at = 0; at + BLOCK_BYTES <= file.length; at += BLOCK_BYTES) {
-    const head = new ByteReader(file, at);
-    if (!head.raw(SALT_BYTES).equals(salt)) continue;
-    const [checksum, length] = [head.uint32(), head.uint32()];
-    const body = file.subarray(head.position, head.position + length);
-    if (length > 0 && crc32(body) === checksum) records.push(decodeBody(new ByteReader(body)));
+    const head = headAt(file, at, salt);
+    if (head === undefined) continue;
+    const { checksum, length, end } = head;
+    const body = payloadOf(file.subarray(at, end)).subarray(HEAD_BYTES, HEAD_BYTES + length);
+    if (length > 0 && crc32(body) === checksum) records.push({ ...decodeBody(new ByteReader(body)), end });
   }
-  return records.sort((a, b) => a.first - b.first);
+  // An empty record precedes the record with the same first number.
+  return records.sort((a, b) => a.first - b.first || a.writes.length - b.writes.length);
+}
+
+/** Whether a record with this salt may have been written completely at the file offset `at`, and damaged later (J7). */
+export function mayBeDamagedRecord(file: Buffer, at: number, salt: Uint8Array): boolean {
+  // Without a readable head, only the first sector can tell.
+  const end = headAt(file, at, salt)?.end ?? at + sectorBytesFor(HEAD_BYTES);
+  return hasDamagedSector(file.subarray(at, end));
+}
+
+function headAt(
+  file: Buffer,
+  at: number,
+  salt: Uint8Array,
+): { checksum: number; length: number; end: number } | undefined {
+  if (!file.subarray(at, at + SALT_BYTES).equals(salt)) return undefined;
+  const head = new ByteReader(file, at + SALT_BYTES);
+  const [checksum, length] = [head.uint32(), head.uint32()];
+  return { checksum, length, end: at + blockBytesFor(HEAD_BYTES + length) };
+}
+
+function blockBytesFor(payloadBytes: number): number {
+  return Math.ceil(sectorBytesFor(payloadBytes) / BLOCK_BYTES) * BLOCK_BYTES;
 }
 
 function decodeBody(body: ByteReader): JournalRecord {

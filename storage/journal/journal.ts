@@ -7,7 +7,12 @@
  * file always holds an intact record with that salt, because no record overwrites the one before it (J6).
  */
 import type { Mutation } from "../store.js";
-import { findRecords, JournalRecordWriter, type JournalRecord } from "./journal-record.js";
+import {
+  findRecords,
+  JournalRecordWriter,
+  mayBeDamagedRecord,
+  type JournalRecord,
+} from "./journal-record.js";
 
 /** Where records go. */
 export interface JournalMedium {
@@ -15,6 +20,8 @@ export interface JournalMedium {
   readonly bytes: number;
   /** To encode records in; at most half of `bytes`. */
   readonly memory: Buffer;
+  /** Called once, before the first write. Afterwards every sector is valid, and earlier records may be gone. */
+  open(): Promise<void>;
   /** Resolves when the blocks are on stable storage. */
   write(blocks: Buffer, position: number): Promise<void>;
 }
@@ -42,10 +49,11 @@ export class Journal {
   }
 
   /** Writes the opening record, which holds no writes (J6). Call it first, once no earlier run's records are needed. */
-  begin(): Promise<void> {
+  async begin(): Promise<void> {
+    await this.#medium.open();
     const blocks = this.#writer.encode({ first: 0, writes: [] })!;
     this.#used = blocks.length;
-    return this.#medium.write(blocks, 0);
+    await this.#medium.write(blocks, 0);
   }
 
   /** The salt and all writes up to `sequence` are durable in the database. */
@@ -75,28 +83,29 @@ export class Journal {
 export interface Replay {
   /** The writes that the database lacks, in order. */
   readonly writes: readonly (readonly Mutation[])[];
-  /** Writes that had been durable may be lost. */
+  /** Writes that had been durable are lost. */
   readonly hasGap: boolean;
+  /** The record after the last intact one is damaged. It may have been torn, or durable and acknowledged (J7). */
+  readonly hasDamagedTail: boolean;
 }
 
 /**
  * What a journal adds to a database that has all writes up to `sequence` (J4). A record is written only when every
- * write before it is durable, so a crash cannot leave a gap: only damage can. If the run wrote an opening record, the
- * same goes for a file without any record of it (J6).
+ * write before it is durable, so a crash cannot leave a gap: only damage can. The same goes for a file without any
+ * record of the run (J6).
  */
-export function replayOf(
-  file: Buffer,
-  salt: Uint8Array,
-  sequence: number,
-  run: { readonly wroteOpeningRecord: boolean },
-): Replay {
+export function replayOf(file: Buffer, salt: Uint8Array, sequence: number): Replay {
   const records = findRecords(file, salt);
-  if (records.length === 0) return { writes: [], hasGap: run.wroteOpeningRecord };
+  const last = records.at(-1);
+  if (last === undefined) return { writes: [], hasGap: true, hasDamagedTail: false };
   const writes: (readonly Mutation[])[] = [];
   for (const record of records) {
     const next = sequence + writes.length + 1;
-    if (record.first > next) return { writes, hasGap: true };
+    if (record.first > next) return { writes, hasGap: true, hasDamagedTail: false };
     for (const mutations of record.writes.slice(next - record.first)) writes.push(mutations);
   }
-  return { writes, hasGap: false };
+  // The next record follows the last one, or begins the other half.
+  const halfBytes = file.length / 2;
+  const places = [last.end, last.end <= halfBytes ? halfBytes : 0];
+  return { writes, hasGap: false, hasDamagedTail: places.some((at) => mayBeDamagedRecord(file, at, salt)) };
 }

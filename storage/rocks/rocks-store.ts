@@ -20,13 +20,7 @@ import { backgroundErrorIn, trimInfoLog } from "./info-log.js";
 import { NativeWriter } from "./native-batches.js";
 import { RocksView } from "./rocks-view.js";
 import { readStoreFigures, type StoreFigures } from "./store-figures.js";
-import {
-  openingNote,
-  positionRecord,
-  recover,
-  type JournalRecovery,
-  type StorePosition,
-} from "./store-position.js";
+import { positionRecord, recover, type JournalRecovery, type StorePosition } from "./store-position.js";
 import type { SyncWatermark } from "./sync-watermark.js";
 import {
   mutationBytes,
@@ -77,6 +71,11 @@ export class RocksStore implements Store {
    * must not vote, and records that (`DataDirectory.distrust`) before its first write: a later open may not see it any more.
    */
   readonly recoveredBelowSync: boolean;
+  /**
+   * The journal's last record is damaged, and may have held acknowledged writes (J7). The node records that
+   * (`DataDirectory.noteDamagedTail`) before its first write, which removes the evidence.
+   */
+  readonly hasDamagedTail: boolean;
 
   readonly #parts: RocksStoreParts;
   readonly #writer: NativeWriter;
@@ -116,15 +115,11 @@ export class RocksStore implements Store {
     this.#commit = new GroupCommit({
       target: {
         reader: view,
-        releaseJournal: async () => {
-          await journalFile.open();
-          const position = { sequence: recovery.position.sequence, salt: undefined };
-          await this.#apply([openingNote(this.#ownFamily, this.#salt)], position);
-        },
+        releaseJournal: () => this.#apply([], { sequence: recovery.position.sequence, salt: undefined }),
         apply: (mutations, sequence) => this.#apply(mutations, { sequence, salt: this.#salt }),
         sync: () => this.#sync(),
       },
-      journal: new Journal({ bytes, memory, write }, this.#salt),
+      journal: new Journal({ bytes, memory, open: () => journalFile.open(), write }, this.#salt),
       // Never below what is recorded: the numbers after a loss must not count as synced before they are.
       sequence: Math.max(recovery.position.sequence, watermark.recorded),
       onFailure: parts.onFailure,
@@ -141,6 +136,7 @@ export class RocksStore implements Store {
       onFailure: (cause) => this.#commit.fail(cause),
     });
     this.recoveredBelowSync = recovery.hasGap || recovery.position.sequence < watermark.recorded;
+    this.hasDamagedTail = recovery.hasDamagedTail;
   }
 
   /** The store of a database that has just been opened. */

@@ -6,8 +6,7 @@
  * number of its newest write, and a small file beside the database says which number had been synced. A database that comes back
  * with less has forgotten promises, and its node must not vote.
  *
- * The file is written about once a second, not with every sync: what is noticed is damage to anything older than that. A
- * younger record is the end of the log anyhow, and cannot be told from a torn one without a second sync for every group.
+ * The file is written about once a second and when the store closes. The journal reveals the loss of newer writes (J8).
  */
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";

@@ -89,7 +89,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: CAMPAIGN,
-        from: "const order = compareBallots(log.lastBallot, bestLog.lastBallot) || log.lastIndex - bestLog.lastIndex;",
+        from: "const order = compareLogs(log, bestLog);",
         to: "const order = log.lastIndex - bestLog.lastIndex;",
       },
     ],

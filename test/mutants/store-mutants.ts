@@ -1,6 +1,7 @@
 /** Broken variants of how a node finds out whether its store is the one that it had. */
 import type { Mutant } from "./mutant.js";
 
+const ACCEPTOR = "replication/consensus/acceptor.ts";
 const EDITION = "storage/directory/store-edition.ts";
 
 /** Other nodes notice most older stores too. */
@@ -38,6 +39,44 @@ export const STORE_MUTANTS: readonly Mutant[] = [
     name: "an older copy of a data directory keeps its vote",
     rule: "R16",
     patches: [NOBODY_REMEMBERS],
+  },
+  {
+    name: "a damaged last journal record is taken for a torn one",
+    rule: "J7",
+    patches: [
+      {
+        file: "storage/journal/journal-record.ts",
+        from: "return hasDamagedSector(file.subarray(at, end));",
+        to: "return false;",
+      },
+    ],
+  },
+  {
+    name: "a replica with a damaged last record promises to a candidate with a shorter log",
+    rule: "R39",
+    patches: [{ file: ACCEPTOR, from: " && this.reachesRequiredEnd(message)", to: "" }],
+  },
+  {
+    name: "a replica with a damaged last record does not wait for all voters",
+    rule: "R39",
+    patches: [
+      {
+        file: "replication/partition/lost-memory.ts",
+        from: "if (answer === undefined) {",
+        to: "if (answer === undefined) { if (!this.#hasForgotten) continue;",
+      },
+    ],
+  },
+  {
+    name: "replicas with damaged last records do not reply to each other",
+    rule: "R39",
+    patches: [
+      {
+        file: "replication/partition/vote-recovery.ts",
+        from: "|| consensus.canVote) return;",
+        to: "|| consensus.isComplete) return;",
+      },
+    ],
   },
   {
     name: "all starts of a node have the same boot id",

@@ -243,6 +243,12 @@ test("the largest topology fits in the messages about it, and so does a digest o
     encodeRecoveryMessage({ kind: "state", id: name, state }),
   ])
     expect(fits({ kind: "control", topic: "topology", bytes })).toBe(true);
-  const positions = all.map((partition) => ({ partition, epoch: big, commitIndex: big, appliedIndex: big }));
+  const positions = all.map((partition) => ({
+    partition,
+    epoch: big,
+    commitIndex: big,
+    commitBallot: { ...copy.lastBallot, round: big - partition },
+    appliedIndex: big,
+  }));
   expect(fits({ kind: "digest", wallMs: big, partitions: positions })).toBe(true);
 });

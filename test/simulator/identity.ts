@@ -13,6 +13,7 @@ export class SimulatedIdentity implements StoreKeeper {
   bootCount = 0;
   startEdition = 0;
   distrusted: string | undefined;
+  hasDamagedTail = false;
   isLossAccepted = false;
   #isNextLossAccepted = false;
   /** Over all copies. */
@@ -38,6 +39,7 @@ export class SimulatedIdentity implements StoreKeeper {
   /** What an operator does while the node is stopped. */
   acceptLoss(): void {
     this.distrusted = undefined;
+    this.hasDamagedTail = false;
     this.#isNextLossAccepted = true;
   }
 
@@ -60,7 +62,7 @@ export class SimulatedIdentity implements StoreKeeper {
 
   /** The returned function puts back what is on disk now. */
   copy(): () => void {
-    const { storeEdition, bootCount, distrusted } = this;
-    return () => void Object.assign(this, { storeEdition, bootCount, distrusted });
+    const { storeEdition, bootCount, distrusted, hasDamagedTail } = this;
+    return () => void Object.assign(this, { storeEdition, bootCount, distrusted, hasDamagedTail });
   }
 }

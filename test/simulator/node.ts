@@ -14,6 +14,7 @@ import { SimulatedClock, type Skew } from "./world/clock.js";
 import type { SimulatedCluster } from "./cluster.js";
 import { SimulatedDisk } from "./world/disk.js";
 import { SimulatedIdentity } from "./identity.js";
+import type { JournalDamage } from "./world/journal-damage.js";
 import { RegisterMachine } from "./world/register-machine.js";
 import { editionOn, openStores, storePeersOf } from "./store-questions.js";
 
@@ -160,6 +161,7 @@ export class SimulatedNode {
         isDead: (nodeId) => !transport.isLinked(nodeId),
       },
       distrusted: () => this.distrusted,
+      hasDamagedTail: () => this.identity.hasDamagedTail,
       isLeaving: (nodeId) => options.isLeaving?.(nodeId) === true,
       onFailure: (error) => this.#failed(clock, error),
       onCorruption: (found) => options.observer?.corrupted(this, found),
@@ -176,13 +178,21 @@ export class SimulatedNode {
     clock.every(TRUST_MS, () => {
       if (this.distrusted && [...driver.replicas()].every(({ consensus }) => consensus.canVote))
         this.distrusted = false;
+      if (
+        this.identity.hasDamagedTail &&
+        ![...driver.replicas()].some(({ consensus }) => consensus.isRecoveringTail)
+      )
+        store.write([], { sync: "always" }).then(
+          () => (this.identity.hasDamagedTail = false),
+          (error: unknown) => this.#failed(clock, error),
+        );
     });
     options.observer?.ready(this);
     world.trace(`${this.nodeId} started, life ${this.#life}`);
   }
 
   /** The process dies; with `powerCut`, what it had not synced is lost with it. Does nothing when it is down. */
-  crash(options: { readonly powerCut: boolean }): void {
+  crash(options: { readonly powerCut: boolean; readonly damage?: JournalDamage | undefined }): void {
     if (this.#clock === undefined) return;
     this.#cluster.world.trace(`${this.nodeId} crashed${options.powerCut ? ", power cut" : ""}`);
     this.#clock.stop();
@@ -191,7 +201,15 @@ export class SimulatedNode {
     this.#driver = undefined;
     this.#stores = undefined;
     this.#clock = undefined;
+    if (options.damage !== undefined) this.#damageJournal(options.damage);
     this.disk.crash(options);
+  }
+
+  #damageJournal(damage: JournalDamage): void {
+    const { hasGap, hasDamagedTail } = this.disk.damageJournal(damage);
+    this.#cluster.world.trace(`${this.nodeId}: journal damaged (${damage})`);
+    if (hasGap) this.identity.distrusted ??= "the journal has a gap";
+    if (hasDamagedTail) this.identity.hasDamagedTail = true;
   }
 
   #copy(): void {

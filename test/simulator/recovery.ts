@@ -176,7 +176,10 @@ function hasAgreed({ partitions, options }: SimulatedCluster): boolean {
       replicas.length === options.replicationFactor &&
       replicas.every(
         ({ replica: { consensus, visibleIndex } }) =>
-          consensus.canVote && consensus.commitIndex === commitIndex && visibleIndex === commitIndex,
+          consensus.canVote &&
+          !consensus.isRecoveringTail &&
+          consensus.commitIndex === commitIndex &&
+          visibleIndex === commitIndex,
       )
     );
   });

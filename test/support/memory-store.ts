@@ -35,6 +35,8 @@ export interface MemoryStoreOptions {
   readonly onFailure?: (cause: unknown) => void;
 }
 
+const LOSABLE_SYNCS_MAX = 4;
+
 /** What a write replaced, so that it can be taken back. */
 interface Undo {
   readonly family: Family;
@@ -51,6 +53,8 @@ export class MemoryStore implements Store {
   readonly #families: OrderedMap[];
   /** One list for each write that no sync covers yet, oldest first. */
   #unsynced: Undo[][] = [];
+  /** The same for the writes of the last few syncs, one list for each sync. */
+  readonly #lastSyncs: Undo[][][] = [];
   /** How many writes syncs cover. Invariant: `#unsynced[0]` undoes write number `#syncedCount`. */
   #syncedCount = 0;
   /** The newest write that waits only to be visible, and the newest that waits to be durable: both kinds resolve in order. */
@@ -75,6 +79,18 @@ export class MemoryStore implements Store {
   /** Writes that a crash may still lose. */
   get unsyncedWrites(): number {
     return this.#unsynced.length;
+  }
+
+  /** How many of the latest syncs `loseSyncs` can undo. */
+  get losableSyncs(): number {
+    return this.#lastSyncs.length;
+  }
+
+  /** Makes the writes of the latest syncs unsynced again, so that a crash loses them: a fault of the disk. */
+  loseSyncs(count: number): void {
+    const writes = this.#lastSyncs.splice(this.#lastSyncs.length - count).flat();
+    this.#unsynced.unshift(...writes);
+    this.#syncedCount -= writes.length;
   }
 
   async get(family: Family, key: Uint8Array): Promise<Uint8Array | undefined> {
@@ -214,7 +230,8 @@ export class MemoryStore implements Store {
 
   #forgetUndo(syncedCount: number): void {
     if (syncedCount <= this.#syncedCount) return;
-    this.#unsynced.splice(0, syncedCount - this.#syncedCount);
+    this.#lastSyncs.push(this.#unsynced.splice(0, syncedCount - this.#syncedCount));
+    if (this.#lastSyncs.length > LOSABLE_SYNCS_MAX) this.#lastSyncs.shift();
     this.#syncedCount = syncedCount;
   }
 

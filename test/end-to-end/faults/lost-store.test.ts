@@ -3,13 +3,14 @@
  * that nothing acknowledged is lost (R16). Method: one node is away while the other two acknowledge writes; then one of
  * these is down and the other has lost them, so that the writes are on no disk that runs.
  */
-import { cpSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Client, credentials } from "@grpc/grpc-js";
 import { describe, expect, it } from "vitest";
 import { acceptLoss } from "../../../node/cli/accept-loss.js";
 import { storesService } from "../../../proto/services.js";
+import { SALT_BYTES } from "../../../storage/journal/journal-record.js";
 import { callUnary } from "../../node/grpc/grpc-fixture.js";
 import { adminPage } from "../../support/admin-page.js";
 import type { LocalNodes } from "../../support/local-nodes.js";
@@ -36,6 +37,28 @@ describe("a node whose store is gone while the rest of its data directory is the
     await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
     rmSync(join(nodes().dataDirectory(VICTIM), "store"), { recursive: true });
     await expectNothingLost(nodes(), ids, /the store was missing/);
+  });
+});
+
+describe("a node whose newest journal record is damaged", () => {
+  const nodes = useNodes({ environment: ENVIRONMENT });
+  const ids: string[] = [];
+
+  it("has no vote until the others have replied, and nothing acknowledged is lost (R39)", async () => {
+    await createMessageTable(nodes().http[SOUND]!, TABLE);
+    ids.push(...(await writeWithout(nodes(), "damaged")));
+    await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
+    damageNewestRecord(nodes().dataDirectory(VICTIM));
+    await expectNothingLost(nodes(), ids, /last record is damaged/);
+  });
+
+  it("recovers by itself if a power cut has left all nodes like that", async () => {
+    const all = [BEHIND, SOUND, VICTIM];
+    await Promise.all(all.map((i) => nodes().kill(i)));
+    for (const i of all) damageNewestRecord(nodes().dataDirectory(i));
+    await nodes().startAll();
+    await untilTrusted(nodes());
+    await untilFoundAlone(nodes(), VICTIM, TABLE, ids);
   });
 });
 
@@ -117,6 +140,15 @@ async function copyOfVictim(nodes: LocalNodes): Promise<string> {
   return copy;
 }
 
+/** Flips a bit in the newest record of the journal. The node has written too little to fill half of the file. */
+function damageNewestRecord(directory: string): void {
+  const path = join(directory, "store", "journal");
+  const file = readFileSync(path);
+  const newest = file.lastIndexOf(file.subarray(0, SALT_BYTES));
+  file[newest + 20]! ^= 1;
+  writeFileSync(path, file);
+}
+
 function putBack(nodes: LocalNodes, copy: string): void {
   rmSync(nodes.dataDirectory(VICTIM), { recursive: true });
   renameSync(copy, nodes.dataDirectory(VICTIM));
@@ -153,7 +185,7 @@ async function expectNothingLost(nodes: LocalNodes, ids: readonly string[], reas
     await keepUp(nodes);
     page = await readiness(nodes, VICTIM);
     found = await missing(client, TABLE, ids, { consistent: true }).catch(() => "refused" as const);
-    return found !== "refused" || page.includes("rebuilding");
+    return found !== "refused" || /rebuilding|comparing logs/.test(page);
   });
   client.destroy();
   expect({ page, found }).toEqual({ page: expect.stringMatching(reason) as string, found: "refused" });

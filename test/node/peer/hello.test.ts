@@ -9,7 +9,7 @@ import {
 } from "../../../node/peer/hello.js";
 
 const HELLO: Hello = {
-  protocolVersion: 2,
+  protocolVersion: 3,
   clusterId: "c1",
   nodeId: "a",
   storeId: "store-a",
@@ -36,8 +36,8 @@ describe("a hello", () => {
     ["of the expected peer", {}, undefined],
     ["of a node without a cluster", { clusterId: "" }, undefined],
     ["meant for any store", { targetStoreId: "" }, undefined],
-    ["of a build from before encrypted tables", { protocolVersion: 1 }, "protocolVersion"],
-    ["of a later version", { protocolVersion: 3 }, "protocolVersion"],
+    ["of an earlier version", { protocolVersion: 1 }, "protocolVersion"],
+    ["of a later version", { protocolVersion: 4 }, "protocolVersion"],
     ["of another cluster", { clusterId: "c2" }, "foreignCluster"],
     ["meant for another node", { targetNodeId: "c" }, "wrongNode"],
     ["meant for another store", { targetStoreId: "other" }, "wrongStore"],

@@ -43,7 +43,13 @@ export const messagesByKind = {
       promised: fc.constant(promised),
     }),
   ),
-  prepare: fc.record({ kind: fc.constant("prepare" as const), ...replica, ballot: ballots }),
+  prepare: fc.record({
+    kind: fc.constant("prepare" as const),
+    ...replica,
+    ballot: ballots,
+    lastBallot: ballots,
+    lastIndex: count,
+  }),
   promised: pair.chain(([ballot, other]) =>
     fc.record({
       kind: fc.constant("promised" as const),
@@ -123,7 +129,13 @@ export const messagesByKind = {
     kind: fc.constant("digest" as const),
     wallMs: count,
     partitions: fc.array(
-      fc.record({ partition: small, epoch: count, commitIndex: count, appliedIndex: count }),
+      fc.record({
+        partition: small,
+        epoch: count,
+        commitIndex: count,
+        commitBallot: ballots,
+        appliedIndex: count,
+      }),
       { maxLength: 5 },
     ),
   }),

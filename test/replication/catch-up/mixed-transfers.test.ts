@@ -118,7 +118,8 @@ test("a repeated last chunk is no answer to a request for entries", async () => 
   await expectOneSnapshot();
   const { catchUp, consensus } = replica();
   const nowMs = n3.clock.monotonicMs();
-  catchUp.peerCommitted(from, consensus.commitIndex + 1, nowMs - 1_000);
+  const { header, commitIndex, commitBallot } = consensus;
+  catchUp.peerCommitted(from, { ...header, commitIndex: commitIndex + 1, commitBallot }, nowMs - 1_000);
   catchUp.maintain(nowMs);
   n3.driver.onMessage(from, message);
   await pass(1_000);

@@ -4,11 +4,12 @@ import { MalformedRecordError } from "../../../core/byte-writer.js";
 import {
   decodeEntry,
   encodeWriteEntry,
-  OPEN_ENTRY_BYTES,
+  encodeOpenEntry,
   operationOf,
   type WriteEntry,
 } from "../../../replication/consensus/entry.js";
 import type { Effect } from "../../../replication/machine.js";
+import { BALLOT_NONE } from "../../../core/ballot.js";
 
 const bytes = fc.uint8Array({ maxLength: 20 }).map((list) => Buffer.from(list));
 const effect: fc.Arbitrary<Effect> = fc.oneof(
@@ -36,7 +37,7 @@ describe("an entry", () => {
   });
 
   it("that opens a ballot says only that", () => {
-    expect(decodeEntry(OPEN_ENTRY_BYTES)).toEqual({ kind: "open" });
+    expect(decodeEntry(encodeOpenEntry(BALLOT_NONE))).toEqual({ kind: "open" });
   });
 
   it("that deletes is told apart from one that stores nothing", () => {
@@ -114,7 +115,7 @@ describe("the operation of an entry", () => {
   });
 
   it("is none for an entry that opens a ballot", () => {
-    expect(operationOf(OPEN_ENTRY_BYTES)).toBeUndefined();
+    expect(operationOf(encodeOpenEntry(BALLOT_NONE))).toBeUndefined();
     expect(operationOf(new Uint8Array())).toBeUndefined();
   });
 });

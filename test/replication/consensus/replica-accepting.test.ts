@@ -61,10 +61,13 @@ describe("accepting in order (R4)", () => {
     expect(group.log("b")).toBe("1open 1x 9open");
     expect(asText(group.member("b").disk.log)).toBe("1open 1x 9open");
     expect(group.applied("b")).toBe("1open 1x");
-    // Whatever says otherwise about committed entries is no message of this protocol: the node must stop (I12).
-    const contradict = (): void =>
-      accept(group, "1open 5other 9open", { previousIndex: 0, previousRound: 0 });
-    expect(contradict).toThrow(/entry 2 is committed \(2\) but conflicts/);
+    // An Accept that conflicts with committed entries is neither taken nor acknowledged (R40).
+    group.inFlight.length = 0;
+    accept(group, "1open 5other 9open", { previousIndex: 0, previousRound: 0 });
+    accept(group, "1open 5other 9open 9z", { previousIndex: 2, previousRound: 5 });
+    group.persist("b");
+    expect(group.log("b")).toBe("1open 1x 9open");
+    expect(group.inFlight).toEqual([]);
   });
 
   it("cuts and appends before either was written", () => {

@@ -3,6 +3,8 @@ import { describe, expect, it } from "vitest";
 import type { Accept, CaughtUp } from "../../../replication/consensus/messages.js";
 import { asText, diskOf, logOf, ReplicaGroup } from "./replica-group.js";
 import { is, THREE } from "./replica-scenario.js";
+import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
+import { BALLOT_NONE } from "../../../core/ballot.js";
 
 describe("catching up (R9)", () => {
   const caughtUp = (text: string, commitIndex = text.split(" ").length): CaughtUp => ({
@@ -22,12 +24,11 @@ describe("catching up (R9)", () => {
     expect(asText(group.member("b").disk.log)).toBe("1open 2open 2z");
   });
 
-  it("stops at another entry where one is committed: nothing may contradict what was agreed (I12)", () => {
+  it("ignores entries that conflict with committed ones (R40)", () => {
     const group = new ReplicaGroup(THREE);
     group.at("b", (replica) => replica.receive("c", caughtUp("1open 1x 1y"), 0));
-    const contradict = (): void =>
-      group.at("b", (replica) => replica.receive("c", caughtUp("1open 2x 2y 2z"), 0));
-    expect(contradict).toThrow(/entry 2 is committed \(3\) but conflicts/);
+    group.at("b", (replica) => replica.receive("c", caughtUp("1open 2x 2y 2z"), 0));
+    expect(group.log("b")).toBe("1open 1x 1y");
   });
 
   it("ignores entries that leave a gap", () => {
@@ -53,7 +54,7 @@ describe("catching up (R9)", () => {
     group.at("b", (replica) =>
       replica.receive(
         "a",
-        { kind: "prepare", partition: 0, epoch: 1, ballot: { round: 3, nodeId: "a", boot: 1 } },
+        { kind: "prepare", partition: 0, epoch: 1, ...EMPTY_LOG, ballot: { round: 3, nodeId: "a", boot: 1 } },
         0,
       ),
     );
@@ -103,7 +104,7 @@ describe("a replica without its data (R16)", () => {
   it("never goes back: a copy older than what it has committed is an invariant broken", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
-    expect(() => group.replica("a").installed(0, group.replica("a").lastBallot)).toThrow("older");
+    expect(() => group.replica("a").installed(0, BALLOT_NONE)).toThrow("older");
   });
 
   it("writes nothing and answers nothing of what it had in hand", () => {

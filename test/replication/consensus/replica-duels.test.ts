@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
+import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 
 describe("a duel (R12)", () => {
   it("voters that hear from the proposer refuse a pre-vote", () => {
@@ -180,7 +181,7 @@ describe("losing a ballot (R6, R10)", () => {
     group.at("b", (replica) =>
       replica.receive(
         "c",
-        { kind: "prepare", partition: 0, epoch: 1, ballot: { round: 7, nodeId: "c", boot: 1 } },
+        { kind: "prepare", partition: 0, epoch: 1, ...EMPTY_LOG, ballot: { round: 7, nodeId: "c", boot: 1 } },
         0,
       ),
     );

@@ -5,7 +5,7 @@
 import { BALLOT_NONE, type Ballot } from "../../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../../core/ids.js";
 import { SeededRandom } from "../../../core/random.js";
-import { OPEN_ENTRY_BYTES } from "../../../replication/consensus/entry.js";
+import { encodeOpenEntry } from "../../../replication/consensus/entry.js";
 import { LogTail } from "../../../replication/consensus/log-tail.js";
 import type { LogEntry, ConsensusMessage } from "../../../replication/consensus/messages.js";
 import { Replica } from "../../../replication/consensus/replica.js";
@@ -257,15 +257,17 @@ export function asText(entries: readonly LogEntry[]): string {
 }
 
 function contentOf(bytes: Uint8Array): string {
-  return Buffer.compare(bytes, OPEN_ENTRY_BYTES) === 0 ? "open" : Buffer.from(bytes).toString();
+  return bytes[0] === encodeOpenEntry(BALLOT_NONE)[0] ? "open" : Buffer.from(bytes).toString();
 }
 
 /** A log written as `asText` reads it, each ballot by the same node. */
 export function logOf(text: string, nodeId: NodeId = "z"): LogEntry[] {
+  let ballot = BALLOT_NONE;
   return text.split(" ").map((word, i) => {
     const [, round, content] = /^(\d+)(.*)$/.exec(word)!;
-    const bytes = content === "open" ? OPEN_ENTRY_BYTES : Buffer.from(content!);
-    return { index: i + 1, ballot: { round: Number(round), nodeId, boot: 1 }, bytes };
+    const bytes = content === "open" ? encodeOpenEntry(ballot) : Buffer.from(content!);
+    ballot = { round: Number(round), nodeId, boot: 1 };
+    return { index: i + 1, ballot, bytes };
   });
 }
 

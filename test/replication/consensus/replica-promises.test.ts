@@ -4,6 +4,7 @@ import { BALLOT_NONE, compareBallots, type Ballot } from "../../../core/ballot.j
 import type { Accept } from "../../../replication/consensus/messages.js";
 import { diskOf, logOf, ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
+import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 
 describe("a promise (R1)", () => {
   it("is asked of nobody before the candidate's own is durable", () => {
@@ -103,7 +104,7 @@ describe("a promise (R1)", () => {
     expect(group.replica("b").promised).toEqual({ round: 1, nodeId: "a", boot: 1 });
     const older: Ballot = { round: 1, nodeId: "A", boot: 9 };
     group.at("b", (replica) =>
-      replica.receive("c", { kind: "prepare", partition: 0, epoch: 1, ballot: older }, 0),
+      replica.receive("c", { kind: "prepare", partition: 0, epoch: 1, ...EMPTY_LOG, ballot: older }, 0),
     );
     expect(group.inFlight.find(is("promised", "b", "c"))?.message).toMatchObject({ granted: false });
     expect(group.replica("b").promised.round).toBe(1);

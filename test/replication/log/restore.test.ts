@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Ballot } from "../../../core/ballot.js";
-import { encodeWriteEntry, OPEN_ENTRY_BYTES } from "../../../replication/consensus/entry.js";
+import { encodeOpenEntry, encodeWriteEntry } from "../../../replication/consensus/entry.js";
 import {
   APPLIED_KEY,
   encodeApplied,
@@ -135,7 +135,10 @@ describe("what a replica finds on disk", () => {
 
   it("passes over entries without an operation", async () => {
     const disk = new DiskByHand();
-    await disk.put(logKey(1), encodeLogEntry({ index: 1, ballot: ballot(1), bytes: OPEN_ENTRY_BYTES }));
+    await disk.put(
+      logKey(1),
+      encodeLogEntry({ index: 1, ballot: ballot(1), bytes: encodeOpenEntry(ballot(0)) }),
+    );
     const { operations, tail } = await disk.restore();
     expect([operations.size, tail.lastIndex]).toEqual([0, 1]);
   });

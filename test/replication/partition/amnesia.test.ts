@@ -14,6 +14,7 @@ import type { SimulatedNode } from "../../simulator/node.js";
 import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 import { replaceRow } from "../scrub/flip-bit.js";
+import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 
 const WRITES = 20;
 const replicaOf = (node: SimulatedNode) => node.driver.replicaOf(0)!.consensus;
@@ -166,7 +167,13 @@ class Forgetful {
 
   /** A voter answers that has forgotten as well. */
   hearForgetful(from: string): void {
-    this.#memory.asked(from, { kind: "prepare", partition: 0, epoch: 1, ballot: this.#question });
+    this.#memory.asked(from, {
+      kind: "prepare",
+      partition: 0,
+      epoch: 1,
+      ...EMPTY_LOG,
+      ballot: this.#question,
+    });
     const { message } = this.sent.at(-1)!;
     if (message.kind !== "promised") throw new Error("not an answer");
     this.#memory.heard(from, message);
@@ -180,7 +187,7 @@ describe("what all others know", () => {
     const replica = new Forgetful(7);
     expect(replica.recovered()).toBeUndefined();
     const question = { round: 0, nodeId: "a", boot: 7 };
-    const prepare = { kind: "prepare", partition: 0, epoch: 1, ballot: question };
+    const prepare = { kind: "prepare", partition: 0, epoch: 1, ...EMPTY_LOG, ballot: question };
     expect(replica.sent).toEqual(["b", "c"].map((to) => ({ to, message: prepare })));
     replica.hear("b", ballot(5), { index: 9, ballot: ballot(3) });
     expect(replica.recovered()).toBeUndefined();

@@ -19,6 +19,7 @@ import {
   type RegisterCommand,
 } from "../../simulator/world/register-machine.js";
 import { writeRequest } from "./write-request.js";
+import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 
 /** A pipeline before a real replica that votes alone; its disk and its store do nothing until they are told. */
 export class Proposer {
@@ -149,7 +150,7 @@ export class Proposer {
 
   loseBallot(): void {
     const ballot = { round: 9, nodeId: "z", boot: 1 };
-    this.consensus.receive("z", { kind: "prepare", partition: 0, epoch: 1, ballot }, 0);
+    this.consensus.receive("z", { kind: "prepare", partition: 0, epoch: 1, ...EMPTY_LOG, ballot }, 0);
   }
 
   async #load(keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {

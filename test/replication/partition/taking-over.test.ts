@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { BALLOT_NONE, type Ballot } from "../../../core/ballot.js";
 import { SeededRandom } from "../../../core/random.js";
-import { OPEN_ENTRY_BYTES } from "../../../replication/consensus/entry.js";
+import { encodeOpenEntry } from "../../../replication/consensus/entry.js";
 import { LogTail } from "../../../replication/consensus/log-tail.js";
 import { Replica } from "../../../replication/consensus/replica.js";
 
@@ -10,7 +10,7 @@ const old: Ballot = { round: 1, nodeId: "n2", boot: 1 };
 function replica(voters: readonly string[], restored: { commitIndex: number; promised: Ballot }): Replica {
   const tail = new LogTail();
   for (let index = 1; index <= restored.commitIndex; index++)
-    tail.append({ index, ballot: old, bytes: OPEN_ENTRY_BYTES });
+    tail.append({ index, ballot: old, bytes: encodeOpenEntry(tail.lastBallot) });
   return new Replica({
     partition: 0,
     self: "n1",

@@ -11,6 +11,7 @@ import type { SimulatedCluster } from "../cluster.js";
 import { between, both, type Direction } from "./links.js";
 import type { SimulatedNode } from "../node.js";
 import type { Fault } from "./faults.js";
+import type { JournalDamage } from "../world/journal-damage.js";
 
 /** What an ambushed node has just sent, and within how many milliseconds it is hit: a transfer takes some time. */
 const KINDS = [
@@ -38,7 +39,14 @@ const REPLACED_MS = [1_500, 3_000] as const;
 
 /** What the nemesis does to nodes. */
 export interface Blows {
-  crash(node: SimulatedNode, options: { readonly powerCut: boolean; readonly awayMs: number }): void;
+  crash(
+    node: SimulatedNode,
+    options: {
+      readonly powerCut: boolean;
+      readonly awayMs: number;
+      readonly damage?: JournalDamage | undefined;
+    },
+  ): void;
   /** The returned function heals the links before their time. */
   cut(directions: readonly Direction[], durationMs: number): () => void;
 }

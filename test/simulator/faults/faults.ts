@@ -4,7 +4,7 @@
  */
 import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
 
-const LOSSES = ["lostStore", "olderStore", "olderDirectory"] as const;
+const LOSSES = ["lostStore", "olderStore", "olderDirectory", "damagedLastRecord", "damagedRecord"] as const;
 export type Loss = (typeof LOSSES)[number];
 
 export const FAULT_KINDS = [
@@ -14,6 +14,8 @@ export const FAULT_KINDS = [
   "powerCut",
   /** Power cuts of all nodes at once, which come back at once. */
   "blackout",
+  /** A blackout that ruins a sector of the record that each node, or most of them, was writing. */
+  "tornBlackout",
   "restartAll",
   /** The power goes just after a node has sent a message that others will rely on; it is back very soon. */
   "ambush",

@@ -1,5 +1,5 @@
 /**
- * Stores that are gone, or are older than they were, when their node starts again; with an older store the rest of the data
+ * Stores that are gone, have a damaged journal, or are older than they were, when their node starts again; with an older store the rest of the data
  * directory may be older too (R16). It happens to the nodes whose disks may be wrong: they are a minority of all replicas.
  */
 import { nextInteger, type Random } from "../../../core/random.js";
@@ -8,11 +8,17 @@ import type { SimulatedCluster } from "../cluster.js";
 import type { Fault, Loss } from "./faults.js";
 import { between } from "./links.js";
 import type { SimulatedNode } from "../node.js";
+import type { JournalDamage } from "../world/journal-damage.js";
 
 /** How long the others miss what the victim accepts, at most; how long it is away; how long those that have it are. Milliseconds. */
 const BEHIND_MS_MAX = 1_500;
 const AWAY_MS = 100;
 const APART_MS = 2_500;
+
+const JOURNAL_DAMAGE: Partial<Record<Loss, JournalDamage>> = {
+  damagedLastRecord: "lastRecord",
+  damagedRecord: "anyRecord",
+};
 
 export class LostStores {
   readonly #cluster: SimulatedCluster;
@@ -46,13 +52,14 @@ export class LostStores {
     world.after(behindMs, () => {
       if (!victim.isUp) return;
       // Just before it is started again: what others remember must still be there then.
+      const damage = JOURNAL_DAMAGE[kind];
       world.after(AWAY_MS, () => {
-        if (!victim.isRunning) this.#lose(kind, victim);
+        if (!victim.isRunning && damage === undefined) this.#lose(kind, victim);
       });
       const apart = between(others, [victim, ...behind]);
       this.#blows.cut(apart, APART_MS);
       for (const [from, to] of apart) network.breakLink(from.nodeId, to.nodeId);
-      this.#blows.crash(victim, { powerCut: false, awayMs: AWAY_MS });
+      this.#blows.crash(victim, { powerCut: false, awayMs: AWAY_MS, damage });
     });
     return true;
   }

@@ -6,6 +6,7 @@ import type { SimulatedCluster } from "../cluster.js";
 import type { Fault, FaultKind } from "./faults.js";
 import { between, both, type Direction } from "./links.js";
 import { LostStores } from "./lost-stores.js";
+import type { JournalDamage } from "../world/journal-damage.js";
 import { CALM } from "../world/network.js";
 import type { SimulatedNode } from "../node.js";
 import { OldSource } from "./old-source.js";
@@ -43,7 +44,7 @@ export class Nemesis {
     this.#flips = new BitFlips(cluster, corruptible);
     this.#random = cluster.world.stream("nemesis");
     const blows: Blows = {
-      crash: (node, { powerCut, awayMs }) => this.#crash(node, powerCut, awayMs),
+      crash: (node, { powerCut, awayMs, damage }) => this.#crash(node, powerCut, awayMs, damage),
       cut: (directions, durationMs) => this.#cut(directions, durationMs),
     };
     this.#ambushes = new Ambushes(cluster, this.#random, blows);
@@ -117,6 +118,10 @@ export class Nemesis {
       case "blackout":
       case "restartAll":
         return nodes.map((each) => this.#crash(each, fault.kind === "blackout", durationMs)).includes(true);
+      case "tornBlackout": {
+        const damageOf = (i: number) => (i === 0 && strength < 0.3 ? undefined : "tornWrite");
+        return nodes.map((each, i) => this.#crash(each, true, durationMs, damageOf(i))).includes(true);
+      }
       case "ambush":
         this.#ambushes.lay(nodes, fault);
         return true;
@@ -195,13 +200,15 @@ export class Nemesis {
       case "lostStore":
       case "olderStore":
       case "olderDirectory":
+      case "damagedLastRecord":
+      case "damagedRecord":
         return this.#lostStores.strike(fault.kind, fault);
     }
   }
 
-  #crash(node: SimulatedNode, powerCut: boolean, awayMs: number): boolean {
+  #crash(node: SimulatedNode, powerCut: boolean, awayMs: number, damage?: JournalDamage): boolean {
     const wasUp = node.isUp;
-    node.crash({ powerCut });
+    node.crash({ powerCut, damage });
     this.#restart(node, awayMs);
     return wasUp;
   }

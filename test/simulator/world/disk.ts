@@ -5,7 +5,9 @@
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { MemoryStore } from "../../support/memory-store.js";
 import type { Family, Mutation, Range, Row, Snapshot, Store, Sync } from "../../../storage/store.js";
+import type { Replay } from "../../../storage/journal/journal.js";
 import type { SimulatedClock } from "./clock.js";
+import { replayAfter, type JournalDamage } from "./journal-damage.js";
 import { FlippedBits, type FlipKind } from "./flipped-bits.js";
 
 export interface DiskOptions {
@@ -103,6 +105,15 @@ export class SimulatedDisk {
     const survivors = powerCut ? some : unsynced;
     this.#clock = undefined;
     this.#memory = this.#memory.crash(survivors, this.#memoryOptions());
+  }
+
+  /** Damages the journal; to be followed at once by `crash`. Returns what the next open reports. */
+  damageJournal(damage: JournalDamage): Omit<Replay, "writes"> {
+    const syncs = this.#memory.losableSyncs;
+    const { writes, ...report } = replayAfter(syncs === 0 ? "tornWrite" : damage, syncs, this.#random);
+    this.#memory.loseSyncs(syncs - writes.length);
+    this.#memory = this.#memory.crash(0, this.#memoryOptions());
+    return report;
   }
 
   /** All that it holds now, while nobody has it open. */

@@ -136,18 +136,10 @@ describe("a data directory", () => {
     await (await open()).close();
   });
 
-  it.each([3, 4])("of format %i is opened, and gets a format that older builds refuse", async (format) => {
-    await (await open()).close();
-    const file = join(path, "covey.json");
-    await writeFile(file, JSON.stringify({ ...JSON.parse(await readFile(file, "utf8")), format }));
-    await (await open()).close();
-    expect(JSON.parse(await readFile(file, "utf8"))).toMatchObject({ format: 5, bootCount: 2 });
-  });
-
   it("is refused when its format is unknown, and is left as it was", async () => {
     await (await open()).close();
     const file = join(path, "covey.json");
-    const newer = (await readFile(file, "utf8")).replace('"format": 5', '"format": 6');
+    const newer = (await readFile(file, "utf8")).replace('"format": 6', '"format": 7');
     await writeFile(file, newer);
     await expect(open()).rejects.toMatchObject({ code: "UnknownFormat" });
     expect(await readFile(file, "utf8")).toBe(newer);
@@ -155,7 +147,7 @@ describe("a data directory", () => {
 
   it("is refused when its identity cannot be read", async () => {
     await (await open()).close();
-    for (const text of ["", "{", '{"format":3}', '{"format":3,"nodeId":7}']) {
+    for (const text of ["", "{", '{"format":6}', '{"format":6,"nodeId":7}']) {
       await writeFile(join(path, "covey.json"), text);
       await expect(open()).rejects.toMatchObject({ code: "StoreCorrupt" });
     }

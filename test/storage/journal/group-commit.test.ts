@@ -44,8 +44,11 @@ describe("group commit", () => {
     await disk.end("apply");
     expect(log).toEqual([]);
     await disk.end("sync");
+    // The journal must first show that the database has had it (J8).
+    expect(log).toEqual([]);
+    await disk.end("journal");
     expect(log).toEqual(["large"]);
-    expect(disk.begun.journal).toBe(0);
+    expect(disk.begun.journal).toBe(1);
   });
 
   it("has the database apply a write that waits for that, without a sync", async () => {

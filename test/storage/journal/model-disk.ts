@@ -4,6 +4,7 @@ import { SeededRandom } from "../../../core/random.js";
 import { GroupCommit } from "../../../storage/journal/group-commit.js";
 import { BLOCK_BYTES } from "../../../storage/journal/journal-record.js";
 import { Journal, replayOf } from "../../../storage/journal/journal.js";
+import { blankSectors, hasDamagedSector } from "../../../storage/journal/sectors.js";
 import type { Mutation, Range, Row } from "../../../storage/store.js";
 
 const SECTOR_BYTES = 512;
@@ -21,6 +22,8 @@ interface Database {
 export interface Image {
   readonly database: Database;
   readonly file: Buffer;
+  /** This cut or an earlier one may have left a sector that is neither old nor new. */
+  readonly hasRuinedSector?: boolean;
 }
 
 interface Operation {
@@ -45,11 +48,12 @@ export function rowsIn(rows: Rows, { gte, lt }: Pick<Range, "gte" | "lt">): Row[
     .map((key) => ({ key: Buffer.from(key, "latin1"), value: rows.get(key)! }));
 }
 
-/** The image after its journal was replayed. Throws if that finds a gap. */
-export function recovered({ database, file }: Image): Image {
+/** The image after its journal was replayed. Throws if that reports damage where there is none. */
+export function recovered({ database, file, hasRuinedSector }: Image): Image {
   const { rows, sequence, salt } = database;
   if (salt === undefined) return { database, file };
-  const { writes, hasGap } = replayOf(file, salt, sequence, { wroteOpeningRecord: true });
+  const { writes, hasGap, hasDamagedTail } = replayOf(file, salt, sequence);
+  if (hasDamagedTail && !hasRuinedSector) throw new Error("a torn write was taken for damage");
   if (hasGap) throw new Error("the journal has a gap");
   const replayed = { rows: withMutations(rows, writes.flat()), sequence: sequence + writes.length, salt };
   return { database: replayed, file };
@@ -69,7 +73,7 @@ export class ModelDisk {
 
   constructor(seed = 1, image?: Image) {
     this.#random = new SeededRandom(seed);
-    this.#file = image?.file ?? Buffer.alloc(8 * BLOCK_BYTES);
+    this.#file = image?.file ?? blankSectors(8 * BLOCK_BYTES);
     this.#states = [image?.database ?? { rows: new Map(), sequence: 0, salt: undefined }];
     const salt = Buffer.from(`${seed}`.padStart(8));
     const write = (blocks: Buffer, position: number): Promise<void> => {
@@ -78,6 +82,9 @@ export class ModelDisk {
         this.#file.set(blocks, position);
         this.#writing = undefined;
       });
+    };
+    const open = async (): Promise<void> => {
+      if (hasDamagedSector(this.#file)) blankSectors(this.#file.length).copy(this.#file);
     };
     this.commit = new GroupCommit({
       target: {
@@ -97,7 +104,10 @@ export class ModelDisk {
           return this.#begin("sync", () => this.#states.splice(0, covered));
         },
       },
-      journal: new Journal({ bytes: this.#file.length, memory: Buffer.alloc(2 * BLOCK_BYTES), write }, salt),
+      journal: new Journal(
+        { bytes: this.#file.length, memory: Buffer.alloc(2 * BLOCK_BYTES), open, write },
+        salt,
+      ),
       sequence: this.#states[0]!.sequence,
       onFailure: (cause) => this.failures.push(cause),
     });
@@ -125,12 +135,17 @@ export class ModelDisk {
   afterPowerCut(): Image {
     const file = Buffer.from(this.#file);
     const { blocks = Buffer.alloc(0), position = 0 } = this.#writing ?? {};
+    const ruins = this.#random.next() < 0.5;
     for (let at = 0; at < blocks.length; at += SECTOR_BYTES) {
       const dice = this.#random.next();
       if (dice < 0.7) blocks.copy(file, position + at, at, at + SECTOR_BYTES);
-      else if (dice < 0.8) file.fill(0xa5, position + at, position + at + SECTOR_BYTES);
+      else if (ruins && dice < 0.8) file.fill(0xa5, position + at, position + at + SECTOR_BYTES);
     }
-    return { database: this.#states[Math.floor(this.#random.next() * this.#states.length)]!, file };
+    return {
+      database: this.#states[Math.floor(this.#random.next() * this.#states.length)]!,
+      file,
+      hasRuinedSector: ruins || hasDamagedSector(this.#file),
+    };
   }
 
   #begin(kind: Operation["kind"], effect: () => unknown): Promise<void> {

@@ -1,10 +1,11 @@
 /** Recovery of a real store. A copy of an open store's files is what a killed process leaves. */
-import { cp, readFile, rm, truncate, writeFile } from "node:fs/promises";
+import { cp, readdir, readFile, rm, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { setAside } from "../../../storage/directory/corrupt-store.js";
 import { systemFileSync, type FileSync } from "../../../storage/directory/file-sync.js";
 import { BLOCK_BYTES } from "../../../storage/journal/journal-record.js";
+import { blankSectors } from "../../../storage/journal/sectors.js";
 import { makeDirectory, openStore, removeDirectory, stillClock } from "../rocks-directory.js";
 import { bytes, put } from "../store-contract.js";
 
@@ -12,29 +13,36 @@ let directory: string;
 const pathOf = (...names: string[]): string => join(directory, ...names);
 
 /** Writes the keys one by one to the store `from`, and leaves a crashed copy in `to`. The first takes a checkpoint. */
-async function crashAfter(keys: string, from: string, to: string): Promise<void> {
+async function crashAfter(keys: string, from: string, to: string, value = "v"): Promise<void> {
   const store = await openStore(pathOf(from), { clock: stillClock });
-  for (const key of keys) await store.write([put(0, key, "v")], { sync: "group" });
+  for (const key of keys) await store.write([put(0, key, value)], { sync: "group" });
   await cp(pathOf(from), pathOf(to), { recursive: true });
   await store.close();
 }
 
-async function found(name: string): Promise<{ keys: string; isLossy: boolean }> {
+async function found(name: string): Promise<{ keys: string; isLossy: boolean; hasDamagedTail?: true }> {
   const store = await openStore(pathOf(name));
   const rows = await store.scan(0, { gte: bytes("a"), lt: bytes("~"), limit: 100 });
   await store.close();
-  return { keys: Buffer.concat(rows.map(({ key }) => key)).toString(), isLossy: store.recoveredBelowSync };
+  const keys = Buffer.concat(rows.map(({ key }) => key)).toString();
+  return { keys, isLossy: store.recoveredBelowSync, ...(store.hasDamagedTail && { hasDamagedTail: true }) };
 }
 
 async function fill(path: string, byte: number): Promise<void> {
   await writeFile(path, (await readFile(path)).fill(byte));
 }
 
-/** Record 0 is the opening record. */
-async function damageRecord(number: number): Promise<void> {
-  const file = await readFile(pathOf("crashed", "journal"));
-  file[number * BLOCK_BYTES + 24]! ^= 1;
-  await writeFile(pathOf("crashed", "journal"), file);
+/** Of the nth write after the first. The opening record and the record of the first checkpoint come before. */
+const offsetOf = (write: number): number => (write + 1) * BLOCK_BYTES;
+
+async function editJournal(edit: (file: Buffer) => unknown, store = "crashed"): Promise<void> {
+  const file = await readFile(pathOf(store, "journal"));
+  edit(file);
+  await writeFile(pathOf(store, "journal"), file);
+}
+
+function damageRecord(write: number, at = 24): Promise<void> {
+  return editJournal((file) => (file[offsetOf(write) + at]! ^= 1));
 }
 
 beforeEach(async () => {
@@ -71,9 +79,37 @@ describe("a store after a crash", () => {
     expect(await found("salvaged")).toEqual({ keys: "abcde", isLossy: false });
   });
 
-  it("drops a torn last record", async () => {
-    await damageRecord(4);
-    expect(await found("crashed")).toEqual({ keys: "abcd", isLossy: false });
+  it.each([0, 7, 8, 15, 24, 300, 511])(
+    "reports a flipped bit at byte %i of the last record, unless it is harmless",
+    async (at) => {
+      await damageRecord(4, at);
+      // The record itself is shorter than 100 bytes.
+      const expected = at < 100 ? { keys: "abcd", hasDamagedTail: true } : { keys: "abcde" };
+      for (let i = 0; i < 2; i++) expect(await found("crashed")).toEqual({ ...expected, isLossy: false });
+    },
+  );
+
+  it("reports last records that were zeroed, but not again after the next crash", async () => {
+    await editJournal((file) => file.fill(0, offsetOf(3), offsetOf(5)));
+    expect(await found("crashed")).toEqual({ keys: "abc", isLossy: false, hasDamagedTail: true });
+    await crashAfter("xyz", "crashed", "second");
+    expect(await found("second")).toEqual({ keys: "abcxyz", isLossy: false });
+  });
+
+  it("drops a torn last record without reporting it", async () => {
+    await crashAfter("xy", "closed", "torn", "v".repeat(2_000));
+    await editJournal((file) => blankSectors(512).copy(file, offsetOf(1) + 1024), "torn");
+    expect(await found("torn")).toEqual({ keys: "abcdex", isLossy: false });
+  });
+
+  it("reports damage to the database's log if a write was too large for the journal", async () => {
+    await crashAfter("xy", "closed", "large", "v".repeat(600_000));
+    const logs = (await readdir(pathOf("large", "rocksdb"))).filter((name) => name.endsWith(".log"));
+    const path = pathOf("large", "rocksdb", logs.sort().at(-1)!);
+    const log = await readFile(path);
+    log[log.length - 1_000]! ^= 1;
+    await writeFile(path, log);
+    expect(await found("large")).toEqual({ keys: "abcdex", isLossy: true });
   });
 
   it("reports damage before the last record until it is written to, and never replays what followed it", async () => {
@@ -106,23 +142,10 @@ describe("a store after a crash", () => {
     isOpen = true;
     await store.write([], { sync: "group" });
     await store.close();
-    expect(copies).toBe(3);
+    expect(copies).toBe(4);
     for (let i = 0; i < copies; i++)
       expect(await found(`copy-${i}`)).toEqual({ keys: "abcdef", isLossy: false });
   });
-
-  it.each(Object.entries({ "no note": undefined, "an earlier run's note": bytes("previous") }))(
-    "accepts the empty journal of a build without opening records, with %s",
-    async (_, value) => {
-      const store = await openStore(pathOf("old"), { clock: stillClock });
-      const note = { family: store.systemFamily + 1, key: bytes("opening"), value };
-      await store.write([put(0, "a", "v"), note], { sync: "group" });
-      await cp(pathOf("old"), pathOf("second"), { recursive: true });
-      await store.close();
-      await fill(pathOf("second", "journal"), 0);
-      expect(await found("second")).toEqual({ keys: "a", isLossy: false });
-    },
-  );
 
   it.each(
     Object.entries({

@@ -1,0 +1,85 @@
+/**
+ * Gives a replica its vote back after its disk has, or may have, lost promises and entries. In both cases it asks all
+ * other voters for theirs (lost-memory.ts).
+ *
+ * - A store that is known to have lost writes is replaced by a transfer (R16).
+ * - After a damaged last journal record, the replica keeps its data and follows the proposer. It stays out of elections
+ *   that could choose a log without the lost entries (R39). A power cut can leave all replicas in this state, so they
+ *   reply to each other with what they still have.
+ *
+ * Source: Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018, sections 3.3 and 3.4.
+ */
+import type { NodeId } from "../../core/ids.js";
+import type { CatchUp } from "../catch-up/catch-up.js";
+import type { Replica } from "../consensus/replica.js";
+import type { NodeContext } from "../context/node-context.js";
+import type { Prepare, Promised } from "../messages.js";
+import { LostMemory } from "./lost-memory.js";
+
+interface VoteRecoveryOptions {
+  readonly context: Pick<NodeContext, "self" | "boot" | "transport">;
+  readonly consensus: Replica;
+  readonly catchUp: Pick<CatchUp, "acceptedAtMost" | "acceptedEnd">;
+  /** See `Restored.forgotten`. */
+  readonly forgotten: boolean;
+}
+
+export class VoteRecovery {
+  readonly #options: VoteRecoveryOptions;
+  /** Undefined when there is nothing left to ask. */
+  #inquiry: LostMemory | undefined;
+
+  constructor(options: VoteRecoveryOptions) {
+    const { context, consensus, forgotten } = options;
+    this.#options = options;
+    if (forgotten || consensus.isRecoveringTail)
+      this.#inquiry = new LostMemory(context, consensus, { forgotten });
+  }
+
+  /** True until a replica that is known to have lost writes has heard from all other voters. */
+  get hasLostMemory(): boolean {
+    return this.#options.forgotten && this.#inquiry !== undefined;
+  }
+
+  /** Replies to another replica's question if this one has no vote. With a vote, the acceptor replies. */
+  asked(from: NodeId, message: Prepare): void {
+    const { context, consensus, catchUp } = this.#options;
+    if (this.hasLostMemory) return this.#inquiry!.asked(from, message);
+    if (message.ballot.round !== 0 || consensus.canVote) return;
+    const { ballot: lastBallot, index: lastIndex } = catchUp.acceptedEnd;
+    if (!Number.isFinite(lastIndex)) return;
+    const { header, promised, commitIndex } = consensus;
+    const state = { promised, lastBallot, lastIndex, commitIndex };
+    context.transport.send(from, {
+      kind: "promised",
+      ...header,
+      ballot: message.ballot,
+      granted: false,
+      ...state,
+    });
+  }
+
+  heard(from: NodeId, message: Promised): void {
+    this.#inquiry?.heard(from, message);
+  }
+
+  /** To be called about once a second. Returns true if the replica's state changed. */
+  maintain(): boolean {
+    const { consensus, catchUp, forgotten } = this.#options;
+    if (!forgotten && !consensus.isRecoveringTail) this.#inquiry = undefined;
+    const inquiry = this.#inquiry;
+    const memory = inquiry?.recover();
+    if (inquiry === undefined || memory === undefined) return false;
+    const { promised, accepted } = memory;
+    if (forgotten) {
+      consensus.promiseAtLeast(promised);
+      catchUp.acceptedAtMost(accepted);
+      this.#inquiry = undefined;
+    } else {
+      consensus.requireAtLeast(promised, { lastBallot: accepted.ballot, lastIndex: accepted.index });
+      // The longest log may end with entries that its replica has lost since. Any later reply is a safe bound too.
+      inquiry.ask();
+    }
+    return true;
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * Goal: a damaged last journal record loses no acknowledged write (R39), and replicas that have committed different
+ * entries all the same notice it and converge (R40). Method: n1 commits writes with n3 while n2 is cut off. Then both
+ * stop, and n3 loses those writes.
+ */
+import { describe, expect, test } from "vitest";
+import { SimulatedCluster } from "../../simulator/cluster.js";
+import type { SimulatedNode } from "../../simulator/node.js";
+import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
+import { World } from "../../simulator/world/world.js";
+
+const [OLD, ACKNOWLEDGED, LATER] = [1, 2, 3];
+
+async function lostOnN3(writes: number) {
+  const world = new World(1);
+  const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
+  const [n1, n2, n3] = cluster.nodes as unknown as readonly [SimulatedNode, SimulatedNode, SimulatedNode];
+  const pass = (ms: number) => world.run(world.nowMs + ms);
+  const put = (through: SimulatedNode, value: number) =>
+    world.within(12_000, through.driver.write(0, encodeCommand({ kind: "put", key: "k", value }), {}));
+  const read = async (from: SimulatedNode, consistency: "strong" | "eventual" = "strong") =>
+    decodeRead(await world.within(12_000, from.driver.read(0, encodeRead(["k"]), { consistency })))[0];
+  await cluster.start();
+  await pass(200);
+  await put(n1, OLD);
+  await pass(3_000);
+  const everything = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff), limit: Infinity };
+  const before = n3.disk.rowsNow(0, everything);
+  n2.crash({ powerCut: false });
+  for (let i = 0; i < writes; i++) await put(n1, ACKNOWLEDGED);
+  await pass(200);
+  for (const node of [n1, n3]) node.crash({ powerCut: false });
+  n3.disk.replaceFamily(0, before);
+  const start = async (...nodes: SimulatedNode[]): Promise<void> => {
+    for (const node of nodes) await cluster.startNode(node);
+    await pass(5_000);
+  };
+  const quarantines = (): number[] => cluster.nodes.map(({ driver }) => driver.counters.quarantines);
+  return { cluster, n1, n2, n3, pass, put, read, start, quarantines };
+}
+
+describe("a replica whose last journal record is damaged", () => {
+  test("waits for the replica that has the write, and needs no transfer", async () => {
+    const { cluster, n1, n2, n3, read, start, quarantines } = await lostOnN3(1);
+    n3.identity.hasDamagedTail = true;
+    await start(n2, n3);
+    await expect(read(n2)).rejects.toMatchObject({ code: "ServiceUnavailable" });
+    await start(n1);
+    for (const node of cluster.nodes) expect(await read(node)).toBe(ACKNOWLEDGED);
+    expect(n3.identity.hasDamagedTail).toBe(false);
+    expect(n3.driver.handoff.transfersBegun).toBe(0);
+    expect(quarantines()).toEqual([0, 0, 0]);
+  });
+
+  test("recovers the write although every replica's last record is damaged", async () => {
+    const { cluster, n1, n2, n3, pass, read, start } = await lostOnN3(1);
+    for (const { identity } of cluster.nodes) identity.hasDamagedTail = true;
+    await start(n2, n3, n1);
+    expect(await read(n2)).toBe(ACKNOWLEDGED);
+    await pass(3_000);
+    expect(cluster.nodes.map(({ identity }) => identity.hasDamagedTail)).toEqual([false, false, false]);
+  });
+});
+
+describe("a replica whose committed entries the others have replaced", () => {
+  test.each([
+    { lost: 1, later: 0, restarts: false },
+    { lost: 1, later: 5, restarts: false },
+    { lost: 1, later: 0, restarts: true },
+    { lost: 1, later: 5, restarts: true },
+    { lost: 20, later: 1, restarts: false },
+    { lost: 20, later: 1, restarts: true },
+  ])("is quarantined and copied: %o", async ({ lost, later, restarts }) => {
+    const { cluster, n1, n2, n3, pass, put, read, start, quarantines } = await lostOnN3(lost);
+    await start(n2, n3);
+    expect(await read(n2)).toBe(OLD);
+    if (restarts) {
+      await pass(200);
+      for (const node of [n2, n3]) node.crash({ powerCut: false });
+      await start(n2, n3);
+      await read(n2);
+    }
+    for (let i = 0; i < later; i++) await put(n2, LATER);
+    await start(n1);
+    await pass(5_000);
+    expect(quarantines()).toEqual([1, 0, 0]);
+    for (const node of cluster.nodes) expect(await read(node, "eventual")).toBe(later > 0 ? LATER : OLD);
+    n2.crash({ powerCut: false });
+    await put(n1, 4);
+    expect(await read(n1, "eventual")).toBe(4);
+  });
+});
