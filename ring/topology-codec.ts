@@ -21,7 +21,11 @@ export const partitionIdSchema = z
   .int()
   .min(0)
   .max(TOPOLOGY_LIMITS.partitions - 1);
-export const replicationFactorSchema = z.int().min(1).max(TOPOLOGY_LIMITS.replicationFactor);
+const FACTOR_RANGE = `must be a whole number from 1 to ${TOPOLOGY_LIMITS.replicationFactor}`;
+export const replicationFactorSchema = z
+  .int(FACTOR_RANGE)
+  .min(1, FACTOR_RANGE)
+  .max(TOPOLOGY_LIMITS.replicationFactor, FACTOR_RANGE);
 export const arnScopeSchema = z.object({
   region: z.string().regex(REGION_PATTERN),
   accountId: z.string().regex(ACCOUNT_ID_PATTERN),

@@ -45,10 +45,15 @@ async function collect(request: IncomingMessage): Promise<Buffer> {
 
 /** The answer to a body that `readJson` or a schema has refused. Throws every other error. */
 export function requestFailure(error: unknown): JsonAnswer {
-  if (error instanceof z.ZodError) return failure(400, "ValidationException", z.prettifyError(error));
+  if (error instanceof z.ZodError) return failure(400, "ValidationException", firstProblem(error));
   if (error instanceof SyntaxError) return failure(400, "SerializationException", error.message);
   if (error instanceof RangeError) return failure(413, "SerializationException", error.message);
   throw error;
+}
+
+function firstProblem({ issues }: z.ZodError): string {
+  const { path, message } = issues[0]!;
+  return path.length === 0 ? message : `${path.join(".")}: ${message}`;
 }
 
 export function failure(status: number, code: string, message: string): JsonAnswer {

@@ -76,6 +76,17 @@ it.each([
   expect(asked).toEqual([]);
 });
 
+it.each([0, 9, 1.5, 1e30])("says in one line why %d is no replication factor", async (replicationFactor) => {
+  const response = await fetch(`http://127.0.0.1:${port}/topology/plan`, {
+    method: "POST",
+    headers: { "content-type": "application/json" },
+    body: JSON.stringify({ change: "setReplicationFactor", replicationFactor }),
+  });
+  expect(await response.json()).toMatchObject({
+    error: { message: "replicationFactor: must be a whole number from 1 to 7" },
+  });
+});
+
 it("cancels when it is asked to in so many words", async () => {
   expect(await post("/topology/cancel", "{}")).toEqual({ status: 200 });
   expect(asked).toEqual(["cancel"]);
