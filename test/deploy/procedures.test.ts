@@ -17,7 +17,9 @@ it("no procedure assumes three nodes", () => {
   expect(guide).not.toMatch(/in 0 1 2|--replicas=3/);
 });
 
-it("uninstalling ignores the Jobs, which have removed themselves", () => {
+it("uninstalling ignores the Jobs, which must remove themselves so that an upgrade can change their image", () => {
+  for (const job of ["base/provision-secret.yaml", "components/autoscaling/provision-key.yaml"])
+    expect(readFileSync(join(DEPLOY, job), "utf8")).toContain("ttlSecondsAfterFinished: 0");
   expect(guide).toContain("kubectl delete -k OVERLAY --ignore-not-found");
 });
 
