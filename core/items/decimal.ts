@@ -7,16 +7,16 @@
  *
  * Source: the service's answers, as the public conformance captures record them (forms accepted, stored form, messages).
  */
-import { validationError } from "../errors.js";
+import { CoveyError, validationError } from "../errors.js";
 
 export const SIGNIFICANT_DIGITS_MAX = 38;
 /** Exponents of the first significant digit. */
 export const EXPONENT_MAX = 125;
 export const EXPONENT_MIN = -130;
 
-const NOT_NUMERIC = "The parameter cannot be converted to a numeric value";
+export const NOT_NUMERIC = "The parameter cannot be converted to a numeric value";
 const OVERFLOW = "Number overflow. Attempting to store a number with magnitude larger than supported range";
-const UNDERFLOW =
+export const UNDERFLOW =
   "Number underflow. Attempting to store a number with magnitude smaller than supported range";
 const TOO_PRECISE = "Attempting to store more than 38 significant digits in a Number";
 
@@ -41,6 +41,20 @@ export interface Decimal {
   readonly exponent: number;
 }
 
+/** A number that is too large or too small. */
+export class NumberRangeError extends CoveyError {
+  /** As it was written. */
+  readonly text: string;
+  /** Of its first significant digit. */
+  readonly exponent: number;
+
+  constructor(text: string, exponent: number) {
+    super("ValidationException", exponent > 0 ? OVERFLOW : UNDERFLOW);
+    this.text = text;
+    this.exponent = exponent;
+  }
+}
+
 /**
  * The canonical text of a number in any form the service accepts ("+1", ".5", "5.", "1e+2").
  * Throws ValidationException in the service's words.
@@ -49,8 +63,8 @@ export function normalizeNumber(text: string): string {
   if (isCanonical(text)) return text;
   const decimal = scan(text);
   if (decimal === undefined) throw validationError(`${NOT_NUMERIC}: ${text}`);
-  if (decimal.exponent > EXPONENT_MAX) throw validationError(OVERFLOW);
-  if (decimal.exponent < EXPONENT_MIN) throw validationError(UNDERFLOW);
+  if (decimal.exponent > EXPONENT_MAX || decimal.exponent < EXPONENT_MIN)
+    throw new NumberRangeError(text, decimal.exponent);
   if (decimal.digits.length > SIGNIFICANT_DIGITS_MAX) throw validationError(TOO_PRECISE);
   return formatDecimal(decimal);
 }

@@ -3,14 +3,14 @@
  * on the partition key there are no ranges, and the statement scans, as in DynamoDB.
  *
  * For each partition key that is named, every condition selects ranges of sort keys: AND intersects them, OR unites them,
- * and what is not about keys selects all. DynamoDB refuses clauses whose branches overlap; here they just unite.
+ * and what is not about keys selects all. As in DynamoDB, branches that overlap are refused.
  */
 import type { AttributeValue } from "../../core/items/attribute-value.js";
 import { compareBytes } from "../../core/bytes.js";
 import { validationError } from "../../core/errors.js";
 import { compareValues, sameValue } from "../../core/items/value-comparison.js";
 import type { BoundOperand, Condition } from "../expressions/condition.js";
-import type { CompositeKeySchema, KeyAttribute, SortCondition } from "../expressions/expressions.js";
+import type { KeyAttribute, SortCondition } from "../expressions/expressions.js";
 import { TURNED } from "../expressions/key-condition.js";
 import { keyAfter, type KeyRange } from "../records/record-key.js";
 import { queryRange, schemaOf, type QueryRange } from "../tables/query-range.js";
@@ -20,9 +20,14 @@ import { mistypedKey } from "./named-item.js";
 /** Reads that one statement may take, as in DynamoDB. */
 const RANGES_MAX = 50;
 
+interface KeySchema {
+  readonly partition: KeyAttribute;
+  readonly sort: KeyAttribute | undefined;
+}
+
 export interface KeyRanges {
-  /** The partition keys that are named, each with a value for every attribute. */
-  readonly partitionKeys: readonly (readonly AttributeValue[])[];
+  /** The partition keys that are named, in order. */
+  readonly partitionKeys: readonly AttributeValue[];
   /** For each partition key that is named, in their order: its ranges of sort keys, in order. None overlap. */
   readonly partitions: readonly (readonly QueryRange[])[];
   /** For each of the conditions: it is true for all rows of the ranges, and need not be evaluated again. */
@@ -31,47 +36,67 @@ export interface KeyRanges {
 
 /**
  * Of rows for which all `conditions` hold. `undefined`: no equality names the partition key. Throws ValidationException for
- * values that no key has, and for too many ranges.
+ * a key of several attributes, values that no key has, too many ranges, and branches that overlap.
  */
 export function keyRangesOf(
   table: TableDefinition,
   index: TableIndex | undefined,
   conditions: readonly Condition[],
 ): KeyRanges | undefined {
-  const schema = schemaOf(table, index);
+  const schema = keySchemaOf(table, index);
+  const { partition, sort } = schema;
   // With two conditions on the sort key, DynamoDB does not check the partition key's type: another type matches nothing.
-  const onSortKey = conditions.filter((one) => schema.sort.some(({ name }) => sortConditionOf(one, name)));
-  const isMistyped = (one: Condition): boolean =>
-    schema.partition.some(({ name, type }) =>
-      equalities(one, name)?.every((value) => value[type] === undefined),
-    );
+  const onSortKey = conditions.filter((one) => sort !== undefined && sortConditionOf(one, sort.name));
+  const isMistyped = (one: Condition): boolean | undefined =>
+    equalities(one, partition.name)?.every((value) => value[partition.type] === undefined);
   if (onSortKey.length > 1 && conditions.some(isMistyped))
     return { partitionKeys: [], partitions: [], isCovered: conditions.map(() => true) };
-  const all = conditions.reduce<Condition | undefined>(
-    (left, right) => (left === undefined ? right : { kind: "and", left, right }),
-    undefined,
-  );
-  let keys: readonly (readonly AttributeValue[])[] = [[]];
-  for (const attribute of schema.partition) {
-    const values = all && namedValues(all, attribute);
-    if (values === undefined) return undefined;
-    const sorted = [...values].sort((a, b) => compareValues(a, b)!);
-    keys = keys.flatMap((key) => sorted.map((value) => [...key, value]));
-    if (keys.length > RANGES_MAX) throw tooManyReads();
-  }
+  if (conditions.length === 0) return undefined;
+  const all = conditions.reduce((left, right) => ({ kind: "and", left, right }));
+  const values = namedValues(all, partition);
+  if (values === undefined) return undefined;
+  if (values.length > RANGES_MAX) throw tooManyReads();
+  const partitionKeys = [...values].sort((a, b) => compareValues(a, b)!);
+  // DynamoDB looks for overlaps only if each branch has at most one condition on the sort key, and that is a range.
+  const allowsOverlaps = sort !== undefined && conditionsPerBranch(all, sort.name) > 1;
   let rangeCount = 0;
-  const partitions = keys.map((key) => {
-    const collection = new Collection(table, index, key);
-    const ranges = collection.select(all!);
+  const partitions = partitionKeys.map((key) => {
+    const collection = new Collection(table, index, schema, key);
+    const { ranges, overlaps } = collection.select(all);
+    if (overlaps && !allowsOverlaps)
+      throw validationError("Overlapping conditions with range keys are not supported in where clause");
     rangeCount += ranges.length;
     if (rangeCount > RANGES_MAX) throw tooManyReads();
     return ranges.map((range) => ({ ...range, token: collection.all.token }));
   });
-  return {
-    partitionKeys: keys,
-    partitions,
-    isCovered: conditions.map((condition) => isAboutKeys(condition, schema)),
-  };
+  return { partitionKeys, partitions, isCovered: conditions.map((one) => isAboutKeys(one, schema)) };
+}
+
+function keySchemaOf(table: TableDefinition, index: TableIndex | undefined): KeySchema {
+  const { partition, sort } = schemaOf(table, index);
+  if (partition.length > 1 || sort.length > 1) {
+    throw validationError(
+      "PartiQL statements cannot be executed on tables with multi-attribute HASH keys or multi-attribute RANGE keys.",
+    );
+  }
+  return { partition: partition[0]!, sort: sort[0] };
+}
+
+/** The most conditions on the attribute in one branch of OR. Infinity if one is negated or is not a range. */
+function conditionsPerBranch(condition: Condition, name: string): number {
+  switch (condition.kind) {
+    case "and":
+      return conditionsPerBranch(condition.left, name) + conditionsPerBranch(condition.right, name);
+    case "or":
+      return Math.max(conditionsPerBranch(condition.left, name), conditionsPerBranch(condition.right, name));
+    case "not":
+      return conditionsPerBranch(condition.condition, name) > 0 ? Infinity : 0;
+    default: {
+      if (equalities(condition, name) ?? sortConditionOf(condition, name)) return 1;
+      const operands = "operand" in condition ? [condition.operand] : [condition.left, condition.right];
+      return operands.some((operand) => isAttribute(operand, name)) ? Infinity : 0;
+    }
+  }
 }
 
 function tooManyReads(): Error {
@@ -117,13 +142,13 @@ function equalities(condition: Condition, name: string): readonly AttributeValue
 }
 
 /** Whether ranges say all that the condition says. */
-function isAboutKeys(condition: Condition, schema: CompositeKeySchema): boolean {
+function isAboutKeys(condition: Condition, schema: KeySchema): boolean {
   if (condition.kind === "and" || condition.kind === "or") {
     return isAboutKeys(condition.left, schema) && isAboutKeys(condition.right, schema);
   }
-  const [sort] = schema.sort;
+  const { partition, sort } = schema;
   return (
-    schema.partition.some(({ name }) => equalities(condition, name) !== undefined) ||
+    equalities(condition, partition.name) !== undefined ||
     (sort !== undefined &&
       (equalities(condition, sort.name) ?? sortConditionOf(condition, sort.name)) !== undefined)
   );
@@ -163,60 +188,66 @@ function isAttribute(operand: BoundOperand, name: string): boolean {
   return operand.kind === "path" && operand.path.length === 1 && operand.path[0] === name;
 }
 
+/** What a condition selects among the rows of one partition key. */
+interface Selection {
+  /** In order. */
+  readonly ranges: readonly KeyRange[];
+  /** Two branches of OR, or two values of IN, select the same key. */
+  readonly overlaps: boolean;
+  /** False for a mere filter, whose branches do not count as overlapping. */
+  readonly usesKeys: boolean;
+}
+
 /** The rows of one partition key. */
 class Collection {
   readonly all: QueryRange;
   readonly #table: TableDefinition;
   readonly #index: TableIndex | undefined;
-  readonly #schema: CompositeKeySchema;
-  readonly #partition: readonly AttributeValue[];
+  readonly #schema: KeySchema;
+  readonly #key: AttributeValue;
 
-  constructor(table: TableDefinition, index: TableIndex | undefined, partition: readonly AttributeValue[]) {
+  constructor(table: TableDefinition, index: TableIndex | undefined, schema: KeySchema, key: AttributeValue) {
     this.#table = table;
     this.#index = index;
-    this.#schema = schemaOf(table, index);
-    this.#partition = partition;
-    const range = queryRange(table, index, { partition, sort: [] });
+    this.#schema = schema;
+    this.#key = key;
+    const range = queryRange(table, index, { partition: [key], sort: [] });
     // Without sort keys there is one item at most: a page that has it is the last one.
-    const isOneItem = index === undefined && this.#schema.sort.length === 0;
+    const isOneItem = index === undefined && schema.sort === undefined;
     this.all = isOneItem ? { ...range, lt: keyAfter(range.gte) } : range;
   }
 
-  /** In order. */
-  select(condition: Condition): readonly KeyRange[] {
-    switch (condition.kind) {
-      case "and":
-        return intersection(this.select(condition.left), this.select(condition.right));
-      case "or":
-        return union([...this.select(condition.left), ...this.select(condition.right)]);
-      default:
-        return this.#isOther(condition) ? [] : this.#sortKeys(condition);
-    }
+  select(condition: Condition): Selection {
+    if (condition.kind !== "and" && condition.kind !== "or") return this.#selectOne(condition);
+    const [left, right] = [this.select(condition.left), this.select(condition.right)];
+    const common = intersection(left.ranges, right.ranges);
+    const usesKeys = left.usesKeys || right.usesKeys;
+    const overlaps = left.overlaps || right.overlaps;
+    if (condition.kind === "and")
+      return { ranges: common, overlaps: overlaps && common.length > 0, usesKeys };
+    const ranges = union([...left.ranges, ...right.ranges]);
+    return { ranges, overlaps: overlaps || (usesKeys && common.length > 0), usesKeys };
   }
 
-  /** Whether the condition names other partition keys than this one. */
-  #isOther(condition: Condition): boolean {
-    return this.#schema.partition.some(({ name }, i) => {
-      const values = equalities(condition, name);
-      return values !== undefined && !values.some((value) => sameValue(value, this.#partition[i]!));
-    });
-  }
-
-  #sortKeys(condition: Condition): readonly KeyRange[] {
-    const [attribute] = this.#schema.sort;
-    if (attribute === undefined) return [this.all];
-    const values = equalities(condition, attribute.name);
+  #selectOne(condition: Condition): Selection {
+    const { partition, sort } = this.#schema;
+    const matches = equalities(condition, partition.name)?.filter((value) => sameValue(value, this.#key));
+    if (matches !== undefined)
+      return { ranges: matches.length > 0 ? [this.all] : [], overlaps: matches.length > 1, usesKeys: true };
+    const values = sort && equalities(condition, sort.name);
     if (values !== undefined) {
-      return union(values.map((value) => this.#range(attribute, { operator: "=", value })));
+      const ranges = union(values.map((value) => this.#range(sort!, { operator: "=", value })));
+      return { ranges, overlaps: ranges.length < values.length, usesKeys: true };
     }
-    const term = sortConditionOf(condition, attribute.name);
-    return term === undefined ? [this.all] : nonEmpty([this.#range(attribute, term)]);
+    const term = sort && sortConditionOf(condition, sort.name);
+    const ranges = term === undefined ? [this.all] : nonEmpty([this.#range(sort!, term)]);
+    return { ranges, overlaps: false, usesKeys: term !== undefined };
   }
 
   #range(attribute: KeyAttribute, term: SortCondition): KeyRange {
     const values = term.operator === "between" ? [term.low, term.high] : [term.value];
     if (values.some((value) => value[attribute.type] === undefined)) throw mistypedKey(attribute);
-    const { gte, lt } = queryRange(this.#table, this.#index, { partition: this.#partition, sort: [term] });
+    const { gte, lt } = queryRange(this.#table, this.#index, { partition: [this.#key], sort: [term] });
     return { gte, lt };
   }
 }

@@ -5,8 +5,8 @@ import {
   type Item,
   type MutableItem,
 } from "../../core/items/attribute-value.js";
-import { CoveyError, validationError } from "../../core/errors.js";
-import { normalizeNumber } from "../../core/items/decimal.js";
+import { validationError } from "../../core/errors.js";
+import { normalizeNumber, NumberRangeError } from "../../core/items/decimal.js";
 import { Substitutions } from "../expressions/expressions.js";
 import type { ParsedStatement, ValueTemplate } from "./statement.js";
 
@@ -47,8 +47,7 @@ function checkNumbers(template: ValueTemplate, path: string): void {
   try {
     normalizeNumber(template.value.N);
   } catch (error) {
-    if (error instanceof CoveyError && error.message.endsWith("supported range"))
-      throw validationError(`${error.message} under ${path}`);
+    if (error instanceof NumberRangeError) throw validationError(`${error.message} under ${path}`);
     throw error;
   }
 }

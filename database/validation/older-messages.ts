@@ -1,11 +1,18 @@
 /** BatchWriteItem and PartiQL report invalid values with DynamoDB's older messages. */
 import { CoveyError, validationError } from "../../core/errors.js";
+import { NOT_NUMERIC, UNDERFLOW, type NumberRangeError } from "../../core/items/decimal.js";
 
 const EXPONENT_MAX = 2 ** 31 - 1;
 
 /** Whether a number is written with an exponent that does not fit in 32 bits. */
 export function hasHugeExponent(number: string): boolean {
   return Number(/e[+-]?(\d+)$/i.exec(number)?.[1]) > EXPONENT_MAX;
+}
+
+/** DynamoDB keeps the exponent of a PartiQL parameter in 32 bits, and the largest one wraps around. */
+export function parameterRangeError(error: NumberRangeError): CoveyError {
+  if (hasHugeExponent(error.text)) return validationError(`${NOT_NUMERIC}: ${error.text}`);
+  return error.exponent >= EXPONENT_MAX ? validationError(UNDERFLOW) : error;
 }
 
 export function olderMessage(message: string): string {

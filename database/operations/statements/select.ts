@@ -53,12 +53,6 @@ export async function select(
   const checked = checkedSelect(request.parsed, owner.parameters);
   const page = pageMembers(request);
   const source = await readSource(page, services);
-  const schema = schemaOf(source.table, source.index);
-  if (schema.partition.length > 1 || schema.sort.length > 1) {
-    throw validationError(
-      "PartiQL statements cannot be executed on tables with multi-attribute HASH keys or multi-attribute RANGE keys.",
-    );
-  }
   const keys = keyRangesOf(source.table, source.index, checked.conditions);
   const directions = directionsOf(request.parsed.statement, source, keys);
   if (after === undefined) {

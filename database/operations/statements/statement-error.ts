@@ -3,6 +3,7 @@
  * the same sentences without them.
  */
 import { CoveyError } from "../../../core/errors.js";
+import { NOT_NUMERIC } from "../../../core/items/decimal.js";
 import { UnfitItemError } from "../../tables/unfit-item.js";
 import { olderMessage } from "../../validation/older-messages.js";
 
@@ -31,6 +32,8 @@ export function atStatement<T>(position: number, check: () => T): T {
     return check();
   } catch (error) {
     if (error instanceof UnfitItemError) throw error;
+    // DynamoDB reads the numbers in parameters before it looks at any statement.
+    if (error instanceof CoveyError && error.message.startsWith(NOT_NUMERIC)) throw error;
     throw reworded(error, `Validation failed in TransactStatements[${position}]: `);
   }
 }

@@ -1,9 +1,11 @@
 /** What the operations that run PartiQL have in common. */
 import type { AttributeValue } from "../../../core/items/attribute-value.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
+import { NumberRangeError } from "../../../core/items/decimal.js";
 import { canonicalValue } from "../../../core/items/item-codec.js";
 import { parseStatement } from "../../partiql/parser.js";
 import type { Statement } from "../../partiql/statement.js";
+import { parameterRangeError } from "../../validation/older-messages.js";
 import type { Shape } from "../../validation/shape.js";
 import { itemsResultBytes, type RawInput } from "../traits.js";
 import { ACTIONS_MAX } from "../transactions/transaction-members.js";
@@ -20,7 +22,11 @@ export const PARAMETERS: Shape = { kind: "list", of: { kind: "value" }, lengthMi
 
 /** Throws ValidationException. */
 export function canonicalParameters(parameters: readonly unknown[] = []): readonly AttributeValue[] {
-  return parameters.map(canonicalValue);
+  try {
+    return parameters.map(canonicalValue);
+  } catch (error) {
+    throw error instanceof NumberRangeError ? parameterRangeError(error) : error;
+  }
 }
 
 /** Undefined if `text` is not a valid statement. */

@@ -77,7 +77,7 @@ function selecting(
   const checked = (): ReturnType<typeof checkedSelect> =>
     checkedSelect(parsed, canonicalParameters(request.Parameters));
   const partitionKeys = (table: TableDefinition): PartitionKeys =>
-    keyRangesOf(table, index, checked().conditions)?.partitionKeys ?? null;
+    keyRangesOf(table, index, checked().conditions)?.partitionKeys.map((key) => [key]) ?? null;
   return {
     partitionKeys,
     isFullScan: (table) => partitionKeys(table) === null,

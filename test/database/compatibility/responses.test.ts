@@ -112,6 +112,18 @@ it.each([
   expect((await message("ExecuteStatement", { Statement })).slice(-end.length)).toBe(end);
 });
 
+it.each([
+  ["2e2147483648", /^The parameter cannot be converted to a numeric value: 2e2147483648$/],
+  ["1e2147483647", /Number underflow/],
+  ["1e2147483646", /Number overflow/],
+])("reports the PartiQL parameter %s", async (N, expected) => {
+  for (const value of [{ N }, { L: [{ NS: [N] }] }]) {
+    const statement = { Statement: "INSERT INTO one VALUE {'p': 'a', 'v': ?}", Parameters: [value] };
+    expect(await message("ExecuteStatement", statement)).toMatch(expected);
+    expect(await message("ExecuteTransaction", { TransactStatements: [statement] })).toMatch(expected);
+  }
+});
+
 it("uses the older messages for values in BatchWriteItem", async () => {
   const RequestItems = { one: [{ PutRequest: { Item: { ...Key, n: { N: "" } } } }] };
   expect(await message("BatchWriteItem", { RequestItems })).toBe(

@@ -53,7 +53,7 @@ describe("SELECT", () => {
     ["pk = 'a' AND 2 >= sk", "1 2"],
     ["pk = 'a' AND sk BETWEEN 2 AND 9", "2 3"],
     ["pk = 'a' AND sk NOT BETWEEN 2 AND 9", "1"],
-    ["pk = 'a' AND sk IN [3, 1, 7, 3]", "1 3"],
+    ["pk = 'a' AND sk IN [3, 1, 7]", "1 3"],
     ["pk = 'a' AND sk NOT IN (3, 1)", "2"],
     ["pk = 'a' AND (sk = 1 OR sk >= 3)", "1 3"],
     ["pk = 'a' AND sk != 2", "1 3"],
@@ -61,6 +61,13 @@ describe("SELECT", () => {
     ["pk IN ['b', 'a'] AND sk > 2", "3 4"],
     ["pk = 'b' OR pk = 'a' AND sk = 1", "1 4"],
     ["pk = 'a' AND pk = 'b'", ""],
+    ["pk = 'a' AND (sk < 2 OR sk >= 2)", "1 2 3"],
+    ["pk = 'a' AND (v = 'one' OR weight = 30)", "1"],
+    ["pk = 'a' AND sk <> 1 OR pk = 'a' AND sk = 2", "2 3"],
+    ["pk = 'a' OR pk = 'a' AND NOT sk = 1", "1 2 3"],
+    ["pk = 'a' AND sk > 0 AND sk < 3 OR pk = 'a' AND sk = 2", "1 2"],
+    ["pk = 'a' AND (pk = 'b' OR v = 'one') OR pk = 'b'", "1 4"],
+    ["sk = 1 OR sk < 2", "1"],
     ["pk = 'a' AND v = 'one'", "1"],
     ["pk = 'a' AND v IS MISSING", "3"],
     ["pk = 'a' AND v IS NOT MISSING", "1 2"],
@@ -89,6 +96,20 @@ describe("SELECT", () => {
     ["v > 'a' -- a comment\n AND /* another */ sk < 3", "1"],
   ])("WHERE %s", async (where, found) => {
     expect((await keys(where)).split(" ").sort().join(" ")).toBe(found);
+  });
+
+  it.each([
+    "pk = 'a' AND v = 1 OR pk = 'a' AND sk = 2",
+    "pk = 'a' AND v <> 1 OR pk = 'a' AND sk = 2",
+    "pk = 'a' AND (sk = 1 OR v = 1)",
+    "pk = 'a' AND (sk <= 2 OR sk >= 2)",
+    "pk = 'a' OR pk = 'a'",
+    "pk IN ['a', 'b', 'a']",
+    "pk = 'a' AND sk IN [3, 1, 3.0]",
+  ])("refuses the overlapping branches of WHERE %s", async (where) => {
+    expect(await error(`SELECT * FROM Things WHERE ${where}`)).toContain(
+      "Overlapping conditions with range keys are not supported in where clause",
+    );
   });
 
   it("shows each path under its last name", async () => {
