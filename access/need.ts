@@ -25,7 +25,7 @@ export interface Authorize {
   /** `needCount` is that of the whole request, 1 by default (P6). Throws CoveyError AccessDeniedException. */
   (need: Need, needCount?: number): void;
   /**
-   * Call it before deciding. If this node's copy of keys and policies is too old (C6), returns a promise that resolves once
+   * Call it before deciding. If this node's copy of keys and policies is too old (F6), returns a promise that resolves once
    * it is refreshed, or rejects with CoveyError if the caller's key is gone.
    */
   readonly confirm?: (() => Promise<void> | undefined) | undefined;

@@ -55,6 +55,13 @@ describe.each(paths.filter((path) => path.endsWith(".md")))("%s", (document) => 
   }
 });
 
+it("no two rules have the same id, because the code cites them by id alone", () => {
+  const ids = paths
+    .filter((path) => path.endsWith(".md"))
+    .flatMap((path) => readFileSync(join(root, path), "utf8").match(/(?<=^\| )[A-Z]\d+(?= \|)/gm) ?? []);
+  expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
+});
+
 /** Every file and folder of the repository below `folder`, from the root. */
 function pathsIn(folder: string): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true })

@@ -57,7 +57,7 @@ export interface Services {
  */
 export interface Operation<Request = unknown> extends OperationTraits {
   readonly shape: StructureShape;
-  /** The response comes from the catalog, so the catalog is refreshed first (C5). Default false. */
+  /** The response comes from the catalog, so the catalog is refreshed first (F5). Default false. */
   readonly describesCatalog?: boolean;
   /** Sees the parsed JSON body before its shape is checked. */
   readonly checkFirst?: (input: unknown) => void;

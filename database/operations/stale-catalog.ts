@@ -1,4 +1,4 @@
-/** A node's copy of the catalog may be old, so a refusal that may depend on it is not final until the copy is refreshed (C3). */
+/** A node's copy of the catalog may be old, so a refusal that may depend on it is not final until the copy is refreshed (F3). */
 import { CoveyError, refusalOfRetry, type ErrorCode } from "../../core/errors.js";
 import type { RequestContext } from "../database.js";
 import type { Tables } from "./operation.js";

@@ -3,7 +3,7 @@
  * index. It changes in the same log entry as the items do, so it is exact.
  *
  * The record is also where a dropped table is closed for good: the last entry that a drop makes in a partition marks it,
- * and a read or write from a node whose catalog is behind finds the mark and is refused (C2). Table ids are never used
+ * and a read or write from a node whose catalog is behind finds the mark and is refused (F2). Table ids are never used
  * twice, so the mark stays.
  *
  * And it says which attachments the partition feeds (X1): the record decides that, not the catalog of whoever proposes,
@@ -45,7 +45,7 @@ export function isClosedTable(record: Uint8Array | undefined): boolean {
 
 /**
  * Throws ResourceNotFoundException for a closed table. Read `record` after the table's rows: a table is closed before they
- * are deleted, so if it is still open then, the read missed none (C2).
+ * are deleted, so if it is still open then, the read missed none (F2).
  */
 export function refuseClosedTable(record: Uint8Array | undefined): void {
   if (isClosedTable(record))

@@ -34,7 +34,7 @@ export async function readStoredItems(
   if (isHeld) return NO_BYTES;
   const stored =
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
-  // If all items are there, the table is not gone yet and its name is not free (C2).
+  // If all items are there, the table is not gone yet and its name is not free (F2).
   if (stored.includes(undefined)) refuseClosedTable(await view.get(tableRecordKey(request.keys)));
   return encodeFoundItems(shown(stored, request, tables));
 }

@@ -117,7 +117,7 @@ export function refusal(code: ErrorCode, message: string, details?: CoveyError["
 
 /**
  * `record` is the table's statistics record. The refusal for a closed table is not logged, which leaves the operation id
- * free for a new table of the same name (C4).
+ * free for a new table of the same name (F4).
  */
 export function tableNotFound(record: Uint8Array | undefined): Evaluation {
   return { kind: "answer", result: NO_TABLE, isPermanent: isClosedTable(record) };

@@ -70,7 +70,7 @@ export function readCachedPage(
   return page;
 }
 
-/** Throws CoveyError if the table or global index was deleted, so that the page may lack rows (C2). */
+/** Throws CoveyError if the table or global index was deleted, so that the page may lack rows (F2). */
 function refuseDeletedSource({ gte }: PageRequest, record: Uint8Array | undefined): void {
   refuseClosedTable(record);
   if (gte[0] !== RecordKind.globalIndex) return;

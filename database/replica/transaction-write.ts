@@ -145,7 +145,7 @@ function claimWrite({ token, hash, tableIds }: ClaimCommand): WriteCommand {
   return {
     keys: [key, ...tableIds.map(statisticsKey)],
     evaluate: ({ values: [claim, ...tables], agreedMs }) => {
-      // The request may come again for a new table of the same name, with another hash (C4).
+      // The request may come again for a new table of the same name, with another hash (F4).
       if (tables.some(isClosedTable)) return answered({ kind: "finished" });
       if (claim !== undefined) {
         const isSame = Buffer.compare(decodeDated(claim).content, hash) === 0;

@@ -5,7 +5,7 @@
  * asked should take.
  *
  * Order matters: partitions are closed first, so that no late write can add a row behind the sweep. The name is freed
- * last, so that every partition refuses the old table before a new one exists (C1).
+ * last, so that every partition refuses the old table before a new one exists (F1).
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";

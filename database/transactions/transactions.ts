@@ -85,7 +85,7 @@ export class Transactions {
         : (context.clientScope ?? "") + clientToken;
     const hash = createHash("sha256").update(JSON.stringify(request)).digest().subarray(0, HASH_BYTES);
     const tableIds = [...new Set(actions.map(({ action }) => tableIdOfItemKey(action.write.key)))];
-    // A refusal that is noted under it must not answer another request that reuses the id, or a new table of the same name (C4).
+    // A refusal that is noted under it must not answer another request that reuses the id, or a new table of the same name (F4).
     const refusalId = `${operationId}/${hash.toString("base64")}/${tableIds.join()}`;
     const transaction = new WriteTransaction({ token, operationId: refusalId, hash, actions }, context, {
       participants: this.#participants,

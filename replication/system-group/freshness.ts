@@ -1,5 +1,5 @@
 /**
- * Limits how old a node's copy of the system group may be when no partition can check a decision made from it (C5, C6).
+ * Limits how old a node's copy of the system group may be when no partition can check a decision made from it (F5, F6).
  * Callers share refreshes. A node that cannot refresh for ten seconds counts as cut off, and uses the copy that it has until
  * a refresh succeeds: losing the system group must not stop requests for items.
  */

@@ -1,4 +1,4 @@
-/** Broken variants of how a stale catalog is noticed, each without a part of the rules C1 to C5. */
+/** Broken variants of how a stale catalog is noticed, each without a part of the rules F1 to F5. */
 import type { Mutant } from "./mutant.js";
 
 const ITEM_READ = "database/replica/item-read.ts";
@@ -13,63 +13,63 @@ function mutant(rule: string, name: string, file: string, from: string, to = "")
 
 export const CATALOG_MUTANTS: readonly Mutant[] = [
   mutant(
-    "C1",
+    "F1",
     "a table's name is free before its partitions have closed it",
     "database/tables/table-sweeper.ts",
     "const partitions = await this.#closer.close(table.id);",
     "await this.#tables.forget(table);\nconst partitions = await this.#closer.close(table.id);",
   ),
   mutant(
-    "C2",
+    "F2",
     "a read of items ignores that the table is closed",
     ITEM_READ,
     "if (stored.includes(undefined))",
     "if (false)",
   ),
   mutant(
-    "C2",
+    "F2",
     "TransactGetItems ignores that the table is closed",
     ITEM_READ,
     "records.forEach(refuseClosedTable);",
   ),
-  mutant("C2", "a page ignores that the table is closed", PAGE_READ, PAGE_CHECK),
+  mutant("F2", "a page ignores that the table is closed", PAGE_READ, PAGE_CHECK),
   mutant(
-    "C2",
+    "F2",
     "a write ignores that the table is closed",
     "database/replica/item-write.ts",
     "if (isClosedTable(statistics)) return tableNotFound(statistics);",
   ),
-  mutant("C3", "a missing table does not refresh the catalog", STALE, '"ResourceNotFoundException",'),
-  mutant("C3", "an invalid key does not refresh the catalog", STALE, '"ValidationException",'),
+  mutant("F3", "a missing table does not refresh the catalog", STALE, '"ResourceNotFoundException",'),
+  mutant("F3", "an invalid key does not refresh the catalog", STALE, '"ValidationException",'),
   mutant(
-    "C3",
+    "F3",
     "a canceled transaction does not refresh the catalog",
     STALE,
     "CATALOG_REASONS.has(Code)",
     "false",
   ),
   mutant(
-    "C4",
+    "F4",
     "the refusal of a retry for a closed table is logged",
     "replication/partition/write-pipeline.ts",
     " || evaluation.isPermanent === true",
   ),
   mutant(
-    "C4",
+    "F4",
     "a transaction claims its token for a closed table",
     "database/replica/transaction-write.ts",
     "if (tables.some(isClosedTable))",
     "if (false)",
   ),
   mutant(
-    "C4",
+    "F4",
     "a transaction's refusal counts for a new table too",
     "database/transactions/transactions.ts",
     "tableIds.join()",
     '""',
   ),
   mutant(
-    "C5",
+    "F5",
     "DescribeTable does not refresh the catalog",
     "database/operations/tables/describe-table.ts",
     "describesCatalog: true,",

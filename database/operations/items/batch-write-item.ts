@@ -189,7 +189,7 @@ async function run(
   const part = { ...context, operationId: context.operationId && partOfOperation(context.operationId, i) };
   try {
     return await send(write, part, services).catch(async (error: unknown) => {
-      // Only this write runs again: others of the batch may have taken effect (C3).
+      // Only this write runs again: others of the batch may have taken effect (F3).
       if (!(await wasCatalogStale(error, part, tables, generation))) throw error;
       return await send(place(write, tables.usable(tableNameOf(write.tableName)), context), part, services);
     });

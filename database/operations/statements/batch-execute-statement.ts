@@ -117,7 +117,7 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
       const part = { ...partOf(context, i), sharedBy: planned.length };
       const outcome = await run(one, capacity, part, services);
       if (one.kind === "failed") return outcome;
-      // Only this statement runs again: others may have taken effect (C3).
+      // Only this statement runs again: others may have taken effect (F3).
       const isStale = await outcomeOf(() => wasCatalogStale(outcome.error, part, tables, generation));
       if (isStale instanceof CoveyError) return { ...outcome, error: isStale };
       return isStale

@@ -11,7 +11,7 @@ import type { Incarnation, TableHistory } from "./table-history.js";
 export const TABLE_NAME = "Recreated";
 const TableName = TABLE_NAME;
 const ConsistentRead = true;
-/** A node that has waited this long for the system group may count as cut off, even if its clock is fast (C5). */
+/** A node that has waited this long for the system group may count as cut off, even if its clock is fast (F5). */
 const CUT_OFF_MS = 7_000;
 
 /** The members of all responses that are checked. */
@@ -89,7 +89,7 @@ export class TableClients {
         const { Item, Error: error } = Responses![0]!;
         if (error === undefined) return [Item];
         if (/NotFound|Validation/.test(error.Code) && table.deleteSentMs === Infinity)
-          throw new InvariantViolation("C3", `a valid statement at ${node.nodeId} got ${error.Code}`);
+          throw new InvariantViolation("F3", `a valid statement at ${node.nodeId} got ${error.Code}`);
         return [];
       }),
       () => this.#describe(node, table),
@@ -143,7 +143,7 @@ export class TableClients {
     const found = await this.#checked(other, table, { operation: "GetItem", input });
     if (found !== undefined && found.Item === undefined && table.deleteSentMs === Infinity)
       throw new InvariantViolation(
-        "C2",
+        "F2",
         `${operation} at ${node.nodeId} was acknowledged, but its item is missing`,
       );
   }

@@ -1,4 +1,4 @@
-/** The tables that had one name in turn, and which responses they allow (C1 to C5). Times are the world's. */
+/** The tables that had one name in turn, and which responses they allow (F1 to F5). Times are the world's. */
 import type { ErrorCode } from "../../../core/errors.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 
@@ -46,10 +46,10 @@ export class TableHistory {
     const mayBeMissing = this.all.some((one) => one.createSentMs <= returnedMs && calledMs <= one.filledMs);
     for (const number of numbers) {
       if (number === undefined && !mayBeMissing)
-        throw new InvariantViolation("C2", `${what} missed an acknowledged write`);
+        throw new InvariantViolation("F2", `${what} missed an acknowledged write`);
       if (number !== undefined && this.all.some((one) => one.number > number && one.createdMs < calledMs))
         throw new InvariantViolation(
-          "C2",
+          "F2",
           `${what} returned data of table ${number}, which had been replaced`,
         );
     }
@@ -58,6 +58,6 @@ export class TableHistory {
   /** For a request that is valid for `table`, which had been created when it was sent. */
   checkRefusal({ what, returnedMs }: Observation, table: Incarnation, code: ErrorCode): void {
     if (NO_VERDICT.has(code) || table.deleteSentMs <= returnedMs) return;
-    throw new InvariantViolation("C3", `${what} is valid, but got ${code}`);
+    throw new InvariantViolation("F3", `${what} is valid, but got ${code}`);
   }
 }
