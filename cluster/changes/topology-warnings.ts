@@ -85,7 +85,7 @@ function idleWarnings({ members, partitions }: Topology): string[] {
   ];
 }
 
-/** The only node of a cluster is its only voter, which goes without saying. */
+/** A cluster of one node gets no warning here: the one about replicas covers it. */
 function voterWarnings(topology: Topology): string[] {
   if (topology.members.length === 1 || topology.voters.length >= FAULT_TOLERANT) return [];
   const names = topology.voters.map((nodeId) => memberOf(topology, nodeId)!.name).join(" or ");

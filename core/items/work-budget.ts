@@ -28,7 +28,7 @@ export class WorkExceededError extends CoveyError {
   constructor() {
     super(
       "ValidationException",
-      "The expressions of this request need too much work for the size of the item; use fewer comparisons of large values, or split the request",
+      "The expressions of this request need too much work to evaluate; compare fewer large values, or split the request",
     );
   }
 }

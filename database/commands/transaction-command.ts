@@ -1,5 +1,5 @@
 /**
- * What coordinators tell partitions about transactions, in the order in which it is told; the rules are T1 to T17 of
+ * The commands that coordinators send to partitions, in the order in which a transaction uses them; the rules are T1 to T17 of
  * docs/protocol.md. All of it may come late or twice.
  *
  *     12, kind, token, then

@@ -33,7 +33,7 @@ export function tableNameOfArn(
 export function checkArnScope(nameOrArn: string, operation: Operation["name"], { config }: Services): void {
   if (!nameOrArn.startsWith("arn:")) return;
   const name = tableNameOf(nameOrArn);
-  // Without a table in it, it is left to the operation to refuse.
+  // The operation itself refuses an ARN that names no table.
   if (name === nameOrArn || nameOrArn.startsWith(tableArn(config, ""))) return;
   if (nameOrArn.split(":")[4] === config.accountId)
     throw validationError(

@@ -69,7 +69,7 @@ function effectsOf(
     evaluations.push(entry.evaluate(write, number));
   }
   if (evaluations.some(({ kind }) => kind === "tooEarly")) return undefined;
-  // A table or an index that was deleted meanwhile takes nothing.
+  // Skip a table or an index that was deleted meanwhile.
   return evaluations.flatMap((evaluation) => (evaluation.kind === "write" ? evaluation.effects : []));
 }
 

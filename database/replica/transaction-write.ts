@@ -132,7 +132,7 @@ export function transactionWrite(
   }
 }
 
-/** A table that is not known, or no more, has only the item's own row and its statistics record. */
+/** An unknown or deleted table has only the item's own row and its statistics record. */
 function rowsOfItem(key: Uint8Array, tables: TableLookup): readonly Uint8Array[] {
   const id = tableIdOfItemKey(key);
   const table = tables.byId(id);

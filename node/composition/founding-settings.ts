@@ -1,4 +1,4 @@
-/** Settings that count only when a cluster is founded, compared with the cluster that the node is in. */
+/** Warns about settings that apply only when a cluster is created, if they differ from the cluster's. */
 import type { Topology } from "../../ring/topology.js";
 import type { NodeConfig } from "../config/settings.js";
 
@@ -18,10 +18,10 @@ export function ignoredSettings({ name, explicit }: NodeConfig, topology: Topolo
   return warnings;
 }
 
-/** A node that expects only itself does not wait to hear of its cluster before it founds another. */
+/** With an empty data directory, a node with expect = 1 creates a cluster without looking for an existing one. */
 export function refoundingWarnings({ name, expect }: NodeConfig, { members }: Topology): string[] {
   if (expect !== 1 || members.length === 1) return [];
   return [
-    `${name} runs with expect = 1, so with an empty data directory it may found a new, empty cluster instead of joining this one. Give it seeds and expect = 0.`,
+    `${name} runs with expect = 1, so with an empty data directory it may create a new, empty cluster instead of joining this one. Give it seeds and expect = 0.`,
   ];
 }

@@ -37,7 +37,7 @@ export async function prepareSecurity({ data, secure }: LocalClusterOptions): Pr
     };
     lines.push("to use the cluster as its administrator:");
     for (const [name, path] of Object.entries(variables)) if (path) lines.push(`  export ${name}="${path}"`);
-    lines.push("in JavaScript, give ca.pem to the one client as its `ca`: see docs/security/tls.md");
+    lines.push("in JavaScript, pass ca.pem as the `ca` option of the client; see docs/security/tls.md");
   }
   return { secretFile: source.clusterSecretFile, lines };
 }

@@ -163,7 +163,7 @@ async function plan(
   return planned instanceof CoveyError ? { kind: "failed", error: planned } : planned;
 }
 
-/** Goes by the text alone, as the operation's `effect` does: a statement counts even if it would fail on its own. */
+/** Looks only at the statements' text, as the operation's `effect` does: a statement counts even if it would fail on its own. */
 function refuseMixed({ Statements: statements }: BatchExecuteStatementRequest): void {
   const kinds = validStatements(statements.map(({ Statement: text }) => text)).map(({ kind }) => kind);
   if (!kinds.includes("select") || kinds.every((kind) => kind === "select" || kind === "exists")) return;

@@ -52,7 +52,7 @@ export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
   },
 };
 
-/** Throws ValidationException for what changes nothing, or comes while time to live is being disabled. */
+/** Throws ValidationException if the request changes nothing, or if time to live is still being disabled. */
 function changed(attachments: Attachments, { Enabled, AttributeName }: TimeToLiveSpecification): Attachments {
   const { expiry } = attachments;
   if (expiry === undefined) {
