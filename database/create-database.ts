@@ -173,11 +173,12 @@ class Coordinator implements Database {
       for (const one of severalTablesOf(operation, request))
         checkArnScope(one, operation.name, this.#services);
     }
-    if (operation.describesCatalog === true) await this.#freshness.current();
+    const confirmation = context.authorize?.confirm?.();
+    // Each can take ten seconds on a node that is cut off, so they wait together.
+    if (operation.describesCatalog === true) await Promise.all([confirmation, this.#freshness.current()]);
+    else if (confirmation !== undefined) await confirmation;
     let services = this.#services;
     if (context.authorize !== undefined) {
-      const confirmation = context.authorize.confirm?.();
-      if (confirmation !== undefined) await confirmation;
       const tables = new AuthorizedTables(
         services.tables,
         () => operation.needs(request, this.#services),

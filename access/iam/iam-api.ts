@@ -91,8 +91,11 @@ export class IamApi {
   async #run(name: string, parameters: Parameters, { caller, authorize }: IamRequest): Promise<ActionResult> {
     const principal = caller?.principal ?? this.#identities.administrator;
     // As at AWS, no policy can deny it: the refusal would tell the same.
-    if (name === "GetCallerIdentity")
+    if (name === "GetCallerIdentity") {
+      // All other actions refresh the identities anyway.
+      await authorize?.confirm?.();
       return { result: { Arn: principal.arn, UserId: principal.id, Account: accountIdOf(principal) } };
+    }
     const action = ACTIONS.get(name);
     if (action === undefined)
       throw new IamError("InvalidAction", `Covey does not support the action ${quoted(name)}.`);

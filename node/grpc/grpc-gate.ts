@@ -41,7 +41,7 @@ const RECOVER: Rule = { action: "covey:RecoverUnsafely" };
 const RULES: ReadonlyMap<string, Rule> = new Map([
   // Their operations declare what they need.
   ...Object.values(databaseService).map(({ path }): [string, Rule] => [path, {}]),
-  // Every client routes by it.
+  // Every client routes by it and probes connections with it, so it never waits for a refresh of the identities (F6).
   [clusterService.GetTopology.path, {}],
   [clusterService.GetStatus.path, READ],
   [clusterService.GetTopologyProgress.path, READ],
@@ -130,7 +130,7 @@ class GatedCall {
   }
 
   intercept(isStream: boolean): ServerInterceptingCall {
-    const isChange = RULES.get(this.#path)?.isChange === true;
+    const { action, isChange = false } = RULES.get(this.#path) ?? {};
     return new ServerInterceptingCall(this.#call, {
       start: (start) =>
         start({
@@ -151,9 +151,14 @@ class GatedCall {
             if (isChange) this.#change ??= message;
             next(message);
           },
-          // A unary call runs now, which may be long after its opening.
+          // A unary call runs now, which may be long after its opening, or after the node was frozen (F6).
           onReceiveHalfClose: (next) => {
-            if (this.#isStillAllowed()) next();
+            const proceed = (): void => {
+              if (this.#isStillAllowed()) next();
+            };
+            const confirmation = action === undefined ? undefined : this.#pass?.authorize?.confirm?.();
+            if (confirmation === undefined) proceed();
+            else confirmation.then(proceed).catch((error: unknown) => this.#refuse(error));
           },
         }),
       // No status follows if the client has gone.

@@ -37,10 +37,11 @@ export async function answerForm(
 function renewing(pass: Pass): Authorize | undefined {
   const { authorize } = pass;
   if (authorize === undefined) return undefined;
-  return (need) => {
+  const renewed: Authorize = (need) => {
     if (!pass.renew()) throw unrecognized();
     authorize(need);
   };
+  return Object.assign(renewed, { confirm: authorize.confirm });
 }
 
 export function formFailure(error: CoveyError, requestId: string): Answer {

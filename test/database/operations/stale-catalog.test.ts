@@ -1,6 +1,6 @@
 /** A second coordinator, whose catalog changes only when it refreshes it, must respond as an up-to-date one does. */
 import { randomUUID } from "node:crypto";
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
 import { SeededRandom } from "../../../core/random.js";
 import { createDatabase } from "../../../database/create-database.js";
@@ -205,4 +205,15 @@ describe("after a global index was deleted", () => {
     await node.feed();
     expect(await stale("Scan", { TableName, IndexName: "byColor" })).toMatchObject({ Items: [Item] });
   });
+});
+
+test("a description waits for the catalog and for the caller's key at the same time", async () => {
+  const confirm = vi.fn(() => undefined);
+  const response = staleCoordinator()(
+    "ListTables",
+    {},
+    { authorize: Object.assign(() => undefined, { confirm }) },
+  );
+  expect([refreshes, confirm.mock.calls.length]).toEqual([1, 1]);
+  await response;
 });

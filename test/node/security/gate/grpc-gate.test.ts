@@ -130,6 +130,32 @@ it.each([
   });
 });
 
+it("does not hold up GetTopology, which clients probe with, for a refresh", async () => {
+  world.freshness.recent = () => new Promise(() => undefined);
+  const { path } = clusterService.GetTopology;
+  expect(await call(path, signed(path))).toBe("OK");
+});
+
+it.each(Object.entries(clusterService).filter(([name]) => name !== "GetTopology"))(
+  "refreshes old identities before %s (F6)",
+  async (_, { path }) => {
+    world.freshness.recent = () => Promise.resolve().then(() => world.known.clear());
+    expect(await call(path, signed(path))).toBe("UnrecognizedClientException");
+    expect(world.events).toMatchObject([{ errorCode: "UnrecognizedClientException" }]);
+  },
+);
+
+it("refuses a second operation id beside the signed one", async () => {
+  const { path } = databaseService.PutItem;
+  const headers = world.sign(
+    { method: "POST", path, headers: { host: fixture.address, [OPERATION_ID_METADATA]: "signed" } },
+    { service: "covey-grpc" },
+  );
+  delete headers.host;
+  const metadata = Metadata.fromHttp2Headers({ ...headers, [OPERATION_ID_METADATA]: ["other", "signed"] });
+  expect(await call(path, metadata)).toBe("InvalidSignatureException");
+});
+
 it("refuses a method that it has no rule for", async () => {
   expect(await call(UNLISTED.path, signed(UNLISTED.path))).toBe("AccessDeniedException");
 });

@@ -16,8 +16,7 @@ beforeEach(async () => {
   mallory = await node.createUser(UserName, allow("iam:*"));
 });
 
-async function passOf(key: Key): Promise<Pass> {
-  const world = new TestGate();
+async function passOf(key: Key, world = new TestGate()): Promise<Pass> {
   world.clock.nowMs = node.clock.nowMs;
   const gate = new Gate({ ...world, keys: node.identities, authentication: "verify" });
   const credentials = {
@@ -43,6 +42,16 @@ it.each([
   const form = Buffer.from("Action=CreateAccessKey");
   const { body } = await answerForm(new IamApi(node), form, { requestId: "r", pass });
   expect(Buffer.from(body).toString()).toContain(`<Code>${code}</Code>`);
+});
+
+it("refreshes old identities before GetCallerIdentity (F6)", async () => {
+  const world = new TestGate();
+  const pass = await passOf(mallory, world);
+  world.freshness.recent = async () =>
+    void (await node.iam.deleteAccessKey({ UserName, AccessKeyId: mallory.AccessKeyId }));
+  const form = Buffer.from("Action=GetCallerIdentity");
+  const { body } = await answerForm(new IamApi(node), form, { requestId: "r", pass });
+  expect(Buffer.from(body).toString()).toContain("<Code>InvalidClientTokenId</Code>");
 });
 
 it("recognizes a session's retries after its role was tagged or its managed policy edited (A5)", async () => {

@@ -43,6 +43,7 @@ export class TestGate {
     find: (id: string, token: string | undefined) =>
       this.known.get(id)?.sessionToken === token ? this.known.get(id) : undefined,
   };
+  readonly freshness = { recent: (): Promise<void> | undefined => undefined };
   readonly gate: Gate;
   /** May do everything. */
   readonly alice = this.user("alice", "*");
