@@ -1,6 +1,6 @@
 import { AwsClient } from "aws4fetch";
 import type { ObjectStore } from "./json-lines.js";
-import { checkedUrl, originOf, replyTo, short } from "./post.js";
+import { checkedUrl, originOf, send } from "./post.js";
 
 const TIMEOUT_MS = 60_000;
 
@@ -39,14 +39,21 @@ export class Bucket implements ObjectStore {
 
   async put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
     const url = this.#url + name;
-    const sent = this.#client.fetch(url, {
+    const { sessionToken } = this.#client;
+    // The signer's error would quote the value.
+    if (/[\r\n]/.test(sessionToken?.trim() ?? "")) throw new Error("AWS_SESSION_TOKEN contains a line break");
+    const signed = await this.#client.sign(url, {
       method: "PUT",
-      redirect: "manual",
-      body: bytes,
       headers: { "content-type": "application/gzip" },
-      signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
     });
-    const { response, text } = await replyTo(url, sent);
-    if (!response.ok) throw new Error(`${originOf(url)} returned status ${response.status}: ${short(text)}`);
+    const { status, excerpt } = await send(signed.url, {
+      method: "PUT",
+      body: bytes,
+      headers: Object.fromEntries(signed.headers),
+      secrets: [sessionToken],
+      signal,
+      timeoutMs: TIMEOUT_MS,
+    });
+    if (status >= 300) throw new Error(`${originOf(url)} returned status ${status}: ${excerpt}`);
   }
 }

@@ -1,13 +1,25 @@
 /** One HTTP request of a sink. */
+import { once } from "node:events";
+import { request as httpRequest, type IncomingMessage } from "node:http";
+import { request as httpsRequest } from "node:https";
+import { unescape } from "node:querystring";
+import { text as readText } from "node:stream/consumers";
+import { TLS_SETTINGS } from "../core/connections/tls-settings.js";
 import { StartError } from "../core/start-error.js";
 
 const TIMEOUT_MS = 30_000;
 const REASON_LENGTH_MAX = 500;
+/** Secrets are hidden word by word, because receivers escape the characters between words in many ways. */
+const WORDS = /[\w-]{4,}/g;
 const UNAVAILABLE: ReadonlySet<number> = new Set([401, 403, 404, 408, 425, 429]);
 
 export interface Reply {
   readonly status: number;
+  readonly location: string | undefined;
+  /** The whole body. It may quote the request's secrets, so messages use `excerpt`. */
   readonly text: string;
+  /** The beginning of the body, without the request's secrets. */
+  readonly excerpt: string;
 }
 
 /** The receiver, or something before it, is busy or does not let us in: that is not about what was sent. */
@@ -42,46 +54,68 @@ export async function post(
   },
 ): Promise<Reply> {
   const { body, headers, authorization, signal } = request;
-  // The error of `fetch` would quote the value.
-  if (authorization !== undefined && /[\r\n]/.test(authorization.trim()))
-    throw new Error("COVEY_SINK_AUTHORIZATION contains a line break");
-  const sent = fetch(url, {
+  const reply = await send(url, {
     method: "POST",
-    // A redirect would be followed with a GET, which delivers nothing.
-    redirect: "manual",
     body,
-    headers: { ...headers, ...(authorization !== undefined && { authorization }) },
-    signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
+    headers: { ...headers, ...(authorization !== undefined && { authorization: authorization.trim() }) },
+    secrets: [url.replace(/^\w+:\/\/[^/?]*/, ""), authorization],
+    signal,
+    timeoutMs: TIMEOUT_MS,
   });
-  const { response, text } = await replyTo(url, sent);
-  const { status } = response;
-  const isRedirect = status >= 300 && status < 400;
-  if (isRedirect) {
-    throw new Error(
-      `${originOf(url)} returned status ${status}, a redirect to ${originOf(response.headers.get("location") ?? "", url)}`,
-    );
-  }
-  if (isUnavailable(status)) throw new Error(`${originOf(url)} returned status ${status}: ${short(text)}`);
-  return { status, text };
+  const { status, location = "", excerpt } = reply;
+  if (status >= 300 && status < 400)
+    throw new Error(`${originOf(url)} returned status ${status}, a redirect to ${originOf(location, url)}`);
+  if (isUnavailable(status)) throw new Error(`${originOf(url)} returned status ${status}: ${excerpt}`);
+  return reply;
 }
 
-/** The whole reply. When there is none, the error says why in one line. */
-export async function replyTo(
+/**
+ * Resolves to the whole reply, and follows no redirect. When there is none, the error says why in one line. It does not use
+ * `fetch`, whose cipher suites cannot be chosen and whose errors quote headers.
+ */
+export async function send(
   url: string,
-  sent: Promise<Response>,
-): Promise<{ readonly response: Response; readonly text: string }> {
+  request: {
+    readonly method: string;
+    readonly body: string | Uint8Array;
+    readonly headers: Readonly<Record<string, string>>;
+    /** Texts to keep out of the reply's excerpt. */
+    readonly secrets: readonly (string | undefined)[];
+    readonly signal: AbortSignal;
+    readonly timeoutMs: number;
+  },
+): Promise<Reply> {
+  const { method, body, secrets, timeoutMs } = request;
+  const timeout = AbortSignal.timeout(timeoutMs);
+  const signal = AbortSignal.any([request.signal, timeout]);
+  const headers = { "user-agent": "covey", ...request.headers };
   try {
-    const response = await sent;
-    return { response, text: await response.text() };
+    const open = new URL(url).protocol === "https:" ? httpsRequest : httpRequest;
+    const outgoing = open(url, { ...TLS_SETTINGS, method, headers, signal });
+    // A failure after the head has arrived also fails the read of the body.
+    outgoing.on("error", () => undefined);
+    const [response] = (await once(outgoing.end(body), "response", { signal })) as [IncomingMessage];
+    const text = await readText(response);
+    const {
+      statusCode,
+      headers: { location },
+    } = response;
+    return { status: statusCode!, location, text, excerpt: excerptOf(text, secrets) };
   } catch (error) {
-    const { message, cause } = error as Error & { cause?: NodeJS.ErrnoException };
+    const { message, code } = error as NodeJS.ErrnoException;
     // Of several addresses that were tried, there is a code and no message.
-    const reason = cause === undefined ? message : cause.message || cause.code;
+    const reason = timeout.aborted ? `timed out after ${timeoutMs / 1_000} s` : message.trim() || code;
     throw new Error(`${originOf(url)} did not respond: ${reason}`, { cause: error });
   }
 }
 
-/** The beginning of a reply, for messages. */
-export function short(text: string): string {
-  return text.length <= REASON_LENGTH_MAX ? text : `${text.slice(0, REASON_LENGTH_MAX)}…`;
+function excerptOf(text: string, secrets: readonly (string | undefined)[]): string {
+  const all = secrets.join(" ");
+  const words: string[] = `${all} ${unescape(all)}`.match(WORDS) ?? [];
+  // Cut with room to spare, so that a secret at the limit is still whole when it is looked for.
+  let excerpt = text.slice(0, REASON_LENGTH_MAX + all.length);
+  const isCut = excerpt.length > REASON_LENGTH_MAX;
+  for (const word of words.sort((a, b) => b.length - a.length))
+    excerpt = excerpt.replaceAll(word, "*".repeat(word.length));
+  return isCut ? `${excerpt.slice(0, REASON_LENGTH_MAX)}…` : excerpt;
 }

@@ -16,7 +16,7 @@ import type { Clock } from "../core/clock.js";
 import { pause } from "../core/pause.js";
 import type { StreamRecord } from "../client/index.js";
 import { changeEvent } from "./change-event.js";
-import { checkedUrl, post, short, type Reply } from "./post.js";
+import { checkedUrl, post, type Reply } from "./post.js";
 import { groupsOf, type Refusal, type Sink, type SinkSource } from "./sink.js";
 import { StuckRecords } from "./stuck-records.js";
 
@@ -108,7 +108,7 @@ export class Webhook implements Sink {
         this.#settled.set(record, `gave up: ${(error as Error).message}`);
         return;
       }
-      const { status, text } = reply;
+      const { status, excerpt } = reply;
       if (status < 300) {
         this.#stuck.onAccepted();
         for (const accepted of events) this.#settled.set(accepted.record, undefined);
@@ -117,7 +117,7 @@ export class Webhook implements Sink {
       if (events.length > 1) return await sendHalves(isSearching);
       const pauseMs = pausesMs.shift();
       if (pauseMs === undefined) {
-        this.#settled.set(record, `status ${status}: ${short(text)}`);
+        this.#settled.set(record, `status ${status}: ${excerpt}`);
         return;
       }
       await this.#pause(pauseMs, signal);

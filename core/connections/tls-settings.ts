@@ -1,4 +1,4 @@
-/** For TLS with a node or with Kubernetes: forward secrecy and authenticated encryption only, so no CBC (C6). */
+/** For TLS with a node, Kubernetes or a sink's receiver: forward secrecy and authenticated encryption only, so no CBC (C6). */
 export const TLS_SETTINGS = {
   minVersion: "TLSv1.2",
   ciphers:

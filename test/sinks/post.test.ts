@@ -1,7 +1,13 @@
+import { generateKeyPairSync } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { createServer as createTlsServer } from "node:tls";
 import { expect, it, onTestFinished } from "vitest";
+import { ClusterSecret } from "../../access/secret/cluster-secret.js";
+import { authorityOf } from "../../access/tls/authority.js";
+import { leafCertificate } from "../../access/tls/certificate.js";
+import { Bucket } from "../../sinks/bucket.js";
 import { checkedUrl, post } from "../../sinks/post.js";
 import { NEVER } from "./records.js";
 
@@ -23,4 +29,47 @@ it("keeps the secrets in a URL or header out of errors", async () => {
   ]) {
     await expect(fail()).rejects.toThrow(/^(?!.*secret)/s);
   }
+});
+
+function senders(origin: string, token: string): (() => Promise<unknown>)[] {
+  const credentials = { accessKeyId: "id", secretAccessKey: "key", sessionToken: token };
+  const bucket = new Bucket({ ...credentials, bucket: "b", prefix: "", region: "r", endpoint: origin });
+  const url = `${origin}/hooks/secret1?key=a%2Fsecret2`;
+  return [
+    () => post(url, { body: "", headers: {}, authorization: `Bearer ${token}`, signal: NEVER }),
+    () => bucket.put("file", new Uint8Array(1), NEVER),
+  ];
+}
+
+it("keeps secrets out of errors when the receiver quotes the request", async () => {
+  const server = createServer(({ url, rawHeaders }, response) => {
+    const token = rawHeaders.find((value) => value.includes("secret"))!;
+    const echo = `Cannot serve ${url} ${decodeURIComponent(url!)} ${token} ${encodeURIComponent(token)}`;
+    response.writeHead(404, { connection: "close" }).end(echo);
+  }).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  for (const send of senders(origin, "secret3+secret4/=="))
+    await expect(send()).rejects.toThrow(/^(?!.*secret).*404: Cannot serve/s);
+  for (const send of senders(origin, "secret5\nsecret6"))
+    await expect(send()).rejects.toThrow(/^(?!.*secret)/s);
+});
+
+it.each([
+  // The handshake gets as far as the certificate, which nobody trusts.
+  ["ECDHE+AESGCM", /certificate/],
+  ["ALL:!AESGCM:!CHACHA20", /handshake failure/],
+])("offers no CBC suites; the receiver has %s", async (ciphers, reason) => {
+  const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  const holder = { name: "receiver", privateKey, hosts: ["127.0.0.1"], uri: "test:receiver" };
+  const validity = { fromMs: 0, untilMs: Date.now() + 3_600_000 };
+  const issuer = authorityOf(new ClusterSecret());
+  const cert = leafCertificate(holder, issuer, validity).toString();
+  const key = privateKey.export({ type: "pkcs8", format: "pem" });
+  const server = createTlsServer({ cert, key, ciphers, maxVersion: "TLSv1.2" }).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  await once(server, "listening");
+  for (const send of senders(`https://127.0.0.1:${(server.address() as AddressInfo).port}`, "token"))
+    await expect(send()).rejects.toThrow(reason);
 });
