@@ -4,13 +4,17 @@ import type { NodeConfig } from "../config/settings.js";
 
 /** One warning for each setting that was given explicitly and that the cluster does not follow. */
 export function ignoredSettings({ name, explicit }: NodeConfig, topology: Topology): string[] {
-  const { partitionCount, replicationFactor: factor } = topology;
-  const { partitions = partitionCount, replicationFactor = factor } = explicit;
+  const { partitionCount, replicationFactor: factor, arnScope } = topology;
+  const { replicationFactor = factor } = explicit;
+  const fixed = { partitions: partitionCount, ...arnScope };
   const warnings: string[] = [];
-  if (partitions !== partitionCount)
-    warnings.push(
-      `${name} runs with partitions = ${partitions}, but the cluster has ${partitionCount}, which cannot be changed. Correct the setting.`,
-    );
+  for (const setting of ["partitions", "region", "accountId"] as const) {
+    const given = explicit[setting];
+    if (given !== undefined && given !== fixed[setting])
+      warnings.push(
+        `${name} runs with ${setting} = ${given}, but the cluster has ${fixed[setting]}, which cannot be changed. Correct the setting.`,
+      );
+  }
   if (replicationFactor !== factor)
     warnings.push(
       `${name} runs with replicationFactor = ${replicationFactor}, but the cluster uses ${factor}. Run "covey set-replication-factor ${replicationFactor}", or correct the setting.`,

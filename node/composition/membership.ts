@@ -117,19 +117,7 @@ export class Membership {
 
   #enter(topology: Topology): void {
     this.#joining?.stop();
-    this.#warnOfIgnoredSettings(topology);
     this.#options.onEnter(topology);
-  }
-
-  #warnOfIgnoredSettings({ arnScope }: Topology): void {
-    const { config, logger } = this.#options;
-    for (const setting of ["region", "accountId"] as const) {
-      if (config[setting] === arnScope[setting]) continue;
-      logger.warn(
-        { setting, configured: config[setting], used: arnScope[setting] },
-        "setting ignored: the cluster was created with another value, which cannot be changed",
-      );
-    }
   }
 
   #description(): MemberDescription {

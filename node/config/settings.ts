@@ -3,7 +3,7 @@
  * help text and docs/configuration.md all follow from this table.
  */
 import { z } from "zod";
-import { ACCOUNT_ID_PATTERN, DEFAULT_ARN_SCOPE, REGION_PATTERN } from "../../core/ids.js";
+import { ACCOUNT_ID_PATTERN, DEFAULT_ARN_SCOPE, REGION_PATTERN, type ArnScope } from "../../core/ids.js";
 import { HOST_PATTERN } from "../known-hosts.js";
 import { isOrigin } from "../page-guard.js";
 import { exposedHost } from "./exposure.js";
@@ -64,18 +64,20 @@ export const settings = z.strictObject({
     ...NAME_WORDS,
     summary: "Name of the cluster; a node can join only through a member with the same cluster name",
   }),
-  region: setting(z.string().regex(REGION_PATTERN).default(DEFAULT_ARN_SCOPE.region), {
+  region: setting(z.string().regex(REGION_PATTERN).optional(), {
     kind: "text",
     placeholder: "name",
     expected: "1 to 32 lower-case letters, digits or dashes, starting with a letter",
     summary: "Region in the ARNs and stream records of a new cluster; cannot be changed later",
-    cost: "All nodes of a new cluster need the same value. A node of an existing cluster uses the cluster's, and logs a warning if its own differs. Clients may sign for any region.",
+    defaultText: `\`${DEFAULT_ARN_SCOPE.region}\``,
+    cost: "All nodes of a new cluster need the same value. A node of an existing cluster uses the cluster's, and warns if it was given another. Clients may sign for any region.",
   }),
-  accountId: setting(z.string().regex(ACCOUNT_ID_PATTERN).default(DEFAULT_ARN_SCOPE.accountId), {
+  accountId: setting(z.string().regex(ACCOUNT_ID_PATTERN).optional(), {
     kind: "text",
     placeholder: "digits",
     expected: "a string of 12 digits",
     summary: "Account id in the ARNs of a new cluster; cannot be changed later",
+    defaultText: `\`${DEFAULT_ARN_SCOPE.accountId}\``,
     cost: "The same rules apply as for `region`. Set both to those of your AWS account to use its policies unchanged.",
   }),
   zone: setting(z.string().regex(NAME).default("default"), {
@@ -312,13 +314,14 @@ const PARTITIONS_ALONE = 8;
 
 type Given = z.output<typeof settings>;
 
-/** Settings whose default follows from others. */
-type Derived = "name" | "expect" | "partitions" | "replicationFactor" | "advertiseHost" | "tls" | "auth";
+/** Settings whose default follows from others, or must be told apart from an explicit value. */
+type Derived =
+  keyof ArnScope | "name" | "expect" | "partitions" | "replicationFactor" | "advertiseHost" | "tls" | "auth";
 
 /** A complete and valid configuration. Hosts and ports are as asked for: port 0 is still 0 here. */
 export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: NonNullable<Given[K]> }> & {
   /** As the operator set them, without defaults. */
-  readonly explicit: Readonly<Pick<Given, "partitions" | "replicationFactor">>;
+  readonly explicit: Readonly<Pick<Given, "partitions" | "replicationFactor" | keyof ArnScope>>;
 };
 
 /** Fills in what follows from other settings. */
@@ -333,7 +336,14 @@ export function withDerivedSettings(given: Given, hostName: string): NodeConfig 
     partitions: given.partitions ?? (expect === 1 ? PARTITIONS_ALONE : PARTITIONS),
     name: given.name ?? (NAME.test(hostName) ? hostName : "covey"),
     replicationFactor: given.replicationFactor ?? REPLICATION_FACTOR,
-    explicit: { partitions: given.partitions, replicationFactor: given.replicationFactor },
+    region: given.region ?? DEFAULT_ARN_SCOPE.region,
+    accountId: given.accountId ?? DEFAULT_ARN_SCOPE.accountId,
+    explicit: {
+      partitions: given.partitions,
+      replicationFactor: given.replicationFactor,
+      region: given.region,
+      accountId: given.accountId,
+    },
     advertiseHost: given.advertiseHost ?? given.gossipHost,
   };
 }

@@ -10,7 +10,10 @@ it("uses the founder's region and account on every node, and warns a node that h
   const nodes = await LocalNodes.start({
     count: 2,
     founders: 1,
-    wrapper: (i) => (i === 0 ? ["env", "COVEY_REGION=eu-west-1", "COVEY_ACCOUNT_ID=123456789012"] : []),
+    wrapper: (i) =>
+      i === 0
+        ? ["env", "COVEY_REGION=eu-west-1", "COVEY_ACCOUNT_ID=123456789012"]
+        : ["env", "COVEY_REGION=us-west-2"],
   });
   onTestFinished(() => nodes.remove());
   await nodes.restart(1);
@@ -22,8 +25,5 @@ it("uses the founder's region and account on every node, and warns a node that h
   expect(TableDescription!.TableArn).toBe("arn:aws:dynamodb:eu-west-1:123456789012:table/vault");
   expect((await sts.getCallerIdentity({})).Arn).toBe("arn:aws:iam::123456789012:root");
   const logs = [0, 1].map((i) => readFileSync(nodes.logFile(i), "utf8"));
-  expect(logs.map((log) => log.includes("the cluster was created with another value"))).toEqual([
-    false,
-    true,
-  ]);
+  expect(logs.map((log) => log.includes("but the cluster has eu-west-1"))).toEqual([false, true]);
 });

@@ -18,6 +18,17 @@ it("warns of a founding setting that the cluster does not follow, but not of a d
   ]);
 });
 
+it("treats the region and account id as founding settings", () => {
+  const arnScope = { region: "eu-west-1", accountId: "123456789012" };
+  const warningsOf = (flags: ConfigSources["flags"]) =>
+    ignoredSettings(configOf(flags), { ...topology, arnScope });
+  expect([warningsOf({}), warningsOf(arnScope)]).toEqual([[], []]);
+  expect(warningsOf({ region: "us-east-1", accountId: "000000000000" })).toEqual([
+    expect.stringMatching(/^n runs with region = us-east-1, but the cluster has eu-west-1/),
+    expect.stringMatching(/^n runs with accountId = 000000000000, but the cluster has 123456789012/),
+  ]);
+});
+
 it("warns when a node that would found a cluster by itself has others beside it", () => {
   expect(refoundingWarnings(configOf({}), topologyOf(["a"]))).toEqual([]);
   expect(refoundingWarnings(configOf({ seeds: "b:7946" }), topology)).toEqual([]);
