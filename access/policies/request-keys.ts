@@ -27,6 +27,8 @@ const GLOBAL_KEYS = new Map<string, KeyReader>([
   ["aws:principaltype", ({ caller }) => PRINCIPAL_TYPES[caller.principal.kind]],
   ["aws:principalaccount", ({ caller }) => accountIdOf(caller.principal)],
   ["aws:resourceaccount", ({ caller }) => accountIdOf(caller.principal)],
+  // The cluster's region, not the one in the signature, which the caller chooses.
+  ["aws:requestedregion", ({ need }) => need.resource.split(":", 4)[3] || undefined],
   // Policies that deny by address often exempt AWS's services with these. Without them they would deny nothing.
   ["aws:viaawsservice", () => "false"],
   ["aws:principalisawsservice", () => "false"],

@@ -22,8 +22,7 @@ export interface Tag {
 }
 
 export interface ResourcePolicy {
-  /** It names principals by their unique ids (P8). */
-  /** As it was given. */
+  /** As it was given, except that it names principals by their unique ids (P8). */
   readonly json: string;
   readonly revisionId: string;
 }

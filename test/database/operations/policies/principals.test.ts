@@ -62,6 +62,16 @@ describe("a cluster's region and account", () => {
     expect([await mayRead(key), await mayRead(key, ResourceArn)]).toEqual([false, false]);
   });
 
+  it.each([
+    ["eu-west-1", false],
+    ["us-east-1", true],
+  ])("decide a Deny on aws:RequestedRegion = %s", async (region, isAllowed) => {
+    const all = { Action: "*", Resource: "*" };
+    const Condition = { StringEquals: { "aws:RequestedRegion": region } };
+    const document = policy({ Effect: "Allow", ...all }, { Effect: "Deny", ...all, Condition });
+    expect(await mayRead(await node.createUser("alice", document))).toBe(isAllowed);
+  });
+
   it("are required in every kind of policy", async () => {
     const PolicyDocument = allow("*", { Resource: FOREIGN });
     const Policy = naming("Deny", "*").replace(ResourceArn, FOREIGN);
