@@ -25,8 +25,8 @@ const REPEATS_MS = 60_000;
 /** Different refusals in that time. Strangers get a part only, so that they cannot hide those of principals. */
 const REFUSALS_MAX = 1_000;
 const STRANGERS_MAX = 200;
-/** Holds a resource policy of 20 KB even if every character of it is escaped. */
-const PARAMETERS_LENGTH_MAX = 49_152;
+/** Holds a resource policy of 20 KB beside the longest other parameters, even if every character is escaped. */
+const PARAMETERS_LENGTH_MAX = 65_536;
 const OTHERS: AuditEvent = { service: "covey", name: "OtherRefusals" };
 
 export class AuditLog {

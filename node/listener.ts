@@ -59,7 +59,11 @@ const SINGLE_HEADERS: ReadonlySet<string> = new Set([
   "amz-sdk-request",
 ]);
 
-function repeatsSingleHeader({ rawHeaders }: IncomingMessage): boolean {
+/** `node:http` silently drops headers beyond this count, and one of those could be the repeated one. */
+const HEADERS_MAX = 1_000;
+
+function mayRepeatSingleHeader({ rawHeaders }: IncomingMessage): boolean {
+  if (rawHeaders.length >= 2 * HEADERS_MAX) return true;
   const seen = new Set<string>();
   for (let i = 0; i < rawHeaders.length; i += 2) {
     const name = rawHeaders[i]!.toLowerCase();
@@ -76,7 +80,7 @@ function repeatsSingleHeader({ rawHeaders }: IncomingMessage): boolean {
 export function createHttpServer(options: ServerOptions, handle: RequestListener): Server {
   return createServer({ ...options, ServerResponse: CountedResponse }, (request, response) => {
     if (request.socket.destroyed) return;
-    if (repeatsSingleHeader(request))
+    if (mayRepeatSingleHeader(request))
       response.writeHead(400, { Connection: "close", "Content-Length": 0 }).end();
     else handle(request, response);
   });

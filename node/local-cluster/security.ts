@@ -32,12 +32,13 @@ export async function prepareSecurity({ data, secure }: LocalClusterOptions): Pr
     await writeFile(ca, authorityCertificates(secrets));
     const variables = {
       AWS_SHARED_CREDENTIALS_FILE: credentials,
-      AWS_CA_BUNDLE: ca,
       COVEY_CLUSTER_SECRET_FILE: source.clusterSecretFile,
     };
     lines.push("to use the cluster as its administrator:");
     for (const [name, path] of Object.entries(variables)) if (path) lines.push(`  export ${name}="${path}"`);
-    lines.push("in JavaScript, pass ca.pem as the `ca` option of the client; see docs/security/tls.md");
+    lines.push(
+      `trust its authority only in clients of Covey (docs/security/tls.md): aws --ca-bundle "${ca}"`,
+    );
   }
   return { secretFile: source.clusterSecretFile, lines };
 }

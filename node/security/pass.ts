@@ -59,7 +59,7 @@ export function audited<Answer>(
   const parameters = {
     tableName: textOf(TableName),
     resourceArn: textOf(ResourceArn),
-    policy: textOf(others["Policy"] ?? others["ResourcePolicy"], POLICY_LENGTH_MAX),
+    policy: textOf(others[operation === "CreateTable" ? "ResourcePolicy" : "Policy"], POLICY_LENGTH_MAX),
     members: Object.keys(others)
       .filter((name) => /^\w{1,64}$/.test(name))
       .slice(0, MEMBERS_MAX),

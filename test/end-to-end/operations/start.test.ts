@@ -100,8 +100,13 @@ describe("npm start", () => {
     const exported = [...cluster.output.matchAll(/export (\w+)="(.*)"/g)].map(
       ([, name, value]) => [name!, value!] as const,
     );
-    // The JavaScript SDK ignores AWS_CA_BUNDLE, so the client is given the file, as docs/security/tls.md says.
-    const script = `const ca = require("node:fs").readFileSync(process.env.AWS_CA_BUNDLE);
+    // The authority is given to the one client, as docs/security/tls.md says, and never to the whole shell.
+    const [, caFile] = /--ca-bundle (".*")/.exec(cluster.output)!;
+    expect(exported.map(([name]) => name)).toEqual([
+      "AWS_SHARED_CREDENTIALS_FILE",
+      "COVEY_CLUSTER_SECRET_FILE",
+    ]);
+    const script = `const ca = require("node:fs").readFileSync(${caFile});
       const requestHandler = { httpsAgent: { ca } };
       new (require("@aws-sdk/client-dynamodb").DynamoDB)({ endpoint: "${endpoint}", region: "local", requestHandler })
       .listTables().then(({ TableNames }) => console.log(TableNames))`;

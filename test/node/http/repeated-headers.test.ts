@@ -1,4 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
+import { adminRequest, startAdmin } from "../security/gate/admin-port.js";
+import { TestGate } from "../security/gate/test-gate.js";
 import { Endpoint } from "./endpoint.js";
 import { RawClient, rawRequest } from "./raw-client.js";
 
@@ -18,3 +20,20 @@ it.each([
   expect((await client.answer()).status).toBe(400);
   expect(endpoint.database.calls).toEqual([]);
 });
+
+it.each([0, 1_100, 2_100])(
+  "refuses a second Host after %i other headers, on both HTTP ports",
+  async (count) => {
+    const endpoint = await new Endpoint({}).start();
+    onTestFinished(() => endpoint.stop());
+    const world = new TestGate();
+    for (const [port, request] of [
+      [endpoint.port, String(rawRequest("{}"))],
+      [await startAdmin(world), adminRequest(world, "GET /status")],
+    ] as const) {
+      const client = await RawClient.connect(port);
+      client.write(request.replace("\r\n\r\n", `\r\n${"a: b\r\n".repeat(count)}Host: b\r\n\r\n`));
+      expect((await client.answer()).status).toBe(400);
+    }
+  },
+);
