@@ -1,7 +1,6 @@
 /** Broken variants of how a node finds out whether its store is the one that it had. */
 import type { Mutant } from "./mutant.js";
 
-const ACCEPTOR = "replication/consensus/acceptor.ts";
 const EDITION = "storage/directory/store-edition.ts";
 
 /** Other nodes notice most older stores too. */
@@ -50,11 +49,6 @@ export const STORE_MUTANTS: readonly Mutant[] = [
         to: "return false;",
       },
     ],
-  },
-  {
-    name: "a replica with a damaged last record promises to a candidate with a shorter log",
-    rule: "R39",
-    patches: [{ file: ACCEPTOR, from: " && this.reachesRequiredEnd(message)", to: "" }],
   },
   {
     name: "a replica with a damaged last record does not wait for all voters",

@@ -52,6 +52,22 @@ describe("a replica whose last journal record is damaged", () => {
     expect(quarantines()).toEqual([0, 0, 0]);
   });
 
+  test("elects no shorter log if the replica that has the write stops again after its reply", async () => {
+    const { cluster, n1, n2, n3, pass, read, start } = await lostOnN3(1);
+    n3.identity.hasDamagedTail = true;
+    cluster.network.cut("n1", "n2", true);
+    for (const node of [n1, n2, n3]) await cluster.startNode(node);
+    const { consensus } = n3.driver.replicaOf(0)!;
+    await cluster.world.run(cluster.world.nowMs + 5_000, () => consensus.canVote);
+    n1.crash({ powerCut: false });
+    cluster.network.healAll();
+    await pass(2_000);
+    expect(consensus).toMatchObject({ canVote: true, isRecoveringTail: true });
+    await expect(read(n2)).rejects.toMatchObject({ code: "ServiceUnavailable" });
+    await start(n1);
+    expect(await read(n2)).toBe(ACKNOWLEDGED);
+  });
+
   test("recovers the write although every replica's last record is damaged", async () => {
     const { cluster, n1, n2, n3, pass, read, start } = await lostOnN3(1);
     for (const { identity } of cluster.nodes) identity.hasDamagedTail = true;
