@@ -23,7 +23,7 @@ export class MemoryShare {
     this.#whole = whole;
     this.name = name;
     this.bytesMax = bytesMax;
-    this.#largeBytesMax = bytesMax - Math.floor(bytesMax / 8);
+    this.#largeBytesMax = Math.ceil((bytesMax / 8) * 7);
   }
 
   get bytes(): number {

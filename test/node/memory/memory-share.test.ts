@@ -25,3 +25,8 @@ it("an account has a metric for each share, and the shares are the whole", async
   expect(values.reduce((sum, { value }) => sum + value, 0)).toBe(8_000);
   expect(await registry.metrics()).toMatch(/^covey_memory_held_bytes\{share="answers"\} 100$/m);
 });
+
+it("takes large pieces if it has no limit", () => {
+  const share = new MemoryShare("things", Infinity);
+  expect([share.fits(1e9), share.of("alice").fits(1e9), share.freeBytes]).toEqual([true, true, Infinity]);
+});
