@@ -2,6 +2,7 @@
  * The canonical form of a set: its members in order, strings and binaries by their bytes, numbers by value. A set is
  * brought into it when it is written, so that reading one costs nothing.
  */
+import { compareBase64 } from "./base64.js";
 import { compareNumbers } from "./decimal.js";
 import { validationError } from "../errors.js";
 import { compareStrings } from "./value-comparison.js";
@@ -11,7 +12,7 @@ export type SetType = "SS" | "NS" | "BS";
 const ORDERS: Readonly<Record<SetType, (a: string, b: string) => number>> = {
   SS: compareStrings,
   NS: compareNumbers,
-  BS: (a, b) => Buffer.compare(Buffer.from(a, "base64"), Buffer.from(b, "base64")),
+  BS: compareBase64,
 };
 
 /** Sorts the members, each of them canonical, in place. Throws ValidationException when one stands twice. */

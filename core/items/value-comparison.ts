@@ -3,6 +3,7 @@
  * type: numbers by value, strings by their UTF-8 bytes, binaries by unsigned bytes.
  */
 import { attributeOf, type AttributeValue, type Item } from "./attribute-value.js";
+import { compareBase64 } from "./base64.js";
 import { compareNumbers } from "./decimal.js";
 import { Cost, type WorkBudget } from "./work-budget.js";
 
@@ -46,7 +47,7 @@ export function compareValues(a: AttributeValue, b: AttributeValue): number | un
   if (a.S !== undefined) return b.S === undefined ? undefined : compareStrings(a.S, b.S);
   if (a.N !== undefined) return b.N === undefined ? undefined : compareNumbers(a.N, b.N);
   if (a.B === undefined || b.B === undefined) return undefined;
-  return Buffer.compare(Buffer.from(a.B, "base64"), Buffer.from(b.B, "base64"));
+  return compareBase64(a.B, b.B);
 }
 
 /**

@@ -111,12 +111,7 @@ function compare(
   if (left === undefined || right === undefined) return comparator === "<>";
   if (comparator === "=") return sameValue(left, right, work);
   if (comparator === "<>") return !sameValue(left, right, work);
-  // Binaries are decoded in full; strings and numbers are read only as far as the shorter one goes.
-  const length =
-    left.B === undefined
-      ? Math.min(textLength(left), textLength(right))
-      : textLength(left) + textLength(right);
-  work.spend(Cost.character * length);
+  work.spend(Cost.character * Math.min(textLength(left), textLength(right)));
   const order = compareValues(left, right);
   if (order === undefined) return false;
   switch (comparator) {
