@@ -11,6 +11,7 @@ import type { Random } from "../core/random.js";
 import type { CachedPartitions, LocalPartitions } from "../replication/local-partitions.js";
 import type { Partitions } from "../replication/partitions.js";
 import { Freshness } from "../replication/system-group/freshness.js";
+import { TimeSlice } from "../replication/time-slice.js";
 import { StreamTrimmer } from "./attachments/stream-trimmer.js";
 import { AttachmentKeeper } from "./attachments/keeper.js";
 import { IndexMender, type MenderOptions } from "./attachments/mender.js";
@@ -102,12 +103,14 @@ class Coordinator implements Database {
     const transactions = new Transactions({ partitions, local, clock, newUuid, coordinator, isLinked });
     this.#background = [sweeper, trimmer, keeper, mender, transactions, ...(feed ? [feed] : [])];
     this.#freshness = new Freshness(() => tables.refresh(), clock);
+    const slice = new TimeSlice(clock);
     this.#services = {
       partitions,
       tables,
       clock,
       newUuid,
-      localReads: new LocalReads(partitions, local, tables),
+      localReads: new LocalReads(partitions, local, tables, slice),
+      slice,
       statistics: new TableStatistics(partitions, clock),
       sweeper,
       transactions,

@@ -3,7 +3,9 @@
  * bytes that some node's operations made, and applies what it answers; see replication/machine.ts.
  */
 import { ByteWriter } from "../core/byte-writer.js";
+import type { Clock } from "../core/clock.js";
 import type { Evaluation, PartitionMachine, PartitionView, WriteCommand } from "../replication/machine.js";
+import { TimeSlice } from "../replication/time-slice.js";
 import {
   decodeReadRequest,
   type AttachmentRequest,
@@ -55,6 +57,8 @@ const DONE = encodeWriteResult(NOTHING_WRITTEN);
 
 export interface MachineDependencies {
   readonly tables: TableLookup;
+  /** Only to spread expensive reads over turns of the event loop. */
+  readonly clock: Clock;
   /** Of the partitions that this node proposes for. Without it nothing is refused for what waits. */
   readonly outboxes?: OutboxPressure;
   /** Bytes that one entry applies of a decided transaction (T17). Default: FINISH_BYTES_MAX. */
@@ -69,12 +73,14 @@ export function createMachine(dependencies: MachineDependencies): PartitionMachi
 
 class DatabaseMachine implements PartitionMachine {
   readonly #tables: TableLookup;
+  readonly #slice: TimeSlice;
   readonly #outboxBound: OutboxBound | undefined;
   readonly #finishBytesMax: number;
 
-  constructor({ tables, outboxes, finishBytesMax, config }: MachineDependencies) {
+  constructor({ tables, clock, outboxes, finishBytesMax, config }: MachineDependencies) {
     this.#finishBytesMax = finishBytesMax ?? FINISH_BYTES_MAX;
     this.#tables = tables;
+    this.#slice = new TimeSlice(clock);
     this.#outboxBound = outboxes && new OutboxBound(outboxes, { ...DEFAULT_CONFIG, ...config });
   }
 
@@ -114,9 +120,9 @@ class DatabaseMachine implements PartitionMachine {
     const request = decodeReadRequest(bytes);
     switch (request.kind) {
       case "get":
-        return await readStoredItems(request, view, this.#tables);
+        return await readStoredItems(request, view, this.#tables, this.#slice);
       case "page":
-        return encodePage(await readPage(request, view, this.#tables));
+        return encodePage(await readPage(request, view, this.#tables, this.#slice));
       case "statistics":
         return await readStatistics(request, view);
       case "keys":
@@ -128,7 +134,7 @@ class DatabaseMachine implements PartitionMachine {
       case "attachment":
         return await readAttachment(request, view);
       case "look":
-        return await lookAtItems(request, view, this.#tables);
+        return await lookAtItems(request, view, this.#tables, this.#slice);
       case "record":
       case "claim":
         return await readTransactionRow(request, view);

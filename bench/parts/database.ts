@@ -39,7 +39,7 @@ const store = new CachedStore(new MemoryStore({ partitionCount: 128 }), {
   budgetBytes: 128 * 1024 * 1024,
   layout: CACHED_KEYS,
 });
-const partitions = new LocalPartitions(store, createMachine({ tables }), clock);
+const partitions = new LocalPartitions(store, createMachine({ tables, clock }), clock);
 const database = createDatabase({
   partitions,
   local: partitions,

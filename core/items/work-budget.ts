@@ -7,6 +7,11 @@ import { CoveyError } from "../errors.js";
 /** For one page, one write, or all writes of a batch or transaction together. */
 export const REQUEST_WORK_MAX = 24_000_000;
 
+/** For parsing items and evaluating expressions in one partition of a transaction, which cannot pause in between. */
+const TRANSACTION_WORK_MAX = 64_000_000;
+/** Parsing one item never counts as more, so that any item can be part of a transaction. */
+const PARSE_WORK_MAX = 56_000_000;
+
 export const Cost = {
   /** Reading an operand, or comparing two scalars. */
   value: 16,
@@ -19,32 +24,68 @@ export const Cost = {
   equalCharacter: 1 / 16,
   /** Merging a member into a set, or removing one. */
   setMember: 64,
+  /** Parsing a stored value or set member, and encoding it again. */
+  parsedValue: 512,
 } as const;
 
 /** Each item adds this much to the budget per stored byte: enough to walk it once, however the budget is shared. */
 const WORK_PER_ITEM_BYTE = 8;
 
+const COMMA = 0x2c;
+/** A value's JSON is at least so much longer than its DynamoDB size. */
+const JSON_BYTES_PER_VALUE_MIN = 3;
+
 export class WorkExceededError extends CoveyError {
-  constructor() {
-    super(
-      "ValidationException",
-      "The expressions of this request need too much work to evaluate; compare fewer large values, or split the request",
+  constructor(message: string) {
+    super("ValidationException", message);
+  }
+}
+
+/** The work of all actions of a transaction in one partition. Its methods throw WorkExceededError. */
+export class TransactionBudget {
+  #spent = 0;
+
+  spend(units: number): void {
+    this.#spent += units;
+    if (this.#spent <= TRANSACTION_WORK_MAX) return;
+    throw new WorkExceededError(
+      "The items of this transaction need too much work in one partition; use fewer items with many values, or split the transaction",
     );
+  }
+
+  /** Call it before parsing an item of `size` DynamoDB bytes. Values are estimated by the commas between them. */
+  spendOnParsing(json: Uint8Array, size: number): void {
+    this.spend(json.length);
+    const valuesMax = Math.min(
+      (json.length - size) / JSON_BYTES_PER_VALUE_MIN,
+      (PARSE_WORK_MAX - json.length) / Cost.parsedValue,
+    );
+    let values = 0;
+    for (let at = json.indexOf(COMMA); at >= 0 && values < valuesMax; at = json.indexOf(COMMA, at + 1))
+      values++;
+    this.spend(values * Cost.parsedValue);
   }
 }
 
 export class WorkBudget {
   readonly #max: number;
+  readonly #transaction: TransactionBudget | undefined;
   spent = 0;
 
   /** For an item of `itemBytes` stored bytes, in a request whose budget is shared equally by `sharedBy` items. */
-  constructor(itemBytes = 0, sharedBy = 1) {
+  constructor(itemBytes = 0, sharedBy = 1, transaction?: TransactionBudget) {
+    this.#transaction = transaction;
     this.#max = REQUEST_WORK_MAX / sharedBy + WORK_PER_ITEM_BYTE * itemBytes;
   }
 
   /** Call it before doing the work. Throws WorkExceededError. */
   spend(units: number): void {
     this.spent += units;
-    if (this.spent > this.#max) throw new WorkExceededError();
+    if (this.spent > this.#max) {
+      throw new WorkExceededError(
+        "The expressions of this request need too much work to evaluate; compare fewer large values, or split the request",
+      );
+    }
+    this.#transaction?.spend(units);
   }
 }

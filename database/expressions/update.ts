@@ -188,10 +188,7 @@ function valueOf(node: UpdateValue, old: Item, work: WorkBudget): AttributeValue
       const left = valueOf(node.left, old, work);
       const right = valueOf(node.right, old, work);
       if (left.L === undefined || right.L === undefined) throw validationError(INCORRECT_OPERAND);
-      const length = left.L.length + right.L.length;
-      // An element takes at least one byte. Nested calls could otherwise build a list of many millions.
-      if (length > ITEM_BYTES_MAX) throw validationError(UPDATE_TOO_LARGE);
-      work.spend(Cost.element * length);
+      work.spend(Cost.element * (left.L.length + right.L.length));
       return { L: left.L.concat(right.L) };
     }
     case "arithmetic": {

@@ -3,6 +3,7 @@ import type { Account } from "../../access/identities/account.js";
 import type { Need } from "../../access/need.js";
 import type { Clock } from "../../core/clock.js";
 import type { Partitions } from "../../replication/partitions.js";
+import type { TimeSlice } from "../../replication/time-slice.js";
 import type { DatabaseConfig } from "../database-config.js";
 import type { RequestContext } from "../database.js";
 import type { LocalReads } from "../replica/local-reads.js";
@@ -44,6 +45,8 @@ export interface Services {
   readonly transactions: Pick<Transactions, "write" | "items">;
   readonly meter: TableMeter;
   readonly clock: Clock;
+  /** For steps that parse or walk whole items, of which one request may have many. */
+  readonly slice: TimeSlice;
   /** A random UUID in text. */
   readonly newUuid: () => string;
   /** This node's copy of the users and roles. `tables.refresh` updates it, too. */

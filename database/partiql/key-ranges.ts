@@ -19,6 +19,8 @@ import { mistypedKey } from "./named-item.js";
 
 /** Reads that one statement may take, as in DynamoDB. */
 const RANGES_MAX = 50;
+/** Comparisons with the sort key, counted once for each partition key. Enough for 50 whole keys joined by OR. */
+const SORT_TERMS_MAX = RANGES_MAX * RANGES_MAX;
 
 interface KeySchema {
   readonly partition: KeyAttribute;
@@ -55,8 +57,11 @@ export function keyRangesOf(
   const all = conditions.reduce((left, right) => ({ kind: "and", left, right }));
   const values = namedValues(all, partition);
   if (values === undefined) return undefined;
-  if (values.length > RANGES_MAX) throw tooManyReads();
-  const partitionKeys = [...values].sort((a, b) => compareValues(a, b)!);
+  if (values.size > RANGES_MAX || values.size * sortTermCount(all, sort) > SORT_TERMS_MAX)
+    throw tooManyReads();
+  const partitionKeys = [...values]
+    .map((text) => valueOf(partition, text))
+    .sort((a, b) => compareValues(a, b)!);
   // DynamoDB looks for overlaps only if each branch has at most one condition on the sort key, and that is a range.
   const allowsOverlaps = sort !== undefined && conditionsPerBranch(all, sort.name) > 1;
   let rangeCount = 0;
@@ -103,30 +108,41 @@ function tooManyReads(): Error {
   return validationError("Too many decomposed read operations for a given query.");
 }
 
-/** The values of a key attribute for which the condition can hold; `undefined`: it does not say. */
-function namedValues(condition: Condition, attribute: KeyAttribute): readonly AttributeValue[] | undefined {
+function valueOf({ type }: KeyAttribute, text: string): AttributeValue {
+  return type === "S" ? { S: text } : type === "N" ? { N: text } : { B: text };
+}
+
+/** How many ranges `Collection.select` computes for one partition key. */
+function sortTermCount(condition: Condition, attribute: KeyAttribute | undefined): number {
+  if (attribute === undefined) return 0;
+  if (condition.kind === "and" || condition.kind === "or")
+    return sortTermCount(condition.left, attribute) + sortTermCount(condition.right, attribute);
+  return (
+    equalities(condition, attribute.name)?.length ?? (sortConditionOf(condition, attribute.name) ? 1 : 0)
+  );
+}
+
+/** The texts of the values of a key attribute for which the condition can hold; `undefined`: it does not say. */
+function namedValues(condition: Condition, attribute: KeyAttribute): Set<string> | undefined {
   switch (condition.kind) {
     case "and": {
       const left = namedValues(condition.left, attribute);
       const right = namedValues(condition.right, attribute);
       if (left === undefined || right === undefined) return left ?? right;
-      return left.filter((value) => right.some((other) => sameValue(value, other)));
+      return new Set([...left].filter((text) => right.has(text)));
     }
     case "or": {
       const left = namedValues(condition.left, attribute);
       const right = left && namedValues(condition.right, attribute);
-      return right && distinct([...left!, ...right]);
+      right?.forEach((text) => left!.add(text));
+      return right && left;
     }
     default: {
       const values = equalities(condition, attribute.name);
       if (values?.some((value) => value[attribute.type] === undefined)) throw mistypedKey(attribute);
-      return values && distinct(values);
+      return values && new Set(values.map((value) => value[attribute.type]!));
     }
   }
-}
-
-function distinct(values: readonly AttributeValue[]): readonly AttributeValue[] {
-  return values.filter((value, i) => values.findIndex((other) => sameValue(value, other)) === i);
 }
 
 /** The values that `=` or IN compares the attribute with; `undefined`: the condition says something else. */

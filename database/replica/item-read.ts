@@ -2,12 +2,13 @@
 import { bytesToMapKey } from "../../core/bytes.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import type { CachedView, PartitionView } from "../../replication/machine.js";
+import type { TimeSlice } from "../../replication/time-slice.js";
 import { bindTrusted } from "../commands/clauses.js";
 import type { GetRequest } from "../commands/read-request.js";
 import { encodeFoundItems, type FoundItem } from "../commands/read-result.js";
 import { READ_BYTES_MAX } from "../commands/size-limits.js";
 import { encodeSeenItems, type LookRequest, type RecordRequest } from "../commands/transaction-read.js";
-import { project } from "../expressions/expressions.js";
+import { project, type BoundProjection } from "../expressions/expressions.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
 import { readLastDeletion, refuseClosedTable } from "../records/table-statistics-record.js";
@@ -28,6 +29,7 @@ export async function readStoredItems(
   request: GetRequest,
   view: PartitionView,
   tables: TableLookup,
+  slice: TimeSlice,
 ): Promise<Uint8Array> {
   // Before the items (T14).
   const isHeld = request.asksForLocks === true && request.keys.some((key) => view.lockOf(key) !== undefined);
@@ -36,14 +38,16 @@ export async function readStoredItems(
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
   // If all items are there, the table is not gone yet and its name is not free (F2).
   if (stored.includes(undefined)) refuseClosedTable(await view.get(tableRecordKey(request.keys)));
-  return encodeFoundItems(shown(stored, request, tables));
+  const shown = new ShownItems(stored, request, tables, slice);
+  return encodeFoundItems(shown.now() ?? (await shown.later()));
 }
 
-/** For eventual reads. Undefined: not all of the items are in memory. */
+/** For eventual reads. Undefined: not all of the items are in memory, or the time slice is used up. */
 export function readCachedItems(
   request: Pick<GetRequest, "keys" | "clauses">,
   view: CachedView,
   tables: TableLookup,
+  slice: TimeSlice,
 ): readonly (FoundItem | undefined)[] | undefined {
   const stored = view.getMany(request.keys);
   if (stored?.includes(undefined)) {
@@ -51,7 +55,7 @@ export function readCachedItems(
     if (records === undefined) return undefined;
     refuseClosedTable(records[0]);
   }
-  return stored && shown(stored, request, tables);
+  return stored && new ShownItems(stored, request, tables, slice).now();
 }
 
 /** The keys of one request belong to one table. */
@@ -64,13 +68,15 @@ export async function lookAtItems(
   request: LookRequest,
   view: PartitionView,
   tables: TableLookup,
+  slice: TimeSlice,
 ): Promise<Uint8Array> {
   const { keys, showsItems } = request;
   const locks = keys.map((key) => view.lockOf(key));
   const stored = await view.getVersions(keys);
   const values = stored.map((row) => row?.value);
-  const items = showsItems
-    ? shown(values, request, tables)
+  const shown = showsItems ? new ShownItems(values, request, tables, slice) : undefined;
+  const items = shown
+    ? (shown.now() ?? (await shown.later()))
     : values.map((value) => value && { size: sizeOfStored(value), json: NO_BYTES });
   const absent = keys
     .filter((_, i) => stored[i] === undefined)
@@ -101,24 +107,57 @@ export async function readTransactionRow(
   return encodePrepared({ ...record, items: record.items.map(({ key }) => ({ key, change: undefined })) });
 }
 
-/** Ends with the item that reaches READ_BYTES_MAX. */
-function shown(
-  stored: readonly (Uint8Array | undefined)[],
-  { keys, clauses }: Pick<GetRequest, "keys" | "clauses">,
-  tables: TableLookup,
-): readonly (FoundItem | undefined)[] {
-  const { projection } = bindTrusted(clauses, "FilterExpression");
-  const items: (FoundItem | undefined)[] = [];
-  for (let i = 0, bytes = 0; i < stored.length && bytes < READ_BYTES_MAX; i++) {
-    const value = stored[i];
-    if (value === undefined) {
-      items.push(undefined);
-      continue;
-    }
-    const whole = jsonOfRow(tables, keys[i]!, value, true);
-    const json = projection === undefined ? whole : encodeItem(project(projection, decodeItem(whole)));
-    items.push({ size: sizeOfStored(value), json });
-    bytes += json.length;
+/** What a read shows of its items. It ends with the item that reaches READ_BYTES_MAX. */
+class ShownItems {
+  readonly #items: (FoundItem | undefined)[] = [];
+  readonly #stored: readonly (Uint8Array | undefined)[];
+  readonly #keys: readonly Uint8Array[];
+  readonly #projection: BoundProjection | undefined;
+  readonly #tables: TableLookup;
+  readonly #slice: TimeSlice;
+  #bytes = 0;
+
+  constructor(
+    stored: readonly (Uint8Array | undefined)[],
+    { keys, clauses }: Pick<GetRequest, "keys" | "clauses">,
+    tables: TableLookup,
+    slice: TimeSlice,
+  ) {
+    this.#stored = stored;
+    this.#keys = keys;
+    this.#projection = bindTrusted(clauses, "FilterExpression").projection;
+    this.#tables = tables;
+    this.#slice = slice;
   }
-  return items;
+
+  /** Undefined if projecting has used up the time slice. The next call continues. */
+  now(): readonly (FoundItem | undefined)[] | undefined {
+    const projection = this.#projection;
+    for (let i = this.#items.length; i < this.#stored.length && this.#bytes < READ_BYTES_MAX; i++) {
+      const value = this.#stored[i];
+      if (value === undefined) {
+        this.#items.push(undefined);
+        continue;
+      }
+      if (projection !== undefined && this.#slice.isUsedUp) return undefined;
+      const whole = jsonOfRow(this.#tables, this.#keys[i]!, value, true);
+      const json = projection === undefined ? whole : this.#project(projection, whole);
+      this.#items.push({ size: sizeOfStored(value), json });
+      this.#bytes += json.length;
+    }
+    return this.#items;
+  }
+
+  /** Continues in as many turns as it takes. */
+  async later(): Promise<readonly (FoundItem | undefined)[]> {
+    for (;;) {
+      await this.#slice.nextTurn();
+      const items = this.now();
+      if (items !== undefined) return items;
+    }
+  }
+
+  #project(projection: BoundProjection, json: Uint8Array): Uint8Array {
+    return this.#slice.measure(() => encodeItem(project(projection, decodeItem(json))));
+  }
 }

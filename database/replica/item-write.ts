@@ -8,7 +8,7 @@ import { compareBytes } from "../../core/bytes.js";
 import { CoveyError, type ErrorCode, validationError } from "../../core/errors.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX, itemSize } from "../../core/items/item-size.js";
-import { WorkBudget } from "../../core/items/work-budget.js";
+import { WorkBudget, type TransactionBudget } from "../../core/items/work-budget.js";
 import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
 import { adoptedAttachments, type AdoptedAttachments } from "./attachment-list.js";
 import { bindTrusted, NO_CLAUSES, type BoundClauses } from "../commands/clauses.js";
@@ -65,6 +65,8 @@ export interface PartOfEntry {
   readonly isCheck: boolean;
   /** It has passed all checks already, and must not fail. */
   readonly isDecided: boolean;
+  /** Shared with the other writes of its entry. */
+  readonly budget?: TransactionBudget | undefined;
 }
 
 const WHOLE_ENTRY: PartOfEntry = { number: 0, isCheck: false, isDecided: false };
@@ -87,7 +89,7 @@ export function evaluateItemWrite(
       const expired = new ItemWrite(deletionOf(command), table, stored).expire(command, surroundings);
       return sealItemWrite(table, expired, row);
     }
-    const write = new ItemWrite(command, table, stored);
+    const write = new ItemWrite(command, table, stored, part.budget);
     if (part.isCheck) return write.check();
     const evaluation = sealItemWrite(table, write.evaluate(surroundings), row);
     if (evaluation.kind === "write" && !part.isDecided) checkEntrySize(evaluation.effects);
@@ -160,11 +162,18 @@ class ItemWrite {
   readonly #command: ItemWriteCommand;
   readonly #table: TableDefinition;
   readonly #stored: Uint8Array | undefined;
+  readonly #transaction: TransactionBudget | undefined;
   #old: Item | undefined;
   #byService = false;
   #budget: WorkBudget | undefined;
 
-  constructor(command: ItemWriteCommand, table: TableDefinition, stored: Uint8Array | undefined) {
+  constructor(
+    command: ItemWriteCommand,
+    table: TableDefinition,
+    stored: Uint8Array | undefined,
+    transaction?: TransactionBudget,
+  ) {
+    this.#transaction = transaction;
     this.#command = command;
     this.#table = table;
     this.#stored = stored;
@@ -362,12 +371,14 @@ class ItemWrite {
 
   /** One budget for the condition and the update. */
   #work(): WorkBudget {
-    return (this.#budget ??= new WorkBudget(this.#stored?.length, this.#command.sharedBy));
+    return (this.#budget ??= new WorkBudget(this.#stored?.length, this.#command.sharedBy, this.#transaction));
   }
 
   #oldItem(): Item | undefined {
-    if (this.#stored !== undefined) this.#old ??= decodeItem(jsonOfStored(this.#stored));
-    return this.#old;
+    if (this.#stored === undefined || this.#old !== undefined) return this.#old;
+    const json = jsonOfStored(this.#stored);
+    this.#transaction?.spendOnParsing(json, sizeOfStored(this.#stored));
+    return (this.#old = decodeItem(json));
   }
 
   #keyItem(): Item {

@@ -4,6 +4,7 @@ import type { PartitionId } from "../../core/ids.js";
 import type { CachedPartitions } from "../../replication/local-partitions.js";
 import type { CachedView, PartitionView } from "../../replication/machine.js";
 import type { Partitions, ReadOptions } from "../../replication/partitions.js";
+import type { TimeSlice } from "../../replication/time-slice.js";
 import { encodeReadRequest, type GetRequest, type PageRequest } from "../commands/read-request.js";
 import { decodePage, type FoundItem, type Page } from "../commands/read-result.js";
 import type { TableLookup } from "../tables/table-catalog.js";
@@ -17,8 +18,10 @@ export class LocalReads {
   readonly #partitions: Partitions;
   readonly #local: CachedPartitions;
   readonly #tables: TableLookup;
+  readonly #slice: TimeSlice;
 
-  constructor(partitions: Partitions, local: CachedPartitions, tables: TableLookup) {
+  constructor(partitions: Partitions, local: CachedPartitions, tables: TableLookup, slice: TimeSlice) {
+    this.#slice = slice;
     this.#partitions = partitions;
     this.#local = local;
     this.#tables = tables;
@@ -30,7 +33,9 @@ export class LocalReads {
     request: Pick<GetRequest, "keys" | "clauses">,
     options: ReadOptions,
   ): readonly (FoundItem | undefined)[] | undefined {
-    return this.#fromCache(partition, options, (view) => readCachedItems(request, view, this.#tables));
+    return this.#fromCache(partition, options, (view) =>
+      readCachedItems(request, view, this.#tables, this.#slice),
+    );
   }
 
   /**
@@ -45,7 +50,7 @@ export class LocalReads {
   ): Uint8Array | undefined {
     return this.#fromCache(partition, options, (view) =>
       view.lend(() => {
-        const page = readCachedPage(request, view, this.#tables);
+        const page = readCachedPage(request, view, this.#tables, this.#slice);
         return page && answer(page);
       }),
     );
@@ -55,7 +60,7 @@ export class LocalReads {
   async page(partition: PartitionId, request: PageRequest, options: ReadOptions): Promise<Page> {
     let page: Page | undefined;
     const readHere = async (view: PartitionView): Promise<Uint8Array> => {
-      page = await readPage(request, view, this.#tables);
+      page = await readPage(request, view, this.#tables, this.#slice);
       return READ_HERE;
     };
     const result = await this.#partitions.read(partition, encodeReadRequest(request), {

@@ -9,6 +9,7 @@ import { RecordKind } from "../../core/record-kind.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import { REQUEST_WORK_MAX, WorkBudget, WorkExceededError } from "../../core/items/work-budget.js";
 import type { CachedView, PartitionView, Range, Row } from "../../replication/machine.js";
+import type { TimeSlice } from "../../replication/time-slice.js";
 import { isInOneCollection } from "../../core/items/key-layout.js";
 import { bindTrusted, type BoundClauses } from "../commands/clauses.js";
 import type { PageRequest } from "../commands/read-request.js";
@@ -28,7 +29,6 @@ import { sizeOfStored } from "../records/stored-item.js";
 import { readAttachmentList, refuseClosedTable } from "../records/table-statistics-record.js";
 import { jsonOfRow } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
-import { affordableRows } from "./page-work.js";
 
 /** Rows of the first batch when nothing limits the page: a short Query is one small read. */
 const BATCH_ROWS_FIRST = 32;
@@ -39,30 +39,33 @@ export async function readPage(
   request: PageRequest,
   view: PartitionView,
   tables: TableLookup,
+  slice: TimeSlice,
 ): Promise<Page> {
-  const page = new PageUnderWay(request, tables);
+  const page = new PageUnderWay(request, tables, slice);
   while (page.next !== undefined) {
     const rows = await view.scan(page.next);
     const keys = request.fetchItems ? itemKeysOf(rows) : undefined;
-    page.addBatch(rows, keys === undefined ? rows : rowsOf(keys, await view.getMany(keys)));
+    const items = keys === undefined ? rows : rowsOf(keys, await view.getMany(keys));
+    for (let from = page.addBatch(rows, items); from !== undefined; from = page.addBatch(rows, items, from))
+      await slice.nextTurn();
   }
   refuseDeletedSource(request, await view.get(statisticsKey(tableIdOfItemKey(request.gte))));
   return page;
 }
 
-/** Undefined: not all of the page is in memory. */
+/** Undefined: not all of the page is in memory, or the time slice is used up. */
 export function readCachedPage(
   request: PageRequest,
   view: CachedView,
   tables: TableLookup,
+  slice: TimeSlice,
 ): Page | undefined {
-  const page = new PageUnderWay(request, tables);
+  const page = new PageUnderWay(request, tables, slice);
   while (page.next !== undefined) {
     const rows = view.scan(page.next);
     if (rows === undefined) return undefined;
     const items = request.fetchItems ? cachedRows(itemKeysOf(rows), view) : rows;
-    if (items === undefined) return undefined;
-    page.addBatch(rows, items);
+    if (items === undefined || page.addBatch(rows, items) !== undefined) return undefined;
   }
   const records = view.getMany([statisticsKey(tableIdOfItemKey(request.gte))]);
   if (records === undefined) return undefined;
@@ -102,7 +105,8 @@ class PageUnderWay implements Page {
   readonly #request: PageRequest;
   readonly #tables: TableLookup;
   readonly #bound: BoundClauses;
-  readonly #rowsMax: number;
+  /** Undefined if rows are not parsed, and so cost little. */
+  readonly #slice: TimeSlice | undefined;
   #previousKey: Uint8Array | undefined;
   /** False for a Scan, whose rows must not displace others from the cache. */
   readonly #isQuery: boolean;
@@ -118,23 +122,31 @@ class PageUnderWay implements Page {
   work = 0;
   lastKey: Uint8Array | undefined;
 
-  constructor(request: PageRequest, tables: TableLookup) {
+  constructor(request: PageRequest, tables: TableLookup, slice: TimeSlice) {
     this.#tables = tables;
     this.#request = request;
     this.#bound = bindTrusted(request.clauses, "FilterExpression");
-    this.#rowsMax = Math.min(request.limit || Infinity, affordableRows(this.#bound));
+    this.#slice = (this.#bound.condition ?? this.#bound.projection) && slice;
     this.#isQuery = isInOneCollection(CACHED_KEYS, request);
     this.next = this.#batch(request.gte, request.lt);
   }
 
-  /** Takes the rows of `next`, each with its item; undefined for an item that was deleted since its index entry was read. */
-  addBatch(rows: readonly Row[], items: readonly (Row | undefined)[]): void {
+  /**
+   * Takes the rows of `next`, each with its item; undefined for an item that was deleted since its index entry was read. If the
+   * time slice runs out first, returns the position to continue `from`.
+   */
+  addBatch(rows: readonly Row[], items: readonly (Row | undefined)[], from = 0): number | undefined {
     const { gte, lt, limit } = this.next!;
+    let isLast = false;
+    for (let i = from; i < rows.length && !isLast; i++) {
+      if (this.#slice?.isUsedUp === true) return i;
+      isLast = this.#addWithinBudget(rows[i]!, items[i]);
+    }
     this.next = undefined;
-    for (let i = 0; i < rows.length; i++) if (this.#addWithinBudget(rows[i]!, items[i])) return;
-    if (rows.length < limit) return;
+    if (isLast || rows.length < limit) return undefined;
     const last = rows[rows.length - 1]!.key;
     this.next = this.#request.reverse ? this.#batch(gte, last) : this.#batch(keyAfter(last), lt);
+    return undefined;
   }
 
   #batch(gte: Uint8Array, lt: Uint8Array): Range | undefined {
@@ -178,7 +190,7 @@ class PageUnderWay implements Page {
     }
     const { bytesMax } = this.#request;
     const isLast =
-      this.scannedCount === this.#rowsMax ||
+      this.scannedCount === this.#request.limit ||
       this.work >= (this.#request.workMax ?? REQUEST_WORK_MAX) ||
       this.bytes + this.fetchedBytes >= bytesMax ||
       this.#itemBytes >= READ_BYTES_MAX;
@@ -187,11 +199,12 @@ class PageUnderWay implements Page {
   }
 
   #evaluate(json: Uint8Array): void {
+    if (this.#slice === undefined) this.#keep(json);
+    else this.#slice.measure(() => this.#filterAndProject(json));
+  }
+
+  #filterAndProject(json: Uint8Array): void {
     const { condition, projection } = this.#bound;
-    if (condition === undefined && projection === undefined) {
-      this.#keep(json);
-      return;
-    }
     const item = decodeItem(json);
     if (condition !== undefined) {
       const budget = new WorkBudget(json.length);

@@ -3,6 +3,7 @@
  * indexes and attempts tell it whether it still applies. The rules T1 to T17 are in docs/protocol.md.
  */
 import { bytesToMapKey } from "../../core/bytes.js";
+import { TransactionBudget } from "../../core/items/work-budget.js";
 import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
 import { lockKey } from "../../replication/log/locks.js";
 import { BATCH_BYTES_MAX, MEBIBYTE } from "../../replication/message-limits.js";
@@ -56,7 +57,7 @@ import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { Draft, distinctKeys } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
-import { evaluateItemWrite, keysOfItemWrite, tableNotFound } from "./item-write.js";
+import { evaluateItemWrite, keysOfItemWrite, tableNotFound, type PartOfEntry } from "./item-write.js";
 import type { OutboxBound } from "./outbox-bound.js";
 import { applyPrepared } from "./prepared-write.js";
 
@@ -323,12 +324,14 @@ class TransactionWrite {
   #evaluate(actions: readonly TransactionAction[], isHeldByUs = false): readonly Uint8Array[] | undefined {
     const results: Uint8Array[] = [];
     const oldBytes = this.#itemBytes(actions);
+    // A single action is limited like a plain write, and a prepare that was granted stays granted.
+    const budget = actions.length === 1 || isHeldByUs ? undefined : new TransactionBudget();
     for (const [number, { isCheck, write }] of actions.entries()) {
       if (!isHeldByUs && this.#context.lockOf(write.key) !== undefined) {
         results.push(CONFLICT);
         continue;
       }
-      const evaluation = this.#evaluateOne(write, { number, isCheck, isDecided: false });
+      const evaluation = this.#evaluateOne(write, { number, isCheck, isDecided: false, budget });
       if (evaluation.kind === "tooEarly") return undefined;
       if (evaluation.kind === "write") this.#draft.add(evaluation.effects);
       results.push(evaluation.result);
@@ -354,10 +357,7 @@ class TransactionWrite {
     });
   }
 
-  #evaluateOne(
-    write: ItemWriteCommand,
-    part: { readonly number: number; readonly isCheck: boolean; readonly isDecided: boolean },
-  ): Evaluation {
+  #evaluateOne(write: ItemWriteCommand, part: PartOfEntry): Evaluation {
     const { tables, outboxBound } = this.#surroundings;
     const table = usableTable(write.key, tables);
     if (table === "unknown") return TOO_EARLY;

@@ -298,6 +298,7 @@ export class Participant {
       // The machine needs the catalog, which follows the system group, which replication runs: nothing asks for it
       // before all three are there, because messages reach replication only from then on.
       machine: createMachine({
+        clock,
         tables: {
           byId: (id) => this.#tables!.byId(id),
           hasIssued: (id) => this.#tables!.hasIssued(id),

@@ -2,6 +2,7 @@
  * The turns of one node: what its partitions have to do gathers until the event loop has come round, is written as one
  * batch, is synced once, and only then leaves or is answered (group commit, R14).
  */
+import { TIME_SLICE_MS } from "../time-slice.js";
 import type { NodeContext } from "./node-context.js";
 import { Turn, type Wakeable } from "./turn.js";
 
@@ -54,10 +55,8 @@ export class TurnScheduler {
     this.#isScheduled = false;
     if (this.#failed || this.#stopped) return;
     const turn = new Turn();
-    const awake = this.#awake;
-    this.#awake = new Set();
     try {
-      for (const partition of awake) partition.flush(turn);
+      this.#flush(turn);
     } catch (error) {
       return this.#options.fail(error);
     }
@@ -72,6 +71,23 @@ export class TurnScheduler {
       this.#options.store
         .write(turn.applied, { sync: "none" })
         .then(() => this.#unlessFailed(() => callEach(turn.afterVisible)), this.#options.fail);
+    }
+  }
+
+  /** Partitions that the time slice does not reach come first in the next turn. */
+  #flush(turn: Turn): void {
+    const { clock } = this.#options;
+    const awake = this.#awake;
+    this.#awake = new Set();
+    const endMs = clock.monotonicMs() + TIME_SLICE_MS;
+    let count = 0;
+    for (const partition of awake) {
+      if (count > 0 && clock.monotonicMs() >= endMs) {
+        this.#awake = new Set([...[...awake].slice(count), ...this.#awake]);
+        return this.wake(partition);
+      }
+      partition.flush(turn);
+      count++;
     }
   }
 

@@ -126,6 +126,7 @@ export class PartitionReplica {
       {
         partition,
         consensus: this.consensus,
+        clock: context.clock,
         machine: options.machine,
         operations: this.operations,
         settings: context.settings,

@@ -5,6 +5,7 @@
  */
 import { crc32 } from "node:zlib";
 import { bytesToMapKey } from "../../core/bytes.js";
+import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled, unknownOutcome } from "../../core/errors.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import type { ContinueTrace } from "../../core/request-trace.js";
@@ -24,6 +25,7 @@ import { withoutVersion } from "../log/records.js";
 import type { AttemptResult, PendingRequest, Request, Settle } from "./request.js";
 import type { Replica } from "../consensus/replica.js";
 import type { ReplicationSettings } from "../settings.js";
+import { TIME_SLICE_MS } from "../time-slice.js";
 import type { StrongReads } from "./strong-reads.js";
 
 const LOST = "the proposer lost its ballot";
@@ -54,6 +56,7 @@ interface Proposed {
 export interface WritePipelineOptions {
   readonly partition: PartitionId;
   readonly consensus: Replica;
+  readonly clock: Pick<Clock, "monotonicMs">;
   readonly machine: PartitionMachine;
   readonly operations: OperationTable;
   readonly settings: Pick<ReplicationSettings, "queueCountMax" | "queueBytesMax">;
@@ -134,12 +137,19 @@ export class WritePipeline {
     else this.#waiting.push(write);
   }
 
-  /** Evaluates whatever is ready, in order. To be called at the end of a turn, before the replica's output is taken. */
+  /**
+   * Evaluates what is ready, in order, for one time slice. To be called at the end of a turn, before the replica's output is
+   * taken.
+   */
   evaluate(nowMs: number, wallMs: number): void {
     if (this.#ready && this.#waiting.length > 0)
       for (const write of this.#waiting.splice(0)) this.#admit(write);
     let count = 0;
     while (count < this.#admitted.length && !this.#admitted[count]!.loading) {
+      if (count > 0 && this.#options.clock.monotonicMs() >= nowMs + TIME_SLICE_MS) {
+        this.#options.wake();
+        break;
+      }
       if (!this.#evaluateOne(this.#admitted[count]!, nowMs, wallMs)) break;
       count++;
     }

@@ -388,6 +388,7 @@ export class SingleNode {
     });
     this.cache.admits = (key) => mayBeCached(this.tables, key);
     const machine = createMachine({
+      clock: this.clock,
       tables: this.tables,
       outboxes: { fullness: (itemToken, rowToken) => this.feeding.fullness(itemToken, rowToken) },
     });

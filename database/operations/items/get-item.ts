@@ -1,7 +1,13 @@
 import { canonicalAttributes } from "../../../core/items/item-codec.js";
 import { partitionOfToken } from "../../../core/token.js";
-import { consumedCapacity, readUnits, type ReturnConsumedCapacity } from "../../answers/capacity.js";
+import {
+  consumedCapacity,
+  readUnits,
+  type ConsumedCapacity,
+  type ReturnConsumedCapacity,
+} from "../../answers/capacity.js";
 import { emptyAnswer, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
+import type { RequestContext } from "../../database.js";
 import { itemKey } from "../../records/record-key.js";
 import { addressOfKey } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
@@ -14,7 +20,7 @@ import {
 import { structure } from "../../validation/shape.js";
 import { itemNeed, reading } from "../needs/item-need.js";
 import { targetOf } from "../needs/table-need.js";
-import type { Operation } from "../operation.js";
+import type { Operation, Services } from "../operation.js";
 import { PROJECTION_PARAMETERS, readItems, readOptions } from "./read-members.js";
 
 interface GetItemRequest extends ExpressionMembers {
@@ -50,25 +56,37 @@ export const getItem: Operation<GetItemRequest> = {
     return [itemNeed("dynamodb:GetItem", target, reading(request, [request.Key]), envelope)];
   },
 
-  async run(request, context, services) {
-    checkExpressionParameters(request, PROJECTION_PARAMETERS);
-    const key = canonicalAttributes(request.Key);
-    const { clauses, projection } = bindRequestClauses(request);
-
-    const table = services.tables.usable(request.TableName);
-    const address = addressOfKey(table, key);
-    refusePathsIntoKeys(table, projection?.paths);
-
-    const partition = partitionOfToken(address.token, services.partitions.partitionCount);
-    const read = { partition, keys: [itemKey(address)], clauses };
-    const [found] = await readItems(read, readOptions(request, context), services);
-    const tableUnits = readUnits(found?.size ?? 0, { strong: request.ConsistentRead === true, least: 1 });
-    const consumption = { table, tableUnits };
-    const capacity = consumedCapacity(request.ReturnConsumedCapacity, consumption, services.meter.read);
-    if (found === undefined && capacity === undefined) return emptyAnswer();
-    return splicedAnswer([
-      ["Item", found?.json],
-      ["ConsumedCapacity", jsonText(capacity)],
-    ]);
-  },
+  run: (request, context, services) => runGetItem(request, context, services, responseOf),
 };
+
+/** Resolves to what `respond` makes of the item's JSON, which is undefined if there is no such item. Throws CoveyError. */
+export async function runGetItem<T>(
+  request: GetItemRequest,
+  context: RequestContext,
+  services: Services,
+  respond: (json: Uint8Array | undefined, capacity: ConsumedCapacity | undefined) => T,
+): Promise<T> {
+  checkExpressionParameters(request, PROJECTION_PARAMETERS);
+  const key = canonicalAttributes(request.Key);
+  const { clauses, projection } = bindRequestClauses(request);
+
+  const table = services.tables.usable(request.TableName);
+  const address = addressOfKey(table, key);
+  refusePathsIntoKeys(table, projection?.paths);
+
+  const partition = partitionOfToken(address.token, services.partitions.partitionCount);
+  const read = { partition, keys: [itemKey(address)], clauses };
+  const [found] = await readItems(read, readOptions(request, context), services);
+  const tableUnits = readUnits(found?.size ?? 0, { strong: request.ConsistentRead === true, least: 1 });
+  const consumption = { table, tableUnits };
+  const capacity = consumedCapacity(request.ReturnConsumedCapacity, consumption, services.meter.read);
+  return respond(found?.json, capacity);
+}
+
+function responseOf(json: Uint8Array | undefined, capacity: ConsumedCapacity | undefined): Uint8Array {
+  if (json === undefined && capacity === undefined) return emptyAnswer();
+  return splicedAnswer([
+    ["Item", json],
+    ["ConsumedCapacity", jsonText(capacity)],
+  ]);
+}

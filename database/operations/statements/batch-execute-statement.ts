@@ -1,12 +1,12 @@
-import type { Item } from "../../../core/items/attribute-value.js";
 import { CoveyError, validationError, type ErrorCode } from "../../../core/errors.js";
+import { encodeItem } from "../../../core/items/item-codec.js";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
 import {
   mergeCapacities,
   type ConsumedCapacity,
   type ReturnConsumedCapacity,
 } from "../../answers/capacity.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonList, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
 import type { RequestContext } from "../../database.js";
 import { parseStatement } from "../../partiql/parser.js";
 import type { ParsedStatement, SelectStatement } from "../../partiql/statement.js";
@@ -54,7 +54,8 @@ type Planned =
 interface Outcome {
   /** Absent: the statement was refused before it reached its table. */
   readonly table?: string;
-  readonly item?: Item | undefined;
+  /** Of the item. */
+  readonly json?: Uint8Array | undefined;
   readonly capacity?: ConsumedCapacity | undefined;
   readonly error?: CoveyError;
 }
@@ -127,10 +128,12 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
     // Nothing happened, and the client repeats whole requests by itself.
     if (outcomes.every(({ error }) => isUnprocessed(error))) throw outcomes[0]!.error!;
     const capacities = mergeCapacities(outcomes.map(({ capacity }) => capacity));
-    return jsonAnswer({
-      Responses: outcomes.map(responseOf),
-      ...(capacities.length > 0 && { ConsumedCapacity: capacities }),
-    });
+    const responses: Uint8Array[] = [];
+    for (const outcome of outcomes) responses.push(await services.slice.run(() => responseOf(outcome)));
+    return splicedAnswer([
+      ["Responses", jsonList(responses)],
+      ["ConsumedCapacity", capacities.length > 0 ? jsonText(capacities) : undefined],
+    ]);
   },
 };
 
@@ -190,11 +193,11 @@ async function run(
 ): Promise<Outcome> {
   if (planned.kind === "failed") return { error: planned.error };
   const { table } = planned;
-  const done = await outcomeOf(async () =>
-    planned.kind === "read"
-      ? await selectItem(planned.read, context, services)
-      : await runWriteStatement(planned.write, capacity, context, services),
-  );
+  const done = await outcomeOf(async (): Promise<Outcome> => {
+    if (planned.kind === "read") return await selectItem(planned.read, context, services);
+    const { item, capacity: consumed } = await runWriteStatement(planned.write, capacity, context, services);
+    return { json: item && (await services.slice.run(() => encodeItem(item))), capacity: consumed };
+  });
   if (!(done instanceof CoveyError)) return { table, ...done };
   return planned.kind === "read" ? { error: done } : { table, error: done };
 }
@@ -213,12 +216,12 @@ function partOf(context: RequestContext, i: number): RequestContext {
   return operationId === undefined ? context : { ...context, operationId: partOfOperation(operationId, i) };
 }
 
-function responseOf({ table, item, error }: Outcome): object {
-  return {
-    ...(error !== undefined && { Error: errorOf(error) }),
-    ...(table !== undefined && { TableName: table }),
-    ...(item !== undefined && { Item: item }),
-  };
+function responseOf({ table, json, error }: Outcome): Uint8Array {
+  return splicedAnswer([
+    ["Error", jsonText(error && errorOf(error))],
+    ["TableName", jsonText(table)],
+    ["Item", json],
+  ]);
 }
 
 function errorOf({ code, message, details }: CoveyError): object {

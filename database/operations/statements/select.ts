@@ -5,6 +5,7 @@
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
 import { compareBytes } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
+import { decodeItem, encodeItem } from "../../../core/items/item-codec.js";
 import { partitionOfToken } from "../../../core/token.js";
 import type { ReadOptions } from "../../../replication/partitions.js";
 import type { ConsumedCapacity } from "../../answers/capacity.js";
@@ -26,7 +27,7 @@ import type { TableDefinition } from "../../tables/table-definition.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import { bindRequestClauses, type ExpressionMembers } from "../../validation/request-clauses.js";
 import { tableNameOf } from "../../validation/table-name.js";
-import { getItem } from "../items/get-item.js";
+import { runGetItem } from "../items/get-item.js";
 import { pageCapacity, type PageMembers, type ReadSource } from "../items/page-members.js";
 import { readOptions } from "../items/read-members.js";
 import { checkProjected, needsItems, readSource, refuseUnprojectedFilter } from "../items/read-source.js";
@@ -59,7 +60,7 @@ export async function select(
     const item = await selectNamedItem(request, source, checked, context, services);
     if (item !== undefined) {
       return splicedAnswer([
-        ["Items", JSON.stringify(item.item === undefined ? [] : [item.item])],
+        ["Items", jsonList(item.json === undefined ? [] : [item.json])],
         ["ConsumedCapacity", jsonText(item.capacity)],
       ]);
     }
@@ -87,9 +88,11 @@ export async function select(
     await finishDecidedTransactions(rest, reads.options, services);
   const { items, steps, lastKey } = await readRows(rest, reads, services.partitions);
 
+  const show = checked.paths?.show;
+  const shown = show === undefined ? items : await shownItems(items, show, services);
   const hasMore = lastKey !== undefined && rowsBehind(rest, lastKey).ranges.length > 0;
   return splicedAnswer([
-    ["Items", jsonList(shownItems(items, checked.paths))],
+    ["Items", jsonList(shown)],
     ["NextToken", hasMore ? JSON.stringify(encodeNextToken(owner, lastKey)) : undefined],
     [
       "LastEvaluatedKey",
@@ -119,7 +122,7 @@ async function finishDecidedTransactions(
 
 export interface SelectedItem {
   /** Absent: there is no such item. */
-  readonly item?: Item | undefined;
+  readonly json?: Uint8Array | undefined;
   readonly capacity?: ConsumedCapacity | undefined;
 }
 
@@ -189,7 +192,7 @@ async function selectNamedItem(
   const get = source.index === undefined ? getOf(source.table, checked, paths?.projected) : undefined;
   if (get === undefined) return undefined;
   const { ConsistentRead, ReturnConsumedCapacity } = request;
-  const body = await getItem.run(
+  const found = await runGetItem(
     {
       ...get,
       ...(ConsistentRead !== undefined && { ConsistentRead }),
@@ -197,12 +200,12 @@ async function selectNamedItem(
     },
     context,
     services,
+    (json, capacity): SelectedItem => ({ json, capacity }),
   );
-  const { Item: item, ConsumedCapacity: capacity } = JSON.parse(Buffer.from(body).toString("utf8")) as {
-    readonly Item?: Item;
-    readonly ConsumedCapacity?: ConsumedCapacity;
-  };
-  return { item: item && (paths?.show?.(item) ?? item), capacity };
+  const show = paths?.show;
+  if (show === undefined || found.json === undefined) return found;
+  const { json } = found;
+  return { ...found, json: await services.slice.run(() => encodeItem(show(decodeItem(json)))) };
 }
 
 function pageMembers({ parsed, ConsistentRead, ReturnConsumedCapacity }: SelectRequest): PageMembers {
@@ -300,9 +303,14 @@ function keyedRows({ partitions }: KeyRanges, { reversePartitions, reverse }: Di
   return { ranges, reverse };
 }
 
-function shownItems(items: readonly Uint8Array[], paths: SelectedPaths | undefined): readonly Uint8Array[] {
-  const show = paths?.show;
-  if (show === undefined || items.length === 0) return items;
-  const parsed = JSON.parse(Buffer.concat(jsonList(items)).toString("utf8")) as readonly Item[];
-  return parsed.map((item) => Buffer.from(JSON.stringify(show(item)), "utf8"));
+/** Each of `pieces` is the JSON of one or more items, joined by commas. */
+async function shownItems(
+  pieces: readonly Uint8Array[],
+  show: (item: Item) => Item,
+  { slice }: Services,
+): Promise<readonly Uint8Array[]> {
+  return await slice.run(() => {
+    const items = JSON.parse(Buffer.concat(jsonList(pieces)).toString("utf8")) as readonly Item[];
+    return items.map((item) => encodeItem(show(item)));
+  });
 }

@@ -1,5 +1,6 @@
 /** Expressions are limited by the work that they do on stored items. */
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { TIME_SLICE_MS } from "../../../replication/time-slice.js";
 import { SingleNode } from "../../support/single-node.js";
 
 const TableName = "things";
@@ -76,4 +77,100 @@ it("shares one budget among the writes of a transaction or batch", async () => {
   expect(JSON.stringify(await node.run("BatchExecuteStatement", { Statements }))).toMatch(TOO_MUCH);
   await node.run("DeleteItem", deletion(0));
   expect(await node.run("Scan", { TableName, Select: "COUNT" })).toMatchObject({ Count: 1 });
+});
+
+const range = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
+
+async function withValue(count: number, a: object): Promise<SingleNode> {
+  const node = await withItems(0);
+  for (const i of range(count)) await node.run("PutItem", { TableName, Item: { ...keyOf(i), a } });
+  return node;
+}
+
+it("cancels a transaction that has to parse too many values in one partition", async () => {
+  const node = await withValue(3, { L: Array(50_000).fill({ NULL: true }) });
+  const deleting = (count: number, more: object): object => ({
+    TransactItems: range(count).map((i) => ({ Delete: { TableName, Key: keyOf(i), ...more } })),
+  });
+  const parsing = { ConditionExpression: "attribute_exists(a)" };
+  const error = await node.error("TransactWriteItems", deleting(3, parsing));
+  expect(JSON.stringify(error.details)).toMatch(TOO_MUCH);
+  expect(await node.run("Scan", { TableName, Select: "COUNT" })).toMatchObject({ Count: 3 });
+  await node.run("TransactWriteItems", deleting(2, parsing));
+});
+
+it("accepts a transaction on 4 MB of text with many commas", async () => {
+  const node = await withValue(10, { S: "a,".repeat(200_000) });
+  const check = { TableName, ConditionExpression: "NOT contains(a, id)" };
+  const TransactItems = range(10).map((i) => ({ ConditionCheck: { ...check, Key: keyOf(i) } }));
+  await node.run("TransactWriteItems", { TransactItems });
+});
+
+it("stops copying lists as soon as the new values exceed an item", async () => {
+  const node = await withValue(1, { L: Array(110_000).fill({ NULL: true }) });
+  const copies = range(100).map((i) => `b${i} = list_append(a,a)`);
+  const concat = vi.spyOn(Array.prototype, "concat");
+  onTestFinished(() => concat.mockRestore());
+  const update = { TableName, Key: keyOf(0), UpdateExpression: `SET ${copies}` };
+  expect((await node.error("UpdateItem", update)).message).toMatch(/exceeded the maximum allowed size/);
+  expect(concat.mock.results.filter(({ value }) => value.length > 100_000)).toHaveLength(1);
+});
+
+it.each(["ADD", "DELETE"])("counts the members of sets in %s", async (action) => {
+  const NS = range(40_000).map(String);
+  const node = await withValue(1, { NS });
+  const update = {
+    TableName,
+    Key: keyOf(0),
+    UpdateExpression: `${action} a :v`,
+    ExpressionAttributeValues: { ":v": { NS } },
+  };
+  const others = range(99).map((i) => ({ Delete: { TableName, Key: keyOf(i + 1) } }));
+  const error = await node.error("TransactWriteItems", { TransactItems: [{ Update: update }, ...others] });
+  expect(JSON.stringify(error.details)).toMatch(TOO_MUCH);
+  await node.run("UpdateItem", update);
+});
+
+it("refuses a SELECT that would compute too many key ranges", async () => {
+  const node = await withItems(0);
+  const ids = range(50).map((i) => `'${i}'`);
+  const Statement = `SELECT * FROM things WHERE id IN (${ids}) AND n IN (${range(100)}) AND n = 1`;
+  expect((await node.error("ExecuteStatement", { Statement })).message).toMatch(/Too many decomposed read/);
+  const keys = ids.map((id, i) => `(id = ${id} AND n = ${i})`).join(" OR ");
+  await node.run("ExecuteStatement", { Statement: `SELECT * FROM things WHERE ${keys}` });
+});
+
+const ProjectionExpression = "a";
+const selects = (what: string): object[] =>
+  range(4).map((i) => ({ Statement: `SELECT ${what} FROM things WHERE id = 'x' AND n = ${i}` }));
+const gets = range(4).map((i) => ({ Get: { TableName, Key: keyOf(i), ProjectionExpression } }));
+const batch = { Keys: range(4).map(keyOf), ProjectionExpression };
+
+it.each<[string, object, number]>([
+  ["BatchGetItem", { RequestItems: { things: batch } }, 1],
+  ["BatchGetItem", { RequestItems: { things: { ...batch, ConsistentRead: true } } }, 1],
+  ["TransactGetItems", { TransactItems: gets }, 1],
+  ["Query", query(1), 1],
+  ["Scan", { TableName, ProjectionExpression }, 1],
+  // Once as the replica and once as the coordinator.
+  ["BatchExecuteStatement", { Statements: selects("a.L[0]") }, 2],
+  ["BatchExecuteStatement", { Statements: selects("*") }, 0],
+])("lets others run between items that are slow to parse: %s (%#)", async (operation, input, perTurn) => {
+  const node = await withValue(4, { M: { L: { L: [{ S: "slow" }] } } });
+  const expected = await node.run(operation, structuredClone(input));
+  let [inTurn, most] = [0, 0];
+  const { parse } = JSON;
+  const spy = vi.spyOn(JSON, "parse").mockImplementation((text: string) => {
+    if (text.includes("slow")) {
+      node.clock.nowMs += TIME_SLICE_MS;
+      if (inTurn++ === 0) setImmediate(() => (inTurn = 0));
+      most = Math.max(most, inTurn);
+    }
+    return parse(text);
+  });
+  onTestFinished(() => spy.mockRestore());
+  const response = await node.database.execute(operation, structuredClone(input), {});
+  // One more for the first turn, in which the attempt from the cache counts on its own.
+  expect(most).toBeLessThanOrEqual(perTurn && perTurn + 1);
+  expect(parse(Buffer.from(response).toString())).toEqual(expected);
 });

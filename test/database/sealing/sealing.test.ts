@@ -72,7 +72,7 @@ async function start(encryptAtRest = true, cacheBytes = ROOMY_CACHE_BYTES): Prom
 
 /** What a proposer with this catalog makes of a command. */
 async function evaluate(tables: TableLookup, command: Uint8Array): Promise<string> {
-  const write = createMachine({ tables }).decodeWrite(command);
+  const write = createMachine({ tables, clock: node.clock }).decodeWrite(command);
   const values = await view().getMany(write.keys);
   return write.evaluate({
     values,
@@ -83,7 +83,7 @@ async function evaluate(tables: TableLookup, command: Uint8Array): Promise<strin
 }
 
 function read(tables: TableLookup, pk: string): Promise<Uint8Array> {
-  return createMachine({ tables }).read(
+  return createMachine({ tables, clock: node.clock }).read(
     encodeReadRequest({ kind: "get", keys: [rowKey(pk)], clauses: NO_CLAUSES }),
     view(),
   );

@@ -55,6 +55,7 @@ function layerOf(node: SimulatedNode): NodeLayer {
   let tables: TableCatalog;
   return {
     machine: createMachine({
+      clock,
       tables: { byId: (id) => tables.byId(id), hasIssued: (id) => tables.hasIssued(id) },
     }),
     onSystemApplied: (index, keys) => group.applied(index, keys),

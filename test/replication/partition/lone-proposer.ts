@@ -50,6 +50,8 @@ export class Proposer {
   isCached = false;
   /** Keys that were read from the store. */
   loadedKeys = 0;
+  /** How often the pipeline has asked for a turn. */
+  wakes = 0;
   readonly bugs: unknown[] = [];
   readonly #store = new Map<string, Uint8Array>();
   #loads: (() => void)[] = [];
@@ -61,6 +63,7 @@ export class Proposer {
       {
         partition: 0,
         consensus: this.consensus,
+        clock: { monotonicMs: () => this.nowMs },
         machine: this.machine,
         operations: this.operations,
         settings,
@@ -70,7 +73,7 @@ export class Proposer {
         agreedMs: () => this.nowMs,
         locks: new Locks(),
         reads: this.reads,
-        wake: () => undefined,
+        wake: () => void this.wakes++,
         onBug: (error) => this.bugs.push(error),
         fail: (error) => {
           throw error;

@@ -74,6 +74,7 @@ export class DatabaseLayer implements NodeLayer {
     this.#options = options;
     this.#splits = options.random.next() < SPLITTING;
     this.machine = createMachine({
+      clock: options.clock,
       ...(this.#splits && { finishBytesMax: 1 }),
       tables: {
         byId: (id) => this.#running!.tables.byId(id),

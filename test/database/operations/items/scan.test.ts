@@ -4,6 +4,8 @@ import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 const ITEMS = 60;
+/** Ten thousand comparisons for each of them exceed the work budget. */
+const COSTLY_ITEMS = 170;
 
 describe("Scan", () => {
   let node: SingleNode;
@@ -48,8 +50,9 @@ describe("Scan", () => {
   ])("ends a page early if each row costs much, and misses no item (%#)", async (huge) => {
     node = new SingleNode({ partitionCount: 1 });
     await createTable(node, "Things", "pk:S");
-    for (const pk of values.slice(0, ITEMS)) await node.run("PutItem", { TableName: "Things", Item: { pk } });
-    expect((await scan(huge)).ScannedCount).toBeLessThan(ITEMS);
+    for (const pk of values.slice(-COSTLY_ITEMS))
+      await node.run("PutItem", { TableName: "Things", Item: { pk } });
+    expect((await scan(huge)).ScannedCount).toBeLessThan(COSTLY_ITEMS);
     expect(await walk(huge)).toEqual(await walk({}));
   });
 

@@ -1,0 +1,55 @@
+/**
+ * Spreads expensive work over turns of the event loop, so that heartbeats and other requests get through. It changes only
+ * when work is done, never its result.
+ */
+import type { Clock } from "../core/clock.js";
+
+/** After this many milliseconds of work in one turn, the rest waits for the next turn. */
+export const TIME_SLICE_MS = 20;
+
+export class TimeSlice {
+  readonly #clock: Pick<Clock, "monotonicMs" | "atTurnEnd">;
+  #usedMs = 0;
+  /** Resolves when the time is available again. Undefined while none is used. */
+  #renewed: Promise<void> | undefined;
+
+  constructor(clock: Pick<Clock, "monotonicMs" | "atTurnEnd">) {
+    this.#clock = clock;
+  }
+
+  get isUsedUp(): boolean {
+    return this.#usedMs >= TIME_SLICE_MS;
+  }
+
+  /** Resolves when the slice is renewed. Other waiters may use it up again first. */
+  nextTurn(): Promise<void> {
+    return this.#renewed ?? Promise.resolve();
+  }
+
+  /** Runs `work` in the first turn that has time left. */
+  async run<T>(work: () => T): Promise<T> {
+    while (this.isUsedUp) await this.nextTurn();
+    return this.measure(work);
+  }
+
+  /** Runs `work` now and counts its time, even if the slice is used up. */
+  measure<T>(work: () => T): T {
+    const startMs = this.#clock.monotonicMs();
+    try {
+      return work();
+    } finally {
+      this.#usedMs += this.#clock.monotonicMs() - startMs;
+      if (this.#usedMs > 0) this.#renewed ??= this.#renewAtTurnEnd();
+    }
+  }
+
+  #renewAtTurnEnd(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#clock.atTurnEnd(() => {
+        this.#usedMs = 0;
+        this.#renewed = undefined;
+        resolve();
+      });
+    });
+  }
+}
