@@ -106,6 +106,9 @@ export function replayOf(file: Buffer, salt: Uint8Array, sequence: number): Repl
   }
   // The next record follows the last one, or begins the other half.
   const halfBytes = file.length / 2;
-  const places = [last.end, last.end <= halfBytes ? halfBytes : 0];
+  // Empty records can share a number, and then any of them may be the last.
+  const places = records
+    .filter((record) => record.first === last.first && record.writes.length === last.writes.length)
+    .flatMap(({ end }) => [end, end <= halfBytes ? halfBytes : 0]);
   return { writes, hasGap: false, hasDamagedTail: places.some((at) => mayBeDamagedRecord(file, at, salt)) };
 }

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { setAside } from "../../../storage/directory/corrupt-store.js";
 import { systemFileSync, type FileSync } from "../../../storage/directory/file-sync.js";
 import { BLOCK_BYTES } from "../../../storage/journal/journal-record.js";
+import { Journal, replayOf } from "../../../storage/journal/journal.js";
 import { blankSectors } from "../../../storage/journal/sectors.js";
 import { makeDirectory, openStore, removeDirectory, stillClock } from "../rocks-directory.js";
 import { bytes, put } from "../store-contract.js";
@@ -163,4 +164,22 @@ describe("a store after a crash", () => {
 it("a store that was closed needs no journal", async () => {
   await rm(pathOf("closed", "journal"));
   expect(await found("closed")).toEqual({ keys: "abcde", isLossy: false });
+});
+
+it("reports a damaged last record after empty records on both sides of the file's end", async () => {
+  const [file, salt] = [blankSectors(4 * BLOCK_BYTES), bytes("saltsalt")];
+  const write = (blocks: Buffer, at: number) => Promise.resolve(void blocks.copy(file, at));
+  const medium = {
+    bytes: file.length,
+    memory: Buffer.alloc(BLOCK_BYTES),
+    open: () => Promise.resolve(),
+    write,
+  };
+  const journal = new Journal(medium, salt);
+  await journal.begin();
+  journal.checkpointed(3);
+  for (const first of [2, 3, 4, 4]) await journal.append({ first, writes: [] });
+  await journal.append({ first: 4, writes: [[put(0, "a", "v")]] });
+  file[BLOCK_BYTES + 24]! ^= 1;
+  expect(replayOf(file, salt, 3)).toEqual({ writes: [], hasGap: false, hasDamagedTail: true });
 });
