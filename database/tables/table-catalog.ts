@@ -7,6 +7,7 @@
  */
 import { TableKeyring, type Notes } from "../../access/sealing/table-keyring.js";
 import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
+import { compareBytes } from "../../core/bytes.js";
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
 import {
@@ -82,6 +83,8 @@ export class TableCatalog implements TableLookup {
   readonly #sealing: Sealing | undefined;
   readonly #byName = new Map<string, CatalogEntry>();
   readonly #byId = new Map<number, TableDefinition>();
+  /** The bytes that each entry was decoded from. */
+  readonly #encoded = new WeakMap<CatalogEntry, Uint8Array>();
   #lastId = 0;
   #generation = 0;
 
@@ -301,11 +304,13 @@ export class TableCatalog implements TableLookup {
   #loadTable(name: string, key: string): void {
     const record = this.#group.get(key);
     const known = this.#byName.get(name);
-    if (known !== undefined && known.version === record?.version) return;
+    // After a conflict (R40), a transfer can bring another table under the same version or id.
+    const isSameVersion = known !== undefined && known.version === record?.version;
+    if (isSameVersion && compareBytes(this.#encoded.get(known)!, record.value) === 0) return;
     this.#generation++;
     if (known !== undefined) {
       this.#byName.delete(name);
-      this.#byId.delete(known.table.id);
+      if (this.#byId.get(known.table.id) === known.table) this.#byId.delete(known.table.id);
     }
     if (record === undefined) return;
     const { keyring, ...plain } = decodeTable(record);
@@ -316,7 +321,9 @@ export class TableCatalog implements TableLookup {
       latest: () => this.byId(plain.id)?.keyring,
     };
     const table = keyring === undefined ? plain : { ...plain, keyring: new TableKeyring(keyring, owner) };
-    this.#byName.set(name, { table, version: record.version });
+    const entry = { table, version: record.version };
+    this.#encoded.set(entry, record.value);
+    this.#byName.set(name, entry);
     this.#byId.set(table.id, table);
   }
 }

@@ -35,6 +35,29 @@ describe("the table catalog", () => {
     expect(node.tables.usable("abc").id).toBe(id + 1);
   });
 
+  it("follows a transfer that brings other tables under the same names, versions and ids (R40)", async () => {
+    const other = new SingleNode();
+    for (const name of ["abc", "def"]) await createTable(node, name, "id:S");
+    for (const name of ["def", "abc"]) await createTable(other, name, "key:S");
+    let copy = node.group;
+    let notify: (keys: readonly string[]) => void = () => undefined;
+    const group = Object.create(node.group) as typeof node.group;
+    const tables = new TableCatalog(
+      Object.defineProperties(group, {
+        version: { value: 1 },
+        list: { value: (prefix: string) => copy.list(prefix) },
+        get: { value: (key: string) => ({ ...copy.get(key), version: 1 }) },
+        onChange: { value: (listener: typeof notify) => (notify = listener) },
+      }),
+    );
+    copy = other.group;
+    notify(["table/abc", "table/def"]);
+    for (const name of ["abc", "def"]) {
+      const { id } = other.tables.usable(name);
+      expect([tables.usable(name).id, tables.byId(id)?.name]).toEqual([id, name]);
+    }
+  });
+
   it("takes the first attachments of a table for repaired, and none that it had before a recovery", async () => {
     let recovery = 0;
     const tables = new TableCatalog(node.group, () => recovery);
