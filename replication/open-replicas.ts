@@ -2,7 +2,7 @@
 import type { NodeId, PartitionId } from "../core/ids.js";
 import type { Configuration } from "../ring/configuration.js";
 import type { Family } from "../storage/store.js";
-import { isReplica, replicasOf } from "./consensus/quorum.js";
+import { isReplica, isVoter, replicasOf } from "./consensus/quorum.js";
 import type { NodeContext } from "./context/node-context.js";
 import { amnesiac, isBlank, restorePartition } from "./log/restore.js";
 import type { PartitionMachine } from "./machine.js";
@@ -11,6 +11,9 @@ import { PartitionReplica } from "./partition/partition-replica.js";
 
 /** Every key of a column family: the first byte is the kind of record. */
 const WHOLE_FAMILY = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff) };
+
+/** More elections than one partition can have had in what a store has lost. */
+const ROUNDS_SKIPPED = 10_000;
 
 export interface OpenReplicasOptions {
   /** The meaning of the partitions' commands, and of the system group's. */
@@ -24,6 +27,8 @@ export interface OpenReplicasOptions {
   readonly distrusted?: () => boolean;
   /** Whether the journal's last record was damaged: then replicas compare logs with their peers before they vote (R39). */
   readonly hasDamagedTail?: () => boolean;
+  /** Whether an operator has accepted, for this start, that the store may have lost promises and entries. */
+  readonly isLossAccepted?: boolean;
 }
 
 export class OpenReplicas {
@@ -129,6 +134,18 @@ export class OpenReplicas {
     return store.write([{ family: store.nodeFamily, key: Uint8Array.of(0) }], { sync: "none" });
   }
 
+  /**
+   * Makes every ballot that this voter helps to elect newer than those it has forgotten. Otherwise a node that returns
+   * with the lost entries could overrule all that was written since (R40). The clock helps if the whole promise is lost
+   * and rounds were skipped before.
+   */
+  #skipLostRounds({ consensus }: PartitionReplica): void {
+    const { self, boot, clock } = this.#context;
+    if (!isVoter(consensus.configuration, self)) return;
+    const round = Math.max(consensus.promised.round + ROUNDS_SKIPPED, Math.floor(clock.wallMs() / 1_000));
+    consensus.promiseAtLeast({ round, nodeId: self, boot });
+  }
+
   async #open(partition: PartitionId): Promise<void> {
     const configuration = this.#configurations[partition]!;
     if (!isReplica(configuration, this.#context.self) || this.#replicas.has(partition)) return;
@@ -151,6 +168,7 @@ export class OpenReplicas {
       restored,
       ...(system && onSystemApplied !== undefined ? { onApplied: onSystemApplied } : {}),
     });
+    if (this.#options.isLossAccepted === true) this.#skipLostRounds(replica);
     this.#replicas.set(partition, replica);
     // The data may be from an earlier time, with changes that wait since then.
     if (!system) this.#context.onOutbox(partition);

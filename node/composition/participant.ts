@@ -287,6 +287,7 @@ export class Participant {
       diskStalled,
       distrusted,
       hasDamagedTail: () => directory.hasDamagedTail,
+      isLossAccepted: directory.isLossAccepted,
       continueTrace: tracer?.continueTrace,
       self: directory.nodeId,
       startId: directory.startId,

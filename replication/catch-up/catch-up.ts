@@ -24,7 +24,7 @@ import type {
 import type { NodeContext } from "../context/node-context.js";
 import { sourceFor, votersOf } from "../../ring/configuration.js";
 import { EMPTY_LOG } from "../consensus/messages.js";
-import { isReplica } from "../consensus/quorum.js";
+import { isReplica, isVoter } from "../consensus/quorum.js";
 import {
   APPLIED_KEY,
   compareEnds,
@@ -152,7 +152,7 @@ export class CatchUp {
     const order = this.#compareCommitBallots(commit);
     // Ballots never decrease along a log, so either case is a conflict. The replica with the older ballot gives way (R40).
     if (order < 0 && commitIndex >= ownIndex) return;
-    if (order > 0 && commitIndex <= ownIndex) this.#conflictWith(peer);
+    if (order > 0 && commitIndex <= ownIndex && !this.#giveWayTo(peer)) return;
     this.#peers.set(peer, commit);
     if (!this.#toldFirst.has(peer)) this.#toldFirst.set(peer, commitIndex);
     this.#passedOver.delete(peer);
@@ -230,10 +230,13 @@ export class CatchUp {
     return epoch === consensus.configuration.epoch ? compareBallots(commitBallot, consensus.commitBallot) : 0;
   }
 
-  #conflictWith(peer: NodeId): void {
-    const { commitIndex } = this.#replica.consensus;
+  /** Quarantines this replica and returns true, unless the peer is a learner: its log may predate an unsafe recovery. */
+  #giveWayTo(peer: NodeId): boolean {
+    const { commitIndex, configuration } = this.#replica.consensus;
+    if (!isVoter(configuration, peer)) return false;
     const conflict = `the log committed here (up to entry ${commitIndex}) conflicts with that of node ${peer}`;
     this.#replica.quarantine(new Error(`${conflict}: acknowledged writes may have been lost`));
+    return true;
   }
 
   #passOver(peer: NodeId): void {
@@ -316,7 +319,7 @@ export class CatchUp {
     }
     if (this.#replica.consensus.conflictsWith(message.entries)) {
       const commit = this.#peers.get(from);
-      if (commit !== undefined && this.#compareCommitBallots(commit) > 0) return this.#conflictWith(from);
+      if (commit !== undefined && this.#compareCommitBallots(commit) > 0 && this.#giveWayTo(from)) return;
       this.#offers.delete(from);
       return this.#passOver(from);
     }

@@ -162,6 +162,7 @@ export class SimulatedNode {
       },
       distrusted: () => this.distrusted,
       hasDamagedTail: () => this.identity.hasDamagedTail,
+      isLossAccepted: this.identity.isLossAccepted,
       isLeaving: (nodeId) => options.isLeaving?.(nodeId) === true,
       onFailure: (error) => this.#failed(clock, error),
       onCorruption: (found) => options.observer?.corrupted(this, found),

@@ -11,7 +11,8 @@ import { World } from "../../simulator/world/world.js";
 
 const [OLD, ACKNOWLEDGED, LATER] = [1, 2, 3];
 
-async function lostOnN3(writes: number) {
+/** `elections`: how often n1 restarts and takes a new ballot first. n3 loses those promises too. */
+async function lostOnN3(writes: number, elections = 0) {
   const world = new World(1);
   const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
   const [n1, n2, n3] = cluster.nodes as unknown as readonly [SimulatedNode, SimulatedNode, SimulatedNode];
@@ -27,6 +28,12 @@ async function lostOnN3(writes: number) {
   const everything = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff), limit: Infinity };
   const before = n3.disk.rowsNow(0, everything);
   n2.crash({ powerCut: false });
+  for (let i = 0; i < elections; i++) {
+    n1.crash({ powerCut: false });
+    await cluster.startNode(n1);
+    await pass(2_000);
+    await put(n1, ACKNOWLEDGED);
+  }
   for (let i = 0; i < writes; i++) await put(n1, ACKNOWLEDGED);
   await pass(200);
   for (const node of [n1, n3]) node.crash({ powerCut: false });
@@ -105,4 +112,30 @@ describe("a replica whose committed entries the others have replaced", () => {
     await put(n1, 4);
     expect(await read(n1, "eventual")).toBe(4);
   });
+
+  test.each([1, 20])(
+    "never overrules what was written after a loss was accepted (%i lost writes)",
+    async (lost) => {
+      const { cluster, n1, n2, n3, pass, put, read, start, quarantines } = await lostOnN3(lost, 4);
+      n3.identity.acceptLoss();
+      await start(n2, n3);
+      for (let i = 0; i < 15; i++) await put(n2, LATER);
+      await start(n1);
+      await pass(10_000);
+      for (const node of cluster.nodes) expect(await read(node, "eventual")).toBe(LATER);
+      expect(quarantines()).toEqual([1, 0, 0]);
+    },
+  );
+});
+
+test("a voter does not give way to a learner that has kept a log from before an unsafe recovery", async () => {
+  const { n1, n2, n3, put, start, quarantines } = await lostOnN3(0);
+  await start(n1, n2, n3);
+  await put(n1, LATER);
+  const replica = n1.driver.replicaOf(0)!;
+  const { configuration, commitIndex, commitBallot } = replica.consensus;
+  replica.configure({ ...configuration, learners: ["n4"] });
+  const newer = { ...commitBallot, round: commitBallot.round + 5 };
+  replica.catchUp.peerCommitted("n4", { epoch: configuration.epoch, commitIndex, commitBallot: newer }, 0);
+  expect(quarantines()).toEqual([0, 0, 0]);
 });
