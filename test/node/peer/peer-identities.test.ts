@@ -3,6 +3,7 @@ import { Client, credentials } from "@grpc/grpc-js";
 import { afterEach, describe, expect, it } from "vitest";
 import { readFrame } from "../../../node/peer/frame-reader.js";
 import { FrameWriter } from "../../../node/peer/frame-writer.js";
+import { PROTOCOL_VERSION } from "../../../node/peer/peer-limits.js";
 import type { Goodbye } from "../../../node/peer/hello.js";
 import { PEER_SERVICE } from "./grpc-peer-service.js";
 import { RememberedStrings } from "../../../node/peer/remembered-strings.js";
@@ -189,7 +190,7 @@ describe("a stranger", () => {
     // A Record whose only field is an empty message of number 77.
     const unknown = Buffer.from([(6 << 3) | 2, 3, 0xea, 0x04, 0]);
     await goodbyeTo(b, [
-      hello(2),
+      hello(PROTOCOL_VERSION),
       Buffer.concat([unknown, known, unknown]),
       Buffer.concat([unknown, known]),
       frame.take(),
