@@ -169,7 +169,9 @@ export class Scrub {
     if (consensus.isLeading) return true;
     const { self, transport } = this.#context;
     const { proposer } = consensus;
-    if (proposer !== undefined && proposer !== self && transport.isLinked(proposer)) return false;
+    // The others defer to the last proposer even if it has restarted and leads no more.
+    if (proposer === self) return true;
+    if (proposer !== undefined && transport.isLinked(proposer)) return false;
     const first = votersOf(consensus.configuration).find((id) => id === self || transport.isLinked(id));
     return first === self;
   }
