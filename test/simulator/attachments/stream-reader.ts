@@ -53,10 +53,18 @@ export class StreamReader {
   /** The table must be there. */
   async start(): Promise<void> {
     const node = this.#cluster.nodesUp[0]!;
-    const listed = await this.#cluster.execute(node, "ListStreams", { TableName: THINGS });
-    this.#arn = (listed.answer!["Streams"] as { StreamArn: string }[])[0]!.StreamArn;
-    const described = await this.#cluster.execute(node, "DescribeStream", { StreamArn: this.#arn });
-    const { Shards } = described.answer!["StreamDescription"] as { Shards: { ShardId: string }[] };
+    // Both need a strong read of the system group, which can outlast a short request timeout.
+    const ask = async (operation: string, input: object) => {
+      for (;;) {
+        const { end, answer } = await this.#cluster.execute(node, operation, input);
+        if (end === "ok") return answer!;
+        if (end === "failed") throw new Error(`${operation} was refused`);
+      }
+    };
+    const listed = await ask("ListStreams", { TableName: THINGS });
+    this.#arn = (listed["Streams"] as { StreamArn: string }[])[0]!.StreamArn;
+    const described = await ask("DescribeStream", { StreamArn: this.#arn });
+    const { Shards } = described["StreamDescription"] as { Shards: { ShardId: string }[] };
     for (const { ShardId } of Shards) this.#places.set(ShardId, []);
     this.#follow(this.#world.stream("stream reader")).catch((error: unknown) => this.#world.fail(error));
   }

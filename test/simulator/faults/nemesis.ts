@@ -27,6 +27,7 @@ export class Nemesis {
   readonly #world: World;
   readonly #cluster: SimulatedCluster;
   readonly #random: Random;
+  readonly #corruptible: readonly number[];
   readonly #flips: BitFlips;
   readonly #ambushes: Ambushes;
   readonly #oldSource: OldSource;
@@ -41,6 +42,7 @@ export class Nemesis {
   constructor(cluster: SimulatedCluster, corruptible: readonly number[], log: (line: string) => void) {
     this.#world = cluster.world;
     this.#cluster = cluster;
+    this.#corruptible = corruptible;
     this.#flips = new BitFlips(cluster, corruptible);
     this.#random = cluster.world.stream("nemesis");
     const blows: Blows = {
@@ -119,7 +121,11 @@ export class Nemesis {
       case "restartAll":
         return nodes.map((each) => this.#crash(each, fault.kind === "blackout", durationMs)).includes(true);
       case "tornBlackout": {
-        const damageOf = (i: number) => (i === 0 && strength < 0.3 ? undefined : "tornWrite");
+        // If the only copy of an entry is corrupt and the others cannot rule out that they had it, they must wait (R39).
+        const isSpared = (i: number): boolean =>
+          (i === 0 && strength < 0.3) ||
+          (this.#corruptible.length > 0 && !this.#corruptible.includes(fault.nodes[i]!));
+        const damageOf = (i: number) => (isSpared(i) ? undefined : "tornWrite");
         return nodes.map((each, i) => this.#crash(each, true, durationMs, damageOf(i))).includes(true);
       }
       case "ambush":
