@@ -68,6 +68,7 @@ export class DatabaseLayer implements NodeLayer {
   #systemGroup: SystemGroupFollower | undefined;
   #running: RunningDatabase | undefined;
   #lateUntilMs = 0;
+  readonly #lateChanges: (() => void)[] = [];
   readonly #splits: boolean;
 
   constructor(options: DatabaseLayerOptions) {
@@ -96,7 +97,9 @@ export class DatabaseLayer implements NodeLayer {
   readonly onSystemApplied: OnApplied = (index, keys) => {
     const { clock, catalogLagMs } = this.#options;
     const lagMs = Math.max(catalogLagMs, this.#lateUntilMs - clock.monotonicMs());
-    clock.after(lagMs, () => this.#systemGroup?.applied(index, keys));
+    // Timers may fire out of order, but the follower must get the changes in log order.
+    this.#lateChanges.push(() => this.#systemGroup?.applied(index, keys));
+    clock.after(lagMs, () => this.#lateChanges.shift()!());
   };
 
   learnLate(lateMs: number): void {
