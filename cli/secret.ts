@@ -1,4 +1,4 @@
-/** The commands around the cluster secret: what is derived from it (C4, I2), and its rotation (K2). */
+/** The commands around the cluster secret: what is derived from it (C4, U2), and its rotation (K2). */
 import type { Command } from "commander";
 import { administratorProfile } from "../access/secret/administrator.js";
 import { ClusterSecret } from "../access/secret/cluster-secret.js";

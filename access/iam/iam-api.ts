@@ -1,4 +1,4 @@
-/** The query API of IAM and STS: a form with `Action=` in, XML out (I5). */
+/** The query API of IAM and STS: a form with `Action=` in, XML out (U5). */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, quoted } from "../../core/errors.js";
 import type { Account } from "../identities/account.js";

@@ -1,4 +1,4 @@
-/** The parameters of a request, checked as they are read. Those that an action does not read are refused (I7). */
+/** The parameters of a request, checked as they are read. Those that an action does not read are refused (U7). */
 import { quoted } from "../../core/errors.js";
 import { IamError } from "./iam-error.js";
 

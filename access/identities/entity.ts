@@ -21,7 +21,7 @@ interface HolderBase extends EntityBase {
 
 export interface StoredKey {
   readonly id: string;
-  /** The secret access key, sealed under `wrap` with `id` as its owner, in base64 (I1). */
+  /** The secret access key, sealed under `wrap` with `id` as its owner, in base64 (U1). */
   readonly wrapped: string;
   readonly isInactive: boolean;
   readonly createdAtMs: number;

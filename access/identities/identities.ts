@@ -1,4 +1,4 @@
-/** Tells whose an access key is: the administrator's (I2), a user's (I1, I3) or a session's (I4). */
+/** Tells whose an access key is: the administrator's (U2), a user's (U1, U3) or a session's (U4). */
 import { isDeepStrictEqual } from "node:util";
 import { DEFAULT_ARN_SCOPE, type ArnScope } from "../../core/ids.js";
 import { CoveyError, validationError } from "../../core/errors.js";

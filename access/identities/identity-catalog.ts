@@ -1,7 +1,7 @@
 /**
  * The entities as records of the system group, one for each.
  *
- * Every change also rewrites one guard record, so it commits only if no other change came between its reads and its write (I6).
+ * Every change also rewrites one guard record, so it commits only if no other change came between its reads and its write (U6).
  * That keeps names unique, quotas exact and references intact, whichever nodes the changes go through.
  */
 import { DEFAULT_ARN_SCOPE, type ArnScope } from "../../core/ids.js";

@@ -1,4 +1,4 @@
-/** Temporary credentials. The token holds the whole session, so any node can verify it and nothing is stored (I4). */
+/** Temporary credentials. The token holds the whole session, so any node can verify it and nothing is stored (U4). */
 import type { ClusterSecrets } from "../secret/cluster-secrets.js";
 
 export interface RoleSession {

@@ -1,4 +1,4 @@
-/** The access key of the built-in administrator. It is derived, so whoever has the cluster secret cannot be locked out (I2). */
+/** The access key of the built-in administrator. It is derived, so whoever has the cluster secret cannot be locked out (U2). */
 import type { ClusterSecret } from "./cluster-secret.js";
 
 export function administratorKey(secret: ClusterSecret): {

@@ -1,4 +1,4 @@
-/** `covey user` and `covey role`. They use the IAM and STS API on a node's DynamoDB endpoint, as the AWS CLI does (I5). */
+/** `covey user` and `covey role`. They use the IAM and STS API on a node's DynamoDB endpoint, as the AWS CLI does (U5). */
 import type { Command } from "commander";
 import { Connection, withConnectionOptions, type ConnectionOptions } from "../connection.js";
 import { parseDuration } from "../duration.js";

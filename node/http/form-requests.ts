@@ -1,4 +1,4 @@
-/** Requests of the IAM and STS query API, which share the DynamoDB endpoint (I5). */
+/** Requests of the IAM and STS query API, which share the DynamoDB endpoint (U5). */
 import { iamErrorXml, type IamApi } from "../../access/iam/iam-api.js";
 import type { Authorize } from "../../access/need.js";
 import type { CoveyError } from "../../core/errors.js";
@@ -33,7 +33,7 @@ export async function answerForm(
   return xmlAnswer(outcome);
 }
 
-/** An action waits for the newest identities. With the rights that it arrived with, it could undo its caller's revocation (I6). */
+/** An action waits for the newest identities. With the rights that it arrived with, it could undo its caller's revocation (U6). */
 function renewing(pass: Pass): Authorize | undefined {
   const { authorize } = pass;
   if (authorize === undefined) return undefined;

@@ -138,7 +138,7 @@ export class Gate {
     return this.#options.keys?.find(signer.accessKeyId, sessionToken);
   }
 
-  /** A node whose clock is ahead issues sessions that would last too long, and escape a revocation (I4). */
+  /** A node whose clock is ahead issues sessions that would last too long, and escape a revocation (U4). */
   #isFromFuture({ principal: { issuedAtMs } }: AccessKey): boolean {
     return issuedAtMs !== undefined && issuedAtMs > this.#options.clock.wallMs() + SKEW_MS;
   }

@@ -1,4 +1,4 @@
-/** Issues temporary credentials (I4). */
+/** Issues temporary credentials (U4). */
 import { CoveyError } from "../../../core/errors.js";
 import { newCredentials, type Role } from "../../identities/entity.js";
 import { sealSession, type RoleSession } from "../../identities/session-token.js";

@@ -1,4 +1,4 @@
-/** Users and their access keys (I1, I3). */
+/** Users and their access keys (U1, U3). */
 import { newCredentials, type StoredKey, type User } from "../../identities/entity.js";
 import { wrapKey } from "../../identities/identities.js";
 import { target, targetOrSelf, type Actions, type Call } from "../action.js";

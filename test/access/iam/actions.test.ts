@@ -33,7 +33,7 @@ describe("users", () => {
     expect(await outcome(iam.getUser({ UserName }))).toBe("404 NoSuchEntity");
   });
 
-  test("have two access keys, which work while they are active (I3)", async () => {
+  test("have two access keys, which work while they are active (U3)", async () => {
     const { AccessKeyId } = key;
     const second = (await iam.createAccessKey({ UserName })).AccessKey!;
     expect(await outcome(iam.createAccessKey({ UserName }))).toBe("409 LimitExceeded");
@@ -160,7 +160,7 @@ test.each([
   ["ListUsers&MaxItems=0", "ValidationError"],
   ["PutUserPermissionsBoundary&UserName=alice", "InvalidAction"],
   ["constructor", "InvalidAction"],
-])("%s is refused and changes nothing (I7)", async (form, errorCode) => {
+])("%s is refused and changes nothing (U7)", async (form, errorCode) => {
   const { version } = node.group;
   expect(await node.handle(`Action=${form}`)).toMatchObject({ status: 400, errorCode });
   expect(node.group.version).toBe(version);

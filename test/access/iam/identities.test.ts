@@ -47,7 +47,7 @@ function lagging(group: SystemGroup, afterRefresh?: () => Promise<unknown>): Sys
   };
 }
 
-describe("through several nodes (I6)", () => {
+describe("through several nodes (U6)", () => {
   const overtakenBy = (change: () => Promise<unknown>) => new IamNode(lagging(node.group, change));
 
   test("a request sees what another node has committed", async () => {
@@ -85,7 +85,7 @@ describe("through several nodes (I6)", () => {
 });
 
 describe("access keys", () => {
-  test("are not stored in plaintext (I1)", async () => {
+  test("are not stored in plaintext (U1)", async () => {
     const { AccessKeyId, SecretAccessKey } = await node.createUser(UserName);
     const stored = Buffer.concat([
       ...node.group.list("").map(({ value }) => value),
@@ -122,7 +122,7 @@ describe("access keys", () => {
   });
 });
 
-test("the administrator of every current secret is valid, unless disabled (I2)", () => {
+test("the administrator of every current secret is valid, unless disabled (U2)", () => {
   const { secrets } = node;
   const known = (identities: Identities) =>
     [SECRET, NEXT].map(

@@ -31,7 +31,7 @@ beforeEach(async () => {
   await createRole();
 });
 
-test("a session is valid on another node, and nothing is stored (I4)", async () => {
+test("a session is valid on another node, and nothing is stored (U4)", async () => {
   const { version } = node.group;
   const session = await assume({ DurationSeconds: 900 });
   const expiresAtMs = node.clock.nowMs + 900_000;

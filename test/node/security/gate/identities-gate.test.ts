@@ -36,7 +36,7 @@ async function passOf(key: Key, world = new TestGate()): Promise<Pass> {
 it.each([
   ["AccessDenied", () => node.iam.deleteUserPolicy({ UserName, PolicyName: "own" })],
   ["InvalidClientTokenId", () => node.iam.deleteAccessKey({ UserName, AccessKeyId: mallory.AccessKeyId })],
-])("answers %s to a change whose caller was revoked while it waited (I6)", async (code, revoke) => {
+])("answers %s to a change whose caller was revoked while it waited (U6)", async (code, revoke) => {
   const pass = await passOf(mallory);
   vi.spyOn(node.group, "refresh").mockImplementationOnce(async () => void (await revoke()));
   const form = Buffer.from("Action=CreateAccessKey");
