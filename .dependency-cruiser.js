@@ -12,22 +12,10 @@ const below = {
   cluster: ["core", "gossip", "ring", "storage", "replication"],
   access: ["core", "replication"],
   database: ["core", "replication", "access"],
-  node: [
-    "core",
-    "proto",
-    "gossip",
-    "ring",
-    "storage",
-    "replication",
-    "cluster",
-    "access",
-    "database",
-    "sinks",
-    "cli",
-  ],
+  node: ["core", "proto", "gossip", "ring", "storage", "replication", "cluster", "access", "database"],
   client: ["core", "proto"],
   sinks: ["core", "client"],
-  cli: ["core", "client", "access"],
+  cli: ["core", "proto", "storage", "access", "node", "client", "sinks"],
 };
 
 /** Folders below `node` that are given a clock and randomness. */
@@ -58,10 +46,10 @@ const packageHomes = {
   "rocksdb-native": ["storage"],
   protobufjs: ["node", "client", "proto"],
   hashring: ["ring"],
-  "prom-client": ["node"],
+  "prom-client": ["node", "cli"],
   "@opentelemetry/api": ["node"],
   pino: ["node"],
-  commander: ["node", "cli"],
+  commander: ["cli"],
   aws4fetch: ["sinks"],
 };
 
@@ -112,6 +100,7 @@ export default {
     tsConfig: { fileName: "tsconfig.json" },
     tsPreCompilationDeps: true,
     doNotFollow: { path: inside("node_modules", "proto/generated") },
-    exclude: { path: inside("dist") },
+    // The two entry points only start programs from `cli`. Nothing imports them.
+    exclude: { path: [inside("dist"), "^node/(main|local-cluster)[.]ts$"] },
   },
 };

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 /** The program behind `npm start`: a whole cluster on this machine. Needs the build, because every node is a process. */
 import { fileURLToPath } from "node:url";
-import { launch } from "./local-cluster/launch.js";
-import { createLauncherProgram } from "./local-cluster/options.js";
+import { launch } from "../cli/local-cluster/launch.js";
+import { createLauncherProgram } from "../cli/local-cluster/options.js";
 import { EXIT_CANNOT_START } from "./node-process.js";
 import { StartError } from "../core/start-error.js";
 import { V8_FLAGS } from "./v8-flags.js";

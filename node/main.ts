@@ -1,7 +1,7 @@
 #!/usr/bin/env -S MALLOC_MMAP_THRESHOLD_=2097152 MALLOC_TRIM_THRESHOLD_=16777216 node --initial-old-space-size=256 --min-semi-space-size=4 --semi-space-growth-factor=16 --max-semi-space-size=64
 /** The `covey` program. */
 import { Buffer } from "node:buffer";
-import { createProgram } from "./cli/program.js";
+import { createProgram } from "../cli/program.js";
 
 // Records, keys and frames are small and many: larger pools mean fewer of them to allocate and to collect.
 Buffer.poolSize = 64 * 1024;

@@ -65,6 +65,9 @@ describe("imports", () => {
     "database/right/a": ["../left/b"],
     "database/right/b": [],
     "database/clocked": ["../core/system"],
+    "cli/program": [],
+    "node/main": ["../cli/program"],
+    "node/upward": ["../cli/program"],
     "ring/pure": ["../core/ids"],
     "ring/waiting": ["../core/pause"],
   };
@@ -95,6 +98,12 @@ describe("imports", () => {
     ["lead from pure code to other code", "ring/waiting.ts: pure-code-imports-only-pure-code"],
   ])("may not %s", (_what, violation) => {
     expect(violations).toContain(violation);
+  });
+
+  it("may lead from node to cli only in an entry point", () => {
+    expect(violations.filter((violation) => violation.startsWith("node/"))).toEqual([
+      expect.stringMatching(/^node\/upward.ts: node-may-use-/),
+    ]);
   });
 
   it("may lead from pure code to pure code", () => {

@@ -7,8 +7,8 @@ import { Connection } from "../../cli/connection.js";
 import type { NodeConfig } from "../../node/config/settings.js";
 import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
 import type * as v8Flags from "../../node/v8-flags.js";
-import { Child, type NodeCommand } from "../../node/local-cluster/child.js";
-import { LOCAL_HOST, planNodes, type NodePlan } from "../../node/local-cluster/plan.js";
+import { Child, type NodeCommand } from "../../cli/local-cluster/child.js";
+import { LOCAL_HOST, planNodes, type NodePlan } from "../../cli/local-cluster/plan.js";
 import { freePlacement } from "../../test/support/free-placement.js";
 import { cpuMicrosecondsOf } from "../profile/process-use.js";
 

@@ -1,10 +1,10 @@
 import { expect, it, vi } from "vitest";
 import { NODES_MAX } from "../../bench/options.js";
-import { planNodes, PORTS } from "../../node/local-cluster/plan.js";
+import { planNodes, PORTS } from "../../cli/local-cluster/plan.js";
 import { freePlacement } from "../support/free-placement.js";
 
 // Probing so many ports could take one from a node that another test is starting.
-vi.mock("../../node/local-cluster/free-ports.js");
+vi.mock("../../cli/local-cluster/free-ports.js");
 
 it("gives different ports to clusters whose nodes are not listening yet", async () => {
   vi.spyOn(Math, "random").mockReturnValueOnce(0.5).mockReturnValueOnce(0.5);

@@ -1,8 +1,8 @@
 /** Finds ports for the clusters of tests and benchmarks. */
 import { readFileSync } from "node:fs";
 import { StartError } from "../../core/start-error.js";
-import { requireFreePorts } from "../../node/local-cluster/free-ports.js";
-import { planNodes, PORTS, type Placement } from "../../node/local-cluster/plan.js";
+import { requireFreePorts } from "../../cli/local-cluster/free-ports.js";
+import { planNodes, PORTS, type Placement } from "../../cli/local-cluster/plan.js";
 
 /** Below where the system takes ports of outgoing connections from, so that those of a killed node stay free for its return. */
 const PORT_MIN = 10_000;

@@ -15,8 +15,8 @@ import { authorityCertificates } from "../../access/tls/authority.js";
 import { Connection, type HttpRequest } from "../../cli/connection.js";
 import type { CoveyClientOptions } from "../../client/index.js";
 import type { Credentials } from "../../core/signature.js";
-import { Child, type NodeCommand } from "../../node/local-cluster/child.js";
-import { LOCAL_HOST, planNodes, type NodePlan } from "../../node/local-cluster/plan.js";
+import { Child, type NodeCommand } from "../../cli/local-cluster/child.js";
+import { LOCAL_HOST, planNodes, type NodePlan } from "../../cli/local-cluster/plan.js";
 import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
 import { freePlacement, PORT_ATTEMPTS_MAX } from "./free-placement.js";
 

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Client, credentials } from "@grpc/grpc-js";
 import { describe, expect, it } from "vitest";
-import { acceptLoss } from "../../../node/cli/accept-loss.js";
+import { acceptLoss } from "../../../cli/accept-loss.js";
 import { storesService } from "../../../proto/services.js";
 import { SALT_BYTES } from "../../../storage/journal/journal-record.js";
 import { callUnary } from "../../node/grpc/grpc-fixture.js";

@@ -7,7 +7,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Placement } from "../../../node/local-cluster/plan.js";
+import type { Placement } from "../../../cli/local-cluster/plan.js";
 import { freePlacement } from "../../support/free-placement.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
 import { PATIENCE_MS } from "../support/patience.js";

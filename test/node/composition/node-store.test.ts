@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import pino from "pino";
 import { newId, systemRandom } from "../../../core/system.js";
-import { acceptLoss } from "../../../node/cli/accept-loss.js";
+import { acceptLoss } from "../../../cli/accept-loss.js";
 import { NodeStore } from "../../../node/composition/node-store.js";
 import { resolveConfig } from "../../../node/config/resolve.js";
 import { DataDirectory } from "../../../storage/directory/data-directory.js";

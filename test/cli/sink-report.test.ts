@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { CoveyError } from "../../../core/errors.js";
-import { SystemClock } from "../../../core/system.js";
-import { serveSinkMetrics, SinkReport } from "../../../node/cli/sink-report.js";
-import { createLogger } from "../../../node/logging.js";
+import { CoveyError } from "../../core/errors.js";
+import { SystemClock } from "../../core/system.js";
+import { serveSinkMetrics, SinkReport } from "../../cli/sink-report.js";
+import { createLogger } from "../../node/logging.js";
 
 /** Goes on when the test says so. */
 class MinuteClock extends SystemClock {

@@ -1,11 +1,11 @@
 /** What `covey sink` tells its operator: log lines, and figures for Prometheus. */
 import { Registry } from "prom-client";
-import type { Clock } from "../../core/clock.js";
-import { CoveyError } from "../../core/errors.js";
-import type { SinkFigures } from "../../sinks/index.js";
-import { createHttpServer, listen } from "../listener.js";
-import type { Logger } from "../logging.js";
-import { figuresOf } from "../metrics/figures.js";
+import type { Clock } from "../core/clock.js";
+import { CoveyError } from "../core/errors.js";
+import type { SinkFigures } from "../sinks/index.js";
+import { createHttpServer, listen } from "../node/listener.js";
+import type { Logger } from "../node/logging.js";
+import { figuresOf } from "../node/metrics/figures.js";
 
 const MINUTE_MS = 60_000;
 const LOST =

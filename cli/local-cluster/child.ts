@@ -4,7 +4,7 @@
  */
 import { spawn, type ChildProcess } from "node:child_process";
 import { setTimeout as delay } from "node:timers/promises";
-import { MALLOC_ENVIRONMENT } from "../malloc-environment.js";
+import { MALLOC_ENVIRONMENT } from "../../node/malloc-environment.js";
 import { LogFile } from "./log-file.js";
 import { startArguments, type NodePlan } from "./plan.js";
 import { adminPageReader } from "./admin-page.js";

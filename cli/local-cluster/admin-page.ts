@@ -1,5 +1,5 @@
 /** Reads the admin port of a node of a local cluster, as its administrator if the cluster is secure. */
-import { Connection } from "../../cli/connection.js";
+import { Connection } from "../connection.js";
 import { LOCAL_HOST, type NodePlan } from "./plan.js";
 
 const TIMEOUT_MS = 2_000;

@@ -3,15 +3,15 @@
  * apart.
  */
 import { Command, Option } from "commander";
-import { SystemClock } from "../../core/system.js";
-import { defaultOf, descriptionOf, flagOf, variableOf } from "../config/names.js";
-import { configurationReference } from "../config/reference.js";
-import { FILE_VARIABLE, resolveConfig } from "../config/resolve.js";
-import { settingNames, settings, type SettingName } from "../config/settings.js";
-import { createLogger } from "../logging.js";
-import { EXIT_CANNOT_START, runNodeProcess, type StartNode } from "../node-process.js";
-import { StartError } from "../../core/start-error.js";
-import { addClusterCommands } from "../../cli/commands.js";
+import { SystemClock } from "../core/system.js";
+import { defaultOf, descriptionOf, flagOf, variableOf } from "../node/config/names.js";
+import { configurationReference } from "../node/config/reference.js";
+import { FILE_VARIABLE, resolveConfig } from "../node/config/resolve.js";
+import { settingNames, settings, type SettingName } from "../node/config/settings.js";
+import { createLogger } from "../node/logging.js";
+import { EXIT_CANNOT_START, runNodeProcess, type StartNode } from "../node/node-process.js";
+import { StartError } from "../core/start-error.js";
+import { addClusterCommands } from "./commands.js";
 import { confirm } from "./confirm.js";
 import { acceptLoss } from "./accept-loss.js";
 import { addSinkCommand } from "./sink.js";

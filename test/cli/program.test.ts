@@ -1,8 +1,8 @@
 import { CommanderError } from "commander";
 import { describe, expect, it } from "vitest";
-import { createProgram } from "../../../node/cli/program.js";
-import { flagOf, variableOf } from "../../../node/config/names.js";
-import { settingNames } from "../../../node/config/settings.js";
+import { createProgram } from "../../cli/program.js";
+import { flagOf, variableOf } from "../../node/config/names.js";
+import { settingNames } from "../../node/config/settings.js";
 
 /** What the program prints when it ends before it runs anything. */
 async function output(...flags: string[]): Promise<{ printed: string; exitCode: number }> {

@@ -2,7 +2,7 @@
  * What `npm start` does: checks flags, directory and ports, starts the nodes, says where they are, and stops them on a
  * signal.
  */
-import { EXIT_CANNOT_START, EXIT_FORCED, EXIT_STOPPED } from "../node-process.js";
+import { EXIT_CANNOT_START, EXIT_FORCED, EXIT_STOPPED } from "../../node/node-process.js";
 import type { NodeCommand } from "./child.js";
 import { claimDirectory, sizeOfDirectory } from "./directory.js";
 import { requireFreePorts } from "./free-ports.js";

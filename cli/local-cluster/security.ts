@@ -4,8 +4,8 @@ import { resolve } from "node:path";
 import { administratorProfile } from "../../access/secret/administrator.js";
 import { readSecrets } from "../../access/secret/secret-source.js";
 import { authorityCertificates } from "../../access/tls/authority.js";
-import { secretSourceOf } from "../../cli/connection.js";
-import { ensureSecretFile, SECRET_FILE_NAME } from "../security/secret-file.js";
+import { secretSourceOf } from "../connection.js";
+import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
 import type { LocalClusterOptions } from "./options.js";
 
 export interface LocalSecurity {

@@ -14,8 +14,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { launch, type LauncherHost } from "../../../node/local-cluster/launch.js";
-import type { LocalClusterOptions } from "../../../node/local-cluster/options.js";
+import { launch, type LauncherHost } from "../../../cli/local-cluster/launch.js";
+import type { LocalClusterOptions } from "../../../cli/local-cluster/options.js";
 import { StartError } from "../../../core/start-error.js";
 import { freePlacement } from "../../support/free-placement.js";
 

@@ -8,11 +8,11 @@ import {
   withConnectionOptions,
   type ConnectionOptions,
   type FollowedOptions,
-} from "../../cli/connection.js";
-import { CommandError } from "../../cli/surroundings.js";
-import type { Clock } from "../../core/clock.js";
-import { StartError } from "../../core/start-error.js";
-import { SystemClock } from "../../core/system.js";
+} from "./connection.js";
+import { CommandError } from "./surroundings.js";
+import type { Clock } from "../core/clock.js";
+import { StartError } from "../core/start-error.js";
+import { SystemClock } from "../core/system.js";
 import {
   Bucket,
   Folder,
@@ -25,11 +25,11 @@ import {
   type Sink,
   type SinkFigures,
   type SinkSource,
-} from "../../sinks/index.js";
-import { createLogger } from "../logging.js";
-import { EXIT_CANNOT_START, EXIT_STOPPED } from "../node-process.js";
+} from "../sinks/index.js";
+import { createLogger } from "../node/logging.js";
+import { EXIT_CANNOT_START, EXIT_STOPPED } from "../node/node-process.js";
 import { serveSinkMetrics, SinkReport } from "./sink-report.js";
-import { makeDirectories } from "../../storage/directory/make-directories.js";
+import { makeDirectories } from "../storage/directory/make-directories.js";
 
 const BUCKET_SCHEME = "s3://";
 

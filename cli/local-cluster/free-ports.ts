@@ -2,7 +2,7 @@
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { createServer } from "node:net";
-import { listenProblem } from "../listener.js";
+import { listenProblem } from "../../node/listener.js";
 import { LOCAL_HOST, PORTS, type NodePlan } from "./plan.js";
 
 /** Rejects with StartError for the first port that cannot be had. */

@@ -1,11 +1,11 @@
 /** What `covey accept-loss` does: gives a distrusted store its vote back, as it is (R33). */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { newId } from "../../core/system.js";
-import { DAMAGED_TAIL, DataDirectory } from "../../storage/directory/data-directory.js";
-import { forgetWatermark } from "../../storage/rocks/sync-watermark.js";
-import { StartError } from "../../core/start-error.js";
-import { storageProblem } from "../storage-problem.js";
+import { newId } from "../core/system.js";
+import { DAMAGED_TAIL, DataDirectory } from "../storage/directory/data-directory.js";
+import { forgetWatermark } from "../storage/rocks/sync-watermark.js";
+import { StartError } from "../core/start-error.js";
+import { storageProblem } from "../node/storage-problem.js";
 
 /**
  * To be used on a node that is stopped, when the copies that it waits for are gone for good: writes that were

@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { acceptLoss } from "../../../node/cli/accept-loss.js";
-import { DataDirectory } from "../../../storage/directory/data-directory.js";
+import { acceptLoss } from "../../cli/accept-loss.js";
+import { DataDirectory } from "../../storage/directory/data-directory.js";
 
 let path: string;
 const open = () => DataDirectory.open({ path, durability: "fsync", newId: () => "some-id" });

@@ -1,6 +1,6 @@
 import { CommanderError } from "commander";
 import { describe, expect, it } from "vitest";
-import { createLauncherProgram, type LocalClusterOptions } from "../../../node/local-cluster/options.js";
+import { createLauncherProgram, type LocalClusterOptions } from "../../../cli/local-cluster/options.js";
 
 /** The options that the flags come to, or what is printed when they are wrong. */
 async function parse(...flags: string[]): Promise<LocalClusterOptions | string> {

@@ -1,6 +1,6 @@
 /** A question to the person at the terminal. */
 import { createInterface } from "node:readline/promises";
-import { CommandError } from "../../cli/surroundings.js";
+import { CommandError } from "./surroundings.js";
 
 /** Throws CommandError when nobody is there to answer. */
 export async function confirm(question: string): Promise<boolean> {
