@@ -16,8 +16,6 @@ export interface AuditEvent {
   readonly parameters?: unknown;
   readonly errorCode?: string | undefined;
   readonly errorMessage?: string | undefined;
-  /** Of a refusal that was not enforced (D3). */
-  readonly wasServed?: true | undefined;
 }
 
 const IDENTITY_TYPES = { administrator: "Root", user: "IAMUser", session: "AssumedRole" } as const;
@@ -77,7 +75,7 @@ export class AuditLog {
   }
 
   #line(event: AuditEvent, repeats?: number): void {
-    const { service, principal, parameters = null, wasServed } = event;
+    const { service, principal, parameters = null } = event;
     const record = {
       eventVersion: "1.08",
       eventTime: new Date(this.#clock.wallMs()).toISOString(),
@@ -95,7 +93,7 @@ export class AuditLog {
         JSON.stringify(parameters).length > PARAMETERS_LENGTH_MAX ? { omitted: true } : parameters,
       errorCode: event.errorCode,
       errorMessage: event.errorMessage,
-      additionalEventData: (repeats ?? wasServed) && { repeats, wasServed },
+      additionalEventData: repeats && { repeats },
       requestID: event.requestId,
       eventID: randomUUID(),
       recipientAccountId: this.#accountId(),

@@ -41,8 +41,8 @@ export type TransactionResult =
   | { readonly kind: "refused"; readonly reasons: Uint8Array }
   /** The attempt will never be committed. */
   | { readonly kind: "canceled" }
-  /** The attempt may not be prepared any more (T9). Earlier builds do not name the fence. */
-  | { readonly kind: "fenced"; readonly fence: Fence | undefined }
+  /** The attempt may not be prepared any more (T9). */
+  | { readonly kind: "fenced"; readonly fence: Fence }
   /** The token belongs to another request (T13). */
   | { readonly kind: "mismatch" }
   /** A part of the transaction was applied; the same command applies the next part (T17). */
@@ -77,7 +77,7 @@ export function encodeTransactionResult(result: TransactionResult): Uint8Array {
     case "refused":
       return writer.raw(result.reasons).finish();
     case "fenced":
-      if (result.fence !== undefined) writer.raw(encodeFence(result.fence));
+      writer.raw(encodeFence(result.fence));
       return writer.finish();
     default:
       return writer.finish();
@@ -103,7 +103,7 @@ export function decodeTransactionResult(bytes: Uint8Array): TransactionResult {
     case "refused":
       return { kind, reasons: bytes.subarray(reader.position) };
     case "fenced":
-      return { kind, fence: bytes.length > 1 ? decodeFence(bytes.subarray(1)) : undefined };
+      return { kind, fence: decodeFence(bytes.subarray(1)) };
     case undefined:
       throw new MalformedRecordError(`unknown transaction result code ${bytes[0]}`);
     default:

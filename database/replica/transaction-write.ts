@@ -206,7 +206,7 @@ class TransactionWrite {
       const refusal = this.#draft.get(refusalKey(operationId));
       if (refusal !== undefined) return answered({ kind: "refused", reasons: decodeDated(refusal).content });
       const fence = this.#fenceOf(attempt);
-      if (isFenced(attempt, fence)) return answered({ kind: "fenced", fence });
+      if (fence && isFenced(attempt, fence)) return answered({ kind: "fenced", fence });
     }
     // Attempts of one request agree on the decider, and only that has decisions: the token belongs to another request, too.
     const isOther = record?.kind === "committed" || (record !== undefined && record.decider !== decider);

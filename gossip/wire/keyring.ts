@@ -4,8 +4,7 @@
  *     sealed   magic u8 · key id (first 4 bytes of the key's SHA-256) · nonce (12 bytes) · ciphertext · tag (16 bytes)
  *
  * The first key seals, every key opens. To rotate without a gap: add the new key last on every node, then move it to
- * the front on every node, then drop the old one. To switch encryption on in a running cluster: first keys with
- * `seal: false` and `acceptPlain: true`, then `seal: true`, then `acceptPlain: false`.
+ * the front on every node, then drop the old one.
  *
  * A nonce is a random 8-byte prefix drawn once a life and a 4-byte counter; a new prefix is drawn when the counter is used
  * up. Purely random nonces would be safe for only 2^32 packets under one key, two weeks of a large cluster.
@@ -57,8 +56,6 @@ interface Key {
 export class Keyring {
   #keys: readonly Key[] = [];
   readonly #seen = new SeenNonces();
-  readonly #seals: boolean;
-  readonly #acceptPlain: boolean;
   readonly #randomBytes: (length: number) => Uint8Array;
   #noncePrefix: Uint8Array;
   #counter = 0;
@@ -67,13 +64,8 @@ export class Keyring {
    * `keys` are 32 bytes each, at most 8, the sealing one first. `randomBytes` must be the operating system's
    * generator in production: nonces must not repeat under one key. Throws a RangeError on keys that cannot be used.
    */
-  constructor(
-    randomBytes: (length: number) => Uint8Array,
-    options: { keys: readonly Uint8Array[]; seal?: boolean; acceptPlain?: boolean },
-  ) {
+  constructor(randomBytes: (length: number) => Uint8Array, options: { keys: readonly Uint8Array[] }) {
     this.setKeys(options.keys);
-    this.#seals = options.seal ?? true;
-    this.#acceptPlain = options.acceptPlain ?? false;
     this.#randomBytes = randomBytes;
     this.#noncePrefix = randomBytes(NONCE_PREFIX_BYTES);
   }
@@ -99,7 +91,6 @@ export class Keyring {
   }
 
   seal(packet: Uint8Array): Uint8Array {
-    if (!this.#seals) return packet;
     const key = this.#keys[0]!;
     const sealed = Buffer.allocUnsafe(packet.length + SEAL_BYTES);
     sealed.writeUInt8(MAGIC, 0);
@@ -115,11 +106,9 @@ export class Keyring {
     return sealed;
   }
 
-  /** Never throws. What is opened shares memory with `packet` only when the packet was plain. */
+  /** Never throws. */
   open(packet: Uint8Array): Opened {
-    if (!isSealed(packet)) {
-      return this.#acceptPlain ? { kind: "opened", bytes: packet } : { kind: "refused", reason: "plain" };
-    }
+    if (!isSealed(packet)) return { kind: "refused", reason: "plain" };
     if (packet.length < SEAL_BYTES) return { kind: "refused", reason: "unauthentic" };
     const sealed = Buffer.from(packet.buffer, packet.byteOffset, packet.byteLength);
     const id = sealed.readUInt32BE(1);

@@ -125,15 +125,11 @@ function textOf({ host, port }: Address): string {
   return `${host}:${port}`;
 }
 
-function keyringOf({ config, secretKeeper }: ProcessContext): Keyring | undefined {
+function keyringOf({ secretKeeper }: ProcessContext): Keyring | undefined {
   if (secretKeeper === undefined) return undefined;
   const { secrets } = secretKeeper;
   const keys = (): Uint8Array[] => secrets.all.map((secret) => secret.key("gossip"));
-  const keyring = new Keyring((length) => randomBytes(length), {
-    keys: keys(),
-    seal: config.gossipSeal,
-    acceptPlain: config.gossipAcceptPlain,
-  });
+  const keyring = new Keyring((length) => randomBytes(length), { keys: keys() });
   secrets.onChange(() => keyring.setKeys(keys()));
   return keyring;
 }

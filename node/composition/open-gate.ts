@@ -3,9 +3,9 @@ import type { Registry } from "prom-client";
 import { AuditLog } from "../../access/audit-log.js";
 import { Freshness } from "../../replication/system-group/freshness.js";
 import type { ProcessContext } from "./process-context.js";
-import { figuresOf, type Sample } from "../metrics/figures.js";
+import { figuresOf } from "../metrics/figures.js";
 import { AuditFile } from "../security/audit-file.js";
-import { Gate, type Authentication } from "../security/gate.js";
+import { Gate } from "../security/gate.js";
 
 /** There is no gate if there is nothing to verify and nothing to record. Rejects with StartError. */
 export async function openGate(
@@ -20,23 +20,14 @@ export async function openGate(
   const gate = new Gate({ authentication: auth, keys: identities, freshness, audit, clock, logger });
 
   const { counts } = gate;
-  const refusedWith = (mode: Authentication) => (): Sample[] =>
-    auth === mode ? Array.from(counts.refused, ([code, value]) => ({ labels: { code }, value })) : [];
   const counter = figuresOf(registry, "counter");
   counter(
     "covey_auth_verified_total",
     "Valid signatures of requests and gRPC streams.",
     () => counts.verified,
   );
-  counter(
-    "covey_auth_refused_total",
-    "Refusals because of a signature or a policy, by error code.",
-    refusedWith("verify"),
-  );
-  counter(
-    "covey_auth_would_refuse_total",
-    "Refusals that were not enforced because auth is warn, by error code.",
-    refusedWith("warn"),
+  counter("covey_auth_refused_total", "Refusals because of a signature or a policy, by error code.", () =>
+    Array.from(counts.refused, ([code, value]) => ({ labels: { code }, value })),
   );
   counter(
     "covey_auth_connections_closed_total",

@@ -36,7 +36,7 @@ function securityProblems(config: NodeConfig): string[] {
   if (sources.length > 1) return ["set clusterSecretFile or clusterSecretCommand, not both"];
   const exposed = exposedHost(config);
   if (exposed === undefined || config.insecure) {
-    const needsSecret = config.tls || config.auth === "verify" || config.auth === "warn";
+    const needsSecret = config.tls || config.auth === "verify";
     const setting = config.tls ? "tls = true" : `auth = "${config.auth}"`;
     return needsSecret && sources.length === 0
       ? [`${setting} needs a cluster secret: set clusterSecretFile`]
@@ -47,7 +47,7 @@ function securityProblems(config: NodeConfig): string[] {
     return [
       `${where}: set clusterSecretFile ("covey secret new" prints a secret), or set insecure = true to let anyone read and write`,
     ];
-  const secure = { tls: true, auth: "verify", gossipSeal: true, gossipAcceptPlain: false } as const;
+  const secure = { tls: true, auth: "verify" } as const;
   return (Object.keys(secure) as (keyof typeof secure)[])
     .filter((name) => config[name] !== secure[name])
     .map((name) => `${where}: ${name} = ${JSON.stringify(config[name])} needs insecure = true`);

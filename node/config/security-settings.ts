@@ -47,13 +47,13 @@ export const securitySettings = {
     cost: "A changed certificate and key are ignored until they match.",
   }),
 
-  auth: setting(z.enum(["verify", "warn", "any", "none"]).optional(), {
+  auth: setting(z.enum(["verify", "any", "none"]).optional(), {
     kind: "text",
-    placeholder: "verify|warn|any|none",
-    expected: '"verify" or "warn" or "any" or "none"',
+    placeholder: "verify|any|none",
+    expected: '"verify" or "any" or "none"',
     summary: "How requests are authenticated",
     defaultText: "`verify` if a port is beyond loopback and `insecure` is not set, otherwise `any`",
-    cost: "`verify`: signatures are verified and policies enforced. `warn`: requests that `verify` would refuse are counted and logged, but served. `any`: requests to the DynamoDB endpoint need a signature, but it is not verified. `none`: they need none, which helps with tools such as curl.",
+    cost: "`verify`: signatures are verified and policies enforced. `any`: requests to the DynamoDB endpoint need a signature, but it is not verified. `none`: they need none, which helps with tools such as curl.",
   }),
   auditLogFile: optionalFile({
     summary: "File that gets a JSON line for each refusal and each change to tables, identities or topology",
@@ -65,14 +65,5 @@ export const securitySettings = {
     summary:
       "Whether tables that are created through this node are encrypted on disk, if there is a cluster secret",
     cost: "Give all nodes the same value. Existing tables are not affected. Encryption costs a few µs for each item that is read or written.",
-  }),
-
-  gossipSeal: toggle(true, {
-    summary: "Whether to encrypt outgoing gossip, if there is a cluster secret",
-    cost: "Disable it only while you give a running cluster its first secret.",
-  }),
-  gossipAcceptPlain: toggle(false, {
-    summary: "Whether to accept unencrypted gossip, if there is a cluster secret",
-    cost: "Enable it only while you give a running cluster its first secret.",
   }),
 };

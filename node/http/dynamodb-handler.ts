@@ -55,7 +55,7 @@ export interface HandlerOptions {
   readonly memory: MemoryAccount;
   readonly strangers: Strangers;
   readonly authentication: Authentication;
-  /** Required with `verify` and `warn`. */
+  /** Required with `verify`. */
   readonly gate?: Gate | undefined;
   /** Absent: the node has no cluster secret, and so no identities. */
   readonly iam?: Pick<IamApi, "handle"> | undefined;

@@ -18,8 +18,8 @@ import type { Logger } from "../logging.js";
 import { Allowance } from "./allowance.js";
 import { unrecognized, userOrRoleOf, type Change, type Pass } from "./pass.js";
 
-/** The setting `auth` (D3). */
-export type Authentication = "verify" | "warn" | "any" | "none";
+/** The setting `auth`. */
+export type Authentication = "verify" | "any" | "none";
 
 export interface GateOptions {
   /** With `any` and `none` the gate only keeps the audit log. */
@@ -54,7 +54,6 @@ const MESSAGE_LENGTH_MAX = 2_048;
 export class Gate {
   readonly counts = {
     verified: 0,
-    /** Or, with `warn`, served although they would be. */
     refused: new Map<ErrorCode, number>(),
     connectionsClosed: 0,
     refreshes: 0,
@@ -69,11 +68,9 @@ export class Gate {
   readonly #warned = new Set<string>();
   /** By user, role or a session's access key id, oldest first. */
   readonly #allowances = new Map<string, Allowance>();
-  readonly #isEnforcing: boolean;
 
   constructor(options: GateOptions) {
     this.#options = options;
-    this.#isEnforcing = options.authentication === "verify";
     this.#refresh = new SharedRefresh(async () => {
       this.counts.refreshes++;
       await options.keys?.refresh();
@@ -89,12 +86,10 @@ export class Gate {
       claim = this.#verifier.claimOf(request, clock.wallMs());
       if (this.#find(claim) !== undefined) return claim;
       if (keys?.isAttached !== true) throw identitiesUnavailable();
-      // With `warn`, clients that have no real key yet must not become slow.
-      if (!this.#isEnforcing || !ACCESS_KEY_ID.test(claim.signer.accessKeyId)) throw unrecognized();
+      if (!ACCESS_KEY_ID.test(claim.signer.accessKeyId)) throw unrecognized();
       return this.#checkAfterRefresh(request, claim);
     } catch (error) {
-      this.#refuseSignature(request, claim, error);
-      return undefined;
+      return this.#refuseSignature(request, claim, error);
     }
   }
 
@@ -114,8 +109,7 @@ export class Gate {
       this.counts.verified++;
       return this.#pass(request, claim, key);
     } catch (error) {
-      this.#refuseSignature(request, claim, error);
-      return this.#anonymousPass(request);
+      return this.#refuseSignature(request, claim, error);
     }
   }
 
@@ -163,12 +157,12 @@ export class Gate {
     };
     const renew = (): boolean => {
       const key = this.#find(claim);
-      if (key === undefined || this.#isExpired(key)) return !this.#isEnforcing;
+      if (key === undefined || this.#isExpired(key)) return false;
       if (key.principal !== caller.principal) caller = { ...caller, principal: key.principal };
       return true;
     };
     // The administrator's key and rights do not come from the system group.
-    if (this.#isEnforcing && principal.kind !== "administrator") {
+    if (principal.kind !== "administrator") {
       authorize.confirm = () =>
         this.#options.freshness?.recent()?.then(() => {
           if (!renew()) this.#refuseSignature(request, claim, unrecognized());
@@ -188,7 +182,7 @@ export class Gate {
   }
 
   #allowanceOf({ principal, accessKeyId }: Caller): Allowance | undefined {
-    if (!this.#isEnforcing || principal.kind === "administrator") return undefined;
+    if (principal.kind === "administrator") return undefined;
     const allowance = this.#allowanceFor(userOrRoleOf(principal));
     return principal.kind === "session" ? this.#allowanceFor(accessKeyId, allowance) : allowance;
   }
@@ -215,7 +209,8 @@ export class Gate {
   }
 
   #anonymousPass(request: GateRequest): Pass {
-    if (this.#isEnforcing) throw new Error("a request was admitted before its headers were checked");
+    if (this.#options.authentication === "verify")
+      throw new Error("a request was admitted before its headers were checked");
     const sourceIp = addressOf(request.connection);
     return { renew: () => true, record: (change) => this.#record(request, change, { sourceIp }) };
   }
@@ -241,14 +236,11 @@ export class Gate {
   }
 
   /** The error's message stays out of logs: some quote the signature. */
-  #refuseSignature(request: GateRequest, claim: SignatureClaim | undefined, error: unknown): void {
+  #refuseSignature(request: GateRequest, claim: SignatureClaim | undefined, error: unknown): never {
     if (!(error instanceof CoveyError)) throw error;
     const { connection, services, name, requestId } = request;
     const sourceIp = addressOf(connection);
-    const isFlood =
-      this.#isEnforcing &&
-      !isPassing(error) &&
-      this.#failures.add(sourceIp, this.#options.clock.monotonicMs());
+    const isFlood = !isPassing(error) && this.#failures.add(sourceIp, this.#options.clock.monotonicMs());
     // Behind a load balancer, clients share their address with strangers, and even their connections.
     if (isFlood && !this.#authenticated.has(connection) && !this.#flooding.has(connection)) {
       this.#flooding.add(connection);
@@ -258,22 +250,12 @@ export class Gate {
     this.#refuse(error, { service: services[0]!, name, sourceIp, accessKeyId, requestId });
   }
 
-  /** Throws the error, except with `warn` (D3). */
-  #refuse(error: CoveyError, event: AuditEvent): void {
-    const { audit, logger } = this.#options;
+  /** Counts and audits the refusal, then throws it. */
+  #refuse(error: CoveyError, event: AuditEvent): never {
     const { code } = error;
     this.counts.refused.set(code, (this.counts.refused.get(code) ?? 0) + 1);
-    audit?.refused({ ...event, errorCode: code, wasServed: this.#isEnforcing ? undefined : true });
-    if (this.#isEnforcing) throw error;
-    const principal = event.principal?.arn ?? event.accessKeyId ?? event.sourceIp;
-    const action = `${event.service}:${event.name}`;
-    const kind = [principal, action].join(" ");
-    if (this.#warned.has(kind) || this.#warned.size >= WARNINGS_MAX) return;
-    this.#warned.add(kind);
-    logger.warn(
-      { principal, action, code, sourceIp: event.sourceIp, reason: event.errorMessage },
-      "request would be refused",
-    );
+    this.#options.audit?.refused({ ...event, errorCode: code });
+    throw error;
   }
 }
 

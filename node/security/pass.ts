@@ -13,7 +13,7 @@ export interface Pass {
   /** Of its operation ids and transaction tokens (A5). */
   readonly scope?: string;
   readonly authorize?: Authorize;
-  /** Absent for the administrator, and unless policies are enforced. */
+  /** Absent for the administrator, and if no signature was verified. */
   readonly allowance?: Allowance | undefined;
   /** For streams and for requests that wait: takes up changed policies. False when the access key or session has ended (A6). */
   renew(): boolean;

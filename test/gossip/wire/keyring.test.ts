@@ -41,13 +41,9 @@ test("no bit of a sealed packet can be changed, and none can be cut off", () => 
   }
 });
 
-test("plain packets are accepted only while encryption is being switched on", () => {
-  const strict = new Keyring(randomBytes, { keys: [oldKey] });
-  const lenient = new Keyring(randomBytes, { keys: [oldKey], seal: false, acceptPlain: true });
-  expect(strict.open(packet)).toEqual({ kind: "refused", reason: "plain" });
-  expect(lenient.open(packet)).toEqual({ kind: "opened", bytes: packet });
-  expect(lenient.seal(packet)).toEqual(packet);
-  expect(lenient.open(strict.seal(packet)).kind).toBe("opened");
+test("plain packets are refused", () => {
+  const ring = new Keyring(randomBytes, { keys: [oldKey] });
+  expect(ring.open(packet)).toEqual({ kind: "refused", reason: "plain" });
 });
 
 test("nonces do not repeat within a life", () => {

@@ -20,17 +20,14 @@ describe("a node (D1)", () => {
     expect(resolve({ ...host, insecure: "true" })).toMatchObject({ tls: false, auth: "any" });
   });
 
-  it.each([
-    { tls: "false" },
-    { auth: "warn" },
-    { auth: "any" },
-    { gossipSeal: "false" },
-    { gossipAcceptPlain: "true" },
-  ])("beyond loopback takes %o only if it is insecure", (weaker) => {
-    const flags = { httpHost: "0.0.0.0", clusterSecretFile: "secret", ...weaker };
-    expect(() => resolve(flags)).toThrow("needs insecure = true");
-    expect(resolve({ ...flags, insecure: "true" }).insecure).toBe(true);
-  });
+  it.each([{ tls: "false" }, { auth: "none" }, { auth: "any" }])(
+    "beyond loopback takes %o only if it is insecure",
+    (weaker) => {
+      const flags = { httpHost: "0.0.0.0", clusterSecretFile: "secret", ...weaker };
+      expect(() => resolve(flags)).toThrow("needs insecure = true");
+      expect(resolve({ ...flags, insecure: "true" }).insecure).toBe(true);
+    },
+  );
 
   it.each([{ tls: "true" }, { auth: "verify" }])("needs a secret for %o", (flags) => {
     expect(() => resolve(flags)).toThrow("needs a cluster secret");

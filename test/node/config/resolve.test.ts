@@ -82,14 +82,14 @@ describe("values", () => {
       seeds: "10.0.0.1:7946, [::1]:7947 ,node-3.covey:65535",
       allowedHosts: "covey,*.shop.svc.cluster.local",
       allowedOrigins: "http://localhost:3000,https://app.example,http://[::1]:3000,chrome-extension://abcd",
-      gossipSeal: "false",
+      encryptAtRest: "false",
       durability: "os",
       requestTimeoutMs: "500",
     });
     expect(config.seeds).toEqual(["10.0.0.1:7946", "[::1]:7947", "node-3.covey:65535"]);
     expect(config.allowedHosts).toHaveLength(2);
     expect(config.allowedOrigins).toHaveLength(4);
-    expect(config.gossipSeal).toBe(false);
+    expect(config.encryptAtRest).toBe(false);
     expect(config.durability).toBe("os");
     expect(config.requestTimeoutMs).toBe(500);
   });
@@ -107,7 +107,7 @@ describe("what is wrong is said in one line", () => {
     [{ httpPort: "" }, 'httpPort = "" (from --http-port) must be a whole number from 0 to 65535'],
     [{ partitions: "100" }, "partitions = 100 (from --partitions) must be a power of two from 1 to 1024"],
     [{ durability: "none" }, 'durability = "none" (from --durability) must be "fsync" or "os"'],
-    [{ gossipSeal: "yes" }, 'gossipSeal = "yes" (from --gossip-seal) must be "true" or "false"'],
+    [{ encryptAtRest: "yes" }, 'encryptAtRest = "yes" (from --encrypt-at-rest) must be "true" or "false"'],
     [
       { seeds: "a:1,b" },
       'seeds = ["a:1","b"] (from --seeds) must be at most 64 gossip addresses of the form host:port',

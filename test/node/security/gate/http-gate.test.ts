@@ -277,17 +277,14 @@ describe("with verify", () => {
   });
 });
 
-it("with warn, serves and counts what it would refuse, and logs each case once", async () => {
-  await start("warn");
+it("counts refusals by error code", async () => {
+  await start("verify");
   const reader = world.user("reader", "dynamodb:GetItem");
-  for (const credentials of [reader, reader, STRANGER, STRANGER, world.alice])
-    expect(await outcome(signed({ credentials }))).toBe("served");
+  for (const credentials of [reader, reader, STRANGER, world.alice]) await outcome(signed({ credentials }));
   expect(Object.fromEntries(world.gate.counts.refused)).toEqual({
     AccessDeniedException: 2,
-    UnrecognizedClientException: 2,
+    UnrecognizedClientException: 1,
   });
-  expect(world.logLines).toHaveLength(2);
-  expect(world.gate.counts.refreshes).toBe(0);
 });
 
 it.each([
