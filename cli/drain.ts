@@ -3,6 +3,7 @@ import { AdminClient } from "./admin/admin-client.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
 import { CommandError, EXIT_TIMEOUT, type Surroundings } from "./surroundings.js";
+import { pause } from "../core/pause.js";
 
 export interface DrainOptions extends ConnectionOptions {
   readonly admin: string;
@@ -18,7 +19,7 @@ export async function drain(
   const untilMs = clock.monotonicMs() + linger;
   const { handedOver, leading } = await new AdminClient(admin, Connection.of(options)).drain(timeout);
   const lingerMs = untilMs - clock.monotonicMs();
-  if (lingerMs > 0) await new Promise<void>((resolve) => clock.after(lingerMs, resolve));
+  if (lingerMs > 0) await pause(clock, lingerMs);
   if (!handedOver)
     throw new CommandError(
       `after ${formatDuration(timeout)}, the node is still the proposer of ${leading} partitions`,

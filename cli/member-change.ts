@@ -7,6 +7,7 @@ import { formatDuration } from "./duration.js";
 import { counted, formatBytes } from "./figures.js";
 import { describeMoves, describeWarnings } from "./status.js";
 import { CommandError, EXIT_TIMEOUT, type Surroundings } from "./surroundings.js";
+import { pause } from "../core/pause.js";
 
 export interface ChangeOptions extends ConnectionOptions {
   readonly admin: string;
@@ -113,7 +114,7 @@ async function untilEnded(
       print(`${text}\n`);
       reported = { text, atMs: nowMs };
     }
-    await new Promise<void>((resolve) => clock.after(POLL_MS, resolve));
+    await pause(clock, POLL_MS);
   }
 }
 

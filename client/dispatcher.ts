@@ -5,6 +5,7 @@
 import type { Clock } from "../core/clock.js";
 import { CoveyError, isAccessRefusal, refusalOfRetry, throttled } from "../core/errors.js";
 import type { NodeId } from "../core/ids.js";
+import { pause } from "../core/pause.js";
 import type { Random } from "../core/random.js";
 import type { ClusterConnections } from "./cluster-connections.js";
 import { UnknownOutcomeError } from "./errors.js";
@@ -76,7 +77,7 @@ export class Dispatcher {
         const failed = { error: thrown, attempt, repeatable, remainingMs };
         const delayMs = retryDelayMs(retryPolicy, failed, random);
         if (delayMs === undefined) throw finalError(request, thrown, doubt);
-        await new Promise<void>((resolve) => clock.after(delayMs, resolve));
+        await pause(clock, delayMs);
       }
     }
   }

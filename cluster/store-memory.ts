@@ -13,6 +13,7 @@
 import type { Clock } from "../core/clock.js";
 import { ByteReader, ByteWriter } from "../core/byte-writer.js";
 import type { NodeId, StoreId } from "../core/ids.js";
+import { pause } from "../core/pause.js";
 import {
   distrustOlderCopy,
   outgrow,
@@ -132,7 +133,7 @@ export class StoreMemory {
           later = this.#laterOf(later, report.yours);
           return;
         }
-        await new Promise<void>((resolve) => clock.after(AGAIN_MS, resolve));
+        await pause(clock, AGAIN_MS);
       }
     };
     const all = Promise.all(peers.map(hear));

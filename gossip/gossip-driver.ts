@@ -4,6 +4,7 @@
 import type { Clock } from "../core/clock.js";
 import type { ClusterId, StoreId } from "../core/ids.js";
 import type { NodeKey } from "../core/node-key.js";
+import { pause } from "../core/pause.js";
 import type { Random } from "../core/random.js";
 import { gossipConfig, type GossipConfig } from "./swim/gossip-config.js";
 import type { GossipEvent } from "./swim/gossip-event.js";
@@ -140,7 +141,7 @@ export class GossipDriver {
       const isHeard = !swim.isSpreading(nodeId);
       const isAlone = !swim.members().some((member) => isLive(member) && member.nodeId !== nodeId);
       if (isHeard || isAlone) return;
-      await new Promise<void>((resolve) => this.#options.clock.after(this.#config.gossipIntervalMs, resolve));
+      await pause(this.#options.clock, this.#config.gossipIntervalMs);
     }
   }
 

@@ -26,6 +26,7 @@ import type { Ports } from "./listener.js";
 import { gateInterceptor } from "./grpc/grpc-gate.js";
 import { openGate } from "./composition/open-gate.js";
 import type { TopologyAdmin } from "../cluster/topology/topology-admin.js";
+import { pause } from "../core/pause.js";
 
 export interface EndpointsOptions extends ProcessContext {
   readonly metrics: Metrics;
@@ -89,7 +90,7 @@ export class Endpoints {
     // Should it fail after this has returned: the endings hear of it too.
     drained.catch(() => undefined);
     while (!isDrained && !isPointless()) {
-      const look = new Promise<void>((resolve) => this.#options.clock.after(POINTLESS_LOOK_MS, resolve));
+      const look = pause(this.#options.clock, POINTLESS_LOOK_MS);
       await Promise.race([drained, look]);
     }
   }
@@ -155,7 +156,7 @@ export class Endpoints {
       const untilMs = clock.monotonicMs() + shutdownGraceMs;
       server.drain();
       while (runner.requestsInFlight > 0 && clock.monotonicMs() < untilMs)
-        await new Promise<void>((resolve) => clock.after(DRAIN_LOOK_MS, resolve));
+        await pause(clock, DRAIN_LOOK_MS);
     });
     transport.start();
     this.#endings.push(() => transport.stop());

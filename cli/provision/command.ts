@@ -1,5 +1,6 @@
 /** `covey provision`: what the Jobs of `deploy/` run, so that one `kubectl apply` is enough and no manifest holds a secret. */
 import type { Command } from "commander";
+import { pause } from "../../core/pause.js";
 import { StartError } from "../../core/start-error.js";
 import { AdminClient, AdminError } from "../admin/admin-client.js";
 import { ApiClient, ApiError } from "../autoscale/kubernetes/api-client.js";
@@ -89,6 +90,6 @@ async function untilDone(
       if (message !== said) print(`waiting: ${message}\n`);
       said = message;
     }
-    await new Promise<void>((resolve) => clock.after(RETRY_MS, resolve));
+    await pause(clock, RETRY_MS);
   }
 }

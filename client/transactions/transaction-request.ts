@@ -6,6 +6,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
+import { pause } from "../../core/pause.js";
 import type { Random } from "../../core/random.js";
 import { TransactionCanceledError, UnknownOutcomeError } from "../errors.js";
 import type { Json } from "../request-shape.js";
@@ -57,7 +58,7 @@ export class TransactionRequest {
         if (!(error instanceof TransactionCanceledError && error.isTransient)) throw error;
         const delayMs = backoffMs(retryPolicy, { attempt, remainingMs: remainingMs() }, random);
         if (delayMs === undefined) throw error;
-        await new Promise<void>((resolve) => clock.after(delayMs, resolve));
+        await pause(clock, delayMs);
         if (remainingMs() <= 0) throw error;
       }
     }

@@ -15,6 +15,7 @@ import { randomUUID } from "node:crypto";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import type { NodeId } from "../../core/ids.js";
+import { pause } from "../../core/pause.js";
 import type { PartitionReplica } from "../../replication/partition/partition-replica.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { Transport } from "../../replication/transport.js";
@@ -224,7 +225,7 @@ export class Recovery {
             { cause: error },
           );
       }
-      await new Promise<void>((resolve) => clock.after(RECORD_RETRY_MS, resolve));
+      await pause(clock, RECORD_RETRY_MS);
     }
   }
 

@@ -1,6 +1,7 @@
 /** Anyone may ask for metrics, and rendering them takes milliseconds. So scrapes share a rendering, and a rest follows each (W7). */
 import type { Registry } from "prom-client";
 import type { Clock } from "../../core/clock.js";
+import { pause } from "../../core/pause.js";
 
 /** As a multiple of the time that the rendering took. */
 const REST_FACTOR = 4;
@@ -14,7 +15,7 @@ export function sharedScrape(registry: Pick<Registry, "metrics">, clock: Clock):
   const render = async (): Promise<Buffer> => {
     await new Promise<void>((resolve) => clock.atTurnEnd(resolve));
     const restMs = restsUntilMs - clock.monotonicMs();
-    if (restMs > 0) await new Promise<void>((resolve) => clock.after(restMs, resolve));
+    if (restMs > 0) await pause(clock, restMs);
     next = undefined;
     const startMs = clock.monotonicMs();
     const text = Buffer.from(await registry.metrics());

@@ -1,5 +1,6 @@
 /** Bounds how many bytes a second background work reads from a node's disk. */
 import type { Clock } from "../../core/clock.js";
+import { pause } from "../../core/pause.js";
 
 /** Pauses shorter than this are saved up. Milliseconds. */
 const PAUSE_MS_MIN = 10;
@@ -21,6 +22,6 @@ export class Pace {
     this.#nextMs = Math.max(nowMs, this.#nextMs) + (bytes / this.#bytesPerSecond) * 1_000;
     const pauseMs = this.#nextMs - nowMs;
     if (pauseMs < PAUSE_MS_MIN) return;
-    await new Promise<void>((resolve) => void this.#clock.after(pauseMs, resolve));
+    await pause(this.#clock, pauseMs);
   }
 }

@@ -5,6 +5,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
+import { pause } from "../../core/pause.js";
 import { votersOf } from "../../ring/configuration.js";
 import type { PartitionReplica } from "./partition-replica.js";
 
@@ -45,6 +46,6 @@ export async function resign({
     }
     if (left === 0) return true;
     if (clock.monotonicMs() >= untilMs) return false;
-    await new Promise<void>((resolve) => clock.after(ROUND_MS, resolve));
+    await pause(clock, ROUND_MS);
   }
 }
