@@ -33,7 +33,7 @@ export const pure = [
 
 /** What pure folders may import besides each other. */
 const pureImports = [
-  "^core/(ballot|byte-writer|errors|ids|json-document|node-key|random|token)[.]ts$",
+  "^core/(ballot|bounded-map|byte-writer|errors|ids|json-document|node-key|random|token)[.]ts$",
   "^replication/machine[.]ts$",
   "^node_modules/(hashring|zod)/",
   // For ciphers and hashes. eslint.config.js forbids its randomness.

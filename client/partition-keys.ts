@@ -2,6 +2,7 @@
  * The partition keys of tables, asked for once and kept for a while. They never change in a table's life; a table that
  * was deleted and made anew with another key costs a hop until the entry is old.
  */
+import { BoundedMap } from "../core/bounded-map.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
 import type { KeyType } from "../core/items/attribute-value.js";
@@ -20,7 +21,7 @@ const KEEP_MS = 5 * 60_000;
 export class PartitionKeys {
   readonly #clock: Clock;
   readonly #describeTable: (tableName: string) => Promise<Json>;
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new BoundedMap<string, Entry>(TABLES_MAX);
   readonly #asked = new Map<string, Promise<PartitionKey | undefined>>();
 
   /** `describeTable` resolves to the answer of DescribeTable in DynamoDB JSON. */
@@ -59,9 +60,7 @@ export class PartitionKeys {
   }
 
   #keep(tableName: string, key: PartitionKey | undefined): void {
-    this.#entries.delete(tableName);
     this.#entries.set(tableName, { key, untilMs: this.#clock.monotonicMs() + KEEP_MS });
-    if (this.#entries.size > TABLES_MAX) this.#entries.delete(this.#entries.keys().next().value!);
   }
 }
 

@@ -1,5 +1,6 @@
 /** Tells whose an access key is: the administrator's (U2), a user's (U1, U3) or a session's (U4). */
 import { isDeepStrictEqual } from "node:util";
+import { BoundedMap } from "../../core/bounded-map.js";
 import { DEFAULT_ARN_SCOPE, type ArnScope } from "../../core/ids.js";
 import { CoveyError, validationError } from "../../core/errors.js";
 import type { SystemGroup } from "../../replication/system-group/system-group.js";
@@ -31,7 +32,7 @@ interface CachedKey {
 export class Identities implements AccessKeys, WrappedKeys {
   readonly secrets: ClusterSecrets;
   readonly #hasAdministrator: boolean;
-  readonly #cache = new Map<string, CachedKey>();
+  readonly #cache = new BoundedMap<string, CachedKey>(CACHED_KEYS_MAX);
   #administrator: Principal;
   #catalog: IdentityCatalog | undefined;
   #account: Account | undefined;
@@ -86,8 +87,6 @@ export class Identities implements AccessKeys, WrappedKeys {
         : account && this.#sessionKey(account, accessKeyId, sessionToken);
     if (found === undefined) return undefined;
     const key = cached !== undefined && isDeepStrictEqual(cached.key, found) ? cached.key : found;
-    if (cached === undefined && this.#cache.size >= CACHED_KEYS_MAX)
-      this.#cache.delete(this.#cache.keys().next().value!);
     this.#cache.set(accessKeyId, { key, sessionToken, generation: this.#generation });
     return key;
   }

@@ -3,6 +3,7 @@
  * Messages and their order are DynamoDB's (docs/security/signatures.md).
  */
 import { hash } from "node:crypto";
+import { BoundedMap } from "../../core/bounded-map.js";
 import { canonicalHeaderValue, canonicalTarget, signatureDate } from "../../core/signature.js";
 import {
   epochMsOf,
@@ -53,7 +54,7 @@ const MISMATCH =
 
 export class Verifier {
   /** By prefix, oldest first. Only a valid signature adds one, so strangers evict nobody (A2). */
-  readonly #signers = new Map<string, CachedSigner>();
+  readonly #signers = new BoundedMap<string, CachedSigner>(SIGNERS_MAX);
   /** Comparing a prefix costs a fraction of hashing it. */
   #lastSigner: CachedSigner | undefined;
   /** Most requests have the date of the one before. */
@@ -90,7 +91,6 @@ export class Verifier {
     if (key === signer.key || signer.prefix === undefined) return;
     signer.key = key;
     this.#signers.set(signer.prefix, signer);
-    if (this.#signers.size > SIGNERS_MAX) this.#signers.delete(this.#signers.keys().next().value!);
   }
 
   #knownSigner(prefix: string): CachedSigner | undefined {

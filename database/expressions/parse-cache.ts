@@ -2,6 +2,7 @@
  * Parsed expressions by kind and text. A program uses few texts and sends each of them over and over; parsing one
  * costs far more than finding it. Bounded: the one used longest ago goes first.
  */
+import { BoundedMap } from "../../core/bounded-map.js";
 import { parseConditionText } from "./condition-parser.js";
 import { parseProjectionText } from "./projection-parser.js";
 import type { ConditionExpression, ConditionKind, ProjectionExpression, UpdateExpression } from "./syntax.js";
@@ -13,15 +14,14 @@ const CAPACITY = 1000;
 /** Least recently used; a Map keeps the order in which keys were set. */
 export class ParseCache<T> {
   readonly #parse: (text: string) => T;
-  readonly #capacity: number;
-  readonly #trees = new Map<string, T>();
+  readonly #trees: BoundedMap<string, T>;
   /** The text asked for last: programs repeat themselves, and this one is found without touching the map. */
   #lastText: string | undefined;
   #lastTree: T | undefined;
 
   constructor(parse: (text: string) => T, capacity = CAPACITY) {
     this.#parse = parse;
-    this.#capacity = capacity;
+    this.#trees = new BoundedMap(capacity);
   }
 
   get size(): number {
@@ -31,13 +31,7 @@ export class ParseCache<T> {
   /** The tree of `text`, shared with everybody who asks for it. Throws what the parser throws, and keeps nothing then. */
   get(text: string): T {
     if (text === this.#lastText) return this.#lastTree as T;
-    let tree = this.#trees.get(text);
-    if (tree === undefined) {
-      tree = this.#parse(text);
-      if (this.#trees.size >= this.#capacity) this.#trees.delete(this.#trees.keys().next().value!);
-    } else {
-      this.#trees.delete(text);
-    }
+    const tree = this.#trees.get(text) ?? this.#parse(text);
     this.#trees.set(text, tree);
     this.#lastText = text;
     this.#lastTree = tree;

@@ -3,6 +3,7 @@
  * over all of them is asked for at most every few seconds, however often tables are described. (The service
  * itself updates its figures every six hours.)
  */
+import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
@@ -27,7 +28,7 @@ interface Sums {
 export class TableStatistics {
   readonly #partitions: Partitions;
   readonly #clock: Clock;
-  readonly #sums = new Map<number, Sums>();
+  readonly #sums = new BoundedMap<number, Sums>(TABLES_MAX);
 
   constructor(partitions: Partitions, clock: Clock) {
     this.#partitions = partitions;
@@ -40,9 +41,7 @@ export class TableStatistics {
     const known = this.#sums.get(table.id);
     if (known !== undefined && nowMs - known.askedAtMs < FRESH_MS) return await known.figures;
     const figures = this.#sum(table);
-    this.#sums.delete(table.id);
     this.#sums.set(table.id, { figures, askedAtMs: nowMs });
-    if (this.#sums.size > TABLES_MAX) this.#sums.delete(this.#sums.keys().next().value!);
     return await figures;
   }
 

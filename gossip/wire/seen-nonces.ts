@@ -1,4 +1,5 @@
 /** Recognizes replayed packets by their senders' counters, with a sliding window as in RFC 4303 §3.4.3. Needs no clock. */
+import { BoundedMap } from "../../core/bounded-map.js";
 
 /** A packet that so many of its sender's have overtaken counts as seen. */
 const WINDOW = 1_024;
@@ -13,7 +14,7 @@ interface Window {
 
 export class SeenNonces {
   /** By nonce prefix; the one heard from longest ago comes first. */
-  readonly #senders = new Map<bigint, Window>();
+  readonly #senders = new BoundedMap<bigint, Window>(SENDERS_MAX);
 
   /** False if the nonce was seen before. For authentic packets only. */
   add(prefix: bigint, counter: number): boolean {
@@ -27,9 +28,7 @@ export class SeenNonces {
     const bit = 1n << BigInt(age);
     if ((window.seen & bit) !== 0n) return false;
     window.seen |= bit;
-    this.#senders.delete(prefix);
     this.#senders.set(prefix, window);
-    if (this.#senders.size > SENDERS_MAX) this.#senders.delete(this.#senders.keys().next().value!);
     return true;
   }
 }

@@ -6,6 +6,7 @@
  * Other nodes' refusals are not known here. Then a refused retry ends with an unknown outcome, which is always true.
  */
 import { scopedId } from "../../access/signatures/client-scope.js";
+import { BoundedMap } from "../../core/bounded-map.js";
 import { isPassing, type CoveyError } from "../../core/errors.js";
 import { OPERATION_ID_LENGTH_MAX, type OperationId } from "../../core/ids.js";
 import { errorOfAttempt, isWrite, type RequestAttempt } from "../attempt.js";
@@ -21,11 +22,10 @@ export interface SdkAttempt extends RequestAttempt {
 
 export class SdkAttempts {
   /** How many attempts of a call this node has refused: all from the first on. The latest refusal is last. */
-  readonly #refused = new Map<OperationId, number>();
-  readonly #callsMax: number;
+  readonly #refused: BoundedMap<OperationId, number>;
 
   constructor(callsMax: number = CALLS_MAX) {
-    this.#callsMax = callsMax;
+    this.#refused = new BoundedMap(callsMax);
   }
 
   /** `scope` is that of the client, where clients are told apart (A5). */
@@ -41,18 +41,12 @@ export class SdkAttempts {
   failed(attempt: SdkAttempt, error: CoveyError): CoveyError {
     const { operationId, retry, number } = attempt;
     const hadNoEffect = !retry && error.outcome === "none" && isPassing(error);
-    if (hadNoEffect && isWrite(attempt)) this.#remember(operationId!, number!);
+    if (hadNoEffect && isWrite(attempt)) this.#refused.set(operationId!, number!);
     return errorOfAttempt(attempt, error);
   }
 
   #refusedBefore(operationId: OperationId | undefined): number | undefined {
     return operationId === undefined ? undefined : this.#refused.get(operationId);
-  }
-
-  #remember(operationId: OperationId, count: number): void {
-    this.#refused.delete(operationId);
-    this.#refused.set(operationId, count);
-    if (this.#refused.size > this.#callsMax) this.#refused.delete(this.#refused.keys().next().value!);
   }
 }
 

@@ -10,6 +10,7 @@ import { scopeOf } from "../../access/signatures/client-scope.js";
 import { FailureCounts } from "../../access/signatures/failure-counts.js";
 import { identitiesUnavailable, SharedRefresh } from "../../access/signatures/shared-refresh.js";
 import { SKEW_MS, Verifier, type SignatureClaim, type SignedHead } from "../../access/signatures/verifier.js";
+import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
 import type { ConnectionEnds } from "../../core/connections/strangers.js";
 import { CoveyError, isPassing, type ErrorCode } from "../../core/errors.js";
@@ -67,7 +68,7 @@ export class Gate {
   readonly #flooding = new WeakSet<Connection>();
   readonly #warned = new Set<string>();
   /** By user, role or a session's access key id, oldest first. */
-  readonly #allowances = new Map<string, Allowance>();
+  readonly #allowances = new BoundedMap<string, Allowance>(ALLOWANCES_MAX);
 
   constructor(options: GateOptions) {
     this.#options = options;
@@ -190,8 +191,6 @@ export class Gate {
   #allowanceFor(owner: string, ofRole?: Allowance): Allowance {
     let allowance = this.#allowances.get(owner);
     if (allowance === undefined) {
-      if (this.#allowances.size >= ALLOWANCES_MAX)
-        this.#allowances.delete(this.#allowances.keys().next().value!);
       allowance = new Allowance(this.#options.clock, () => this.#exhausted(owner), ofRole);
       this.#allowances.set(owner, allowance);
     }

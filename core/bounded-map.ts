@@ -1,0 +1,17 @@
+/** A Map of at most `sizeMax` entries. When it is full, `set` drops the entry that was set longest ago. */
+export class BoundedMap<K, V> extends Map<K, V> {
+  readonly #sizeMax: number;
+
+  constructor(sizeMax: number) {
+    super();
+    this.#sizeMax = sizeMax;
+  }
+
+  /** Makes the entry the newest. `get` does not, so a cache that wants LRU order calls `set` on every hit. */
+  override set(key: K, value: V): this {
+    this.delete(key);
+    super.set(key, value);
+    if (this.size > this.#sizeMax) this.delete(this.keys().next().value!);
+    return this;
+  }
+}

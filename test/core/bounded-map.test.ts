@@ -1,0 +1,14 @@
+import { expect, it } from "vitest";
+import { BoundedMap } from "../../core/bounded-map.js";
+
+it("drops the entry that was set longest ago, even if it was read since", () => {
+  const map = new BoundedMap<string, number>(2).set("a", 1).set("b", 2);
+  expect(map.get("a")).toBe(1);
+  expect([...map.set("c", 3).keys()]).toEqual(["b", "c"]);
+});
+
+it("makes an entry the newest when it is set again, and drops nothing for it", () => {
+  const map = new BoundedMap<string, number>(2).set("a", 1).set("b", 2).set("a", 3);
+  expect([...map.values()]).toEqual([2, 3]);
+  expect([...map.set("c", 4).keys()]).toEqual(["a", "c"]);
+});
