@@ -6,7 +6,9 @@
  * what is left, from the newest back, and hands the rest to a new store. Time stands outside: a simulator delays or
  * fails writes and reads through `onWrite` and `onRead`.
  */
-import { OrderedMap } from "./ordered-map.js";
+import { createRequire } from "node:module";
+import type sortedBtree from "sorted-btree";
+import { compareBytes } from "../../core/bytes.js";
 import { StoreClosedError, StoreFailedError } from "../../storage/errors.js";
 import {
   mutationBytes,
@@ -35,7 +37,13 @@ export interface MemoryStoreOptions {
   readonly onFailure?: (cause: unknown) => void;
 }
 
+// Node.js and vitest disagree about the default export of this CommonJS package.
+const { default: BTree } = createRequire(import.meta.url)("sorted-btree") as typeof sortedBtree;
+
 const LOSABLE_SYNCS_MAX = 4;
+
+/** The rows of one family. `clone()` is copy-on-write, so snapshots are cheap. */
+type Rows = sortedBtree.default<Uint8Array, Uint8Array>;
 
 /** What a write replaced, so that it can be taken back. */
 interface Undo {
@@ -50,7 +58,7 @@ export class MemoryStore implements Store {
   readonly systemFamily: Family;
 
   readonly #options: MemoryStoreOptions;
-  readonly #families: OrderedMap[];
+  readonly #families: Rows[];
   /** One list for each write that no sync covers yet, oldest first. */
   #unsynced: Undo[][] = [];
   /** The same for the writes of the last few syncs, one list for each sync. */
@@ -64,12 +72,12 @@ export class MemoryStore implements Store {
   #failure: StoreFailedError | undefined;
   #state: "open" | "closed" | "crashed" = "open";
 
-  constructor(options: MemoryStoreOptions, families?: OrderedMap[]) {
+  constructor(options: MemoryStoreOptions, families?: Rows[]) {
     this.#options = options;
     this.partitionCount = options.partitionCount;
     this.nodeFamily = options.partitionCount;
     this.systemFamily = options.partitionCount + 1;
-    this.#families = families ?? Array.from({ length: options.partitionCount + 2 }, () => new OrderedMap());
+    this.#families = families ?? Array.from({ length: options.partitionCount + 2 }, emptyRows);
   }
 
   get writeCount(): number {
@@ -105,7 +113,7 @@ export class MemoryStore implements Store {
 
   async scan(family: Family, range: Range): Promise<Row[]> {
     await this.#beforeRead();
-    return copyRows(this.#families[family]!.rows(range));
+    return copyRows(rowsIn(this.#families[family]!, range));
   }
 
   write(mutations: readonly Mutation[], { sync }: { readonly sync: Sync }): Promise<void> {
@@ -128,7 +136,7 @@ export class MemoryStore implements Store {
 
   /** What a range holds at this moment, for checkers: not a read of the store's user, and never delayed. */
   rowsNow(family: Family, range: Range): Row[] {
-    return copyRows(this.#families[family]!.rows(range));
+    return copyRows(rowsIn(this.#families[family]!, range));
   }
 
   /** A row stands there with another value, as if it had been stored so: a fault of the disk. */
@@ -138,12 +146,12 @@ export class MemoryStore implements Store {
 
   /** The family holds these rows and no others, as if they had been stored so. */
   replaceFamily(family: Family, rows: readonly Row[]): void {
-    this.#families[family] = new OrderedMap();
+    this.#families[family] = emptyRows();
     for (const row of rows) this.replaceStored(family, row);
   }
 
   snapshot(): Snapshot {
-    return new MemorySnapshot(this.#families.map((family) => family.copy()));
+    return new MemorySnapshot(this.#families.map((family) => family.clone()));
   }
 
   async approximateBytes(
@@ -151,7 +159,7 @@ export class MemoryStore implements Store {
     { gte, lt }: { readonly gte: Uint8Array; readonly lt: Uint8Array },
   ): Promise<number> {
     await this.#beforeRead();
-    const rows = this.#families[family]!.rows({ gte, lt, limit: Infinity });
+    const rows = rowsIn(this.#families[family]!, { gte, lt, limit: Infinity });
     return rows.reduce((bytes, { key, value }) => bytes + key.length + value.length, 0);
   }
 
@@ -171,7 +179,7 @@ export class MemoryStore implements Store {
   copy(options: MemoryStoreOptions = this.#options): MemoryStore {
     return new MemoryStore(
       options,
-      this.#families.map((family) => family.copy()),
+      this.#families.map((family) => family.clone()),
     );
   }
 
@@ -198,13 +206,15 @@ export class MemoryStore implements Store {
       const map = this.#families[family]!;
       if (value !== undefined) {
         const ownKey = copyOf(key);
-        undo.push({ family, key: ownKey, previous: map.set(ownKey, copyOf(value)) });
+        undo.push({ family, key: ownKey, previous: map.get(key) });
+        map.set(ownKey, copyOf(value));
       } else if (end === undefined) {
-        const previous = map.delete(key);
-        if (previous !== undefined) undo.push({ family, key: copyOf(key), previous });
+        const previous = map.get(key);
+        if (map.delete(key)) undo.push({ family, key: copyOf(key), previous });
       } else {
-        for (const row of map.rows({ gte: key, lt: end, limit: Infinity })) {
-          undo.push({ family, key: row.key, previous: map.delete(row.key) });
+        for (const row of rowsIn(map, { gte: key, lt: end, limit: Infinity })) {
+          undo.push({ family, key: row.key, previous: row.value });
+          map.delete(row.key);
         }
       }
     }
@@ -254,9 +264,9 @@ export class MemoryStore implements Store {
 }
 
 class MemorySnapshot implements Snapshot {
-  readonly #families: readonly OrderedMap[];
+  readonly #families: readonly Rows[];
 
-  constructor(families: readonly OrderedMap[]) {
+  constructor(families: readonly Rows[]) {
     this.#families = families;
   }
 
@@ -269,7 +279,7 @@ class MemorySnapshot implements Snapshot {
   }
 
   async scan(family: Family, range: Range): Promise<Row[]> {
-    return copyRows(this.#families[family]!.rows(range));
+    return copyRows(rowsIn(this.#families[family]!, range));
   }
 
   async close(): Promise<void> {}
@@ -278,6 +288,21 @@ class MemorySnapshot implements Snapshot {
 /** What a process that is gone answers. A new promise each time: one that is shared would keep all who wait for it. */
 function never(): Promise<never> {
   return new Promise(() => undefined);
+}
+
+function emptyRows(): Rows {
+  return new BTree<Uint8Array, Uint8Array>(undefined, compareBytes);
+}
+
+/** Returns the tree's own arrays, not copies. */
+function rowsIn(tree: Rows, { gte, lt, limit, reverse }: Range): Row[] {
+  const rows: Row[] = [];
+  const entries = reverse === true ? tree.entriesReversed(lt, undefined, true) : tree.entries(gte);
+  for (const [key, value] of entries) {
+    if (rows.length >= limit || compareBytes(key, gte) < 0 || compareBytes(key, lt) >= 0) break;
+    rows.push({ key, value });
+  }
+  return rows;
 }
 
 function copyRows(rows: readonly Row[]): Row[] {
