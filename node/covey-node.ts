@@ -11,6 +11,7 @@ import { OPERATIONS } from "../database/operations/index.js";
 import type { GossipDriver } from "../gossip/gossip-driver.js";
 import type { IdentityConflictEvent, MemberEvent, StoreFencedEvent } from "../gossip/swim/gossip-event.js";
 import type { Member } from "../gossip/wire/member.js";
+import { FailedAssertion } from "../replication/consensus/assertion.js";
 import type { PeerMessage } from "../replication/messages.js";
 import { STORE_TOPIC, type StorePeer } from "../cluster/store-memory.js";
 import { hasHandedOver, memberOf, type Topology } from "../ring/topology.js";
@@ -465,7 +466,7 @@ class CoveyNode implements RunningNode {
    * uncaught error; what was acknowledged is on other disks or on this one.
    */
   #crash(error: unknown): void {
-    if (this.#stopping) {
+    if (this.#stopping && !(error instanceof FailedAssertion)) {
       this.#logger.error({ err: error }, "unhandled error during shutdown");
       return;
     }

@@ -155,8 +155,7 @@ export class Endpoints {
     this.#drains.push(async () => {
       const untilMs = clock.monotonicMs() + shutdownGraceMs;
       server.drain();
-      while (runner.requestsInFlight > 0 && clock.monotonicMs() < untilMs)
-        await pause(clock, DRAIN_LOOK_MS);
+      while (runner.requestsInFlight > 0 && clock.monotonicMs() < untilMs) await pause(clock, DRAIN_LOOK_MS);
     });
     transport.start();
     this.#endings.push(() => transport.stop());

@@ -13,6 +13,7 @@ import type { NodeConfig } from "./config/settings.js";
 import type { Logger } from "./logging.js";
 import { StorageError } from "../storage/errors.js";
 import { StartError } from "../core/start-error.js";
+import { FailedAssertion } from "../replication/consensus/assertion.js";
 
 export const EXIT_STOPPED = 0;
 export const EXIT_CANNOT_START = 1;
@@ -25,6 +26,8 @@ const STOP_REST_MS = 20_000;
 
 /** `npm` and some shells pass a terminal's one Ctrl-C on twice; a person does not press it twice as fast. */
 const SAME_SIGNAL_MS = 500;
+
+const ASSERTION_FAILED = "stopping to protect the data; please report this bug in Covey";
 
 export interface RunningNode {
   /** Resolves when the node cannot go on for a reason that its operator can put right; else never. */
@@ -138,6 +141,9 @@ function endOnFailure(options: NodeProcessOptions, error: unknown, message: stri
     host.stderr.write(`covey: ${error.message} (data directory ${dataDirectory})\n`);
     return host.exit(EXIT_DISK);
   }
-  logger.fatal({ err: error }, message);
+  logger.fatal(
+    { err: error },
+    error instanceof FailedAssertion ? `${ASSERTION_FAILED}: ${error.message}` : message,
+  );
   host.exit(EXIT_BUG);
 }

@@ -34,6 +34,7 @@ import { Scrub, type ScrubReport } from "./scrub/scrub.js";
 import { StandIns, type Neighbourhood } from "./catch-up/stand-ins.js";
 import { Ticker } from "../core/ticker.js";
 import { TurnScheduler } from "./context/turn-scheduler.js";
+import { FailedAssertion } from "./consensus/assertion.js";
 
 export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   /** Random hex digits, unique to this start (R38). */
@@ -350,8 +351,11 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     const { partition } = message;
     const epoch = this.#replicas.configurations[partition]?.epoch ?? 0;
     if (message.epoch === epoch) {
-      this.#deliver(from, message);
-      return;
+      try {
+        return this.#deliver(from, message);
+      } catch (error) {
+        this.#rethrow(error);
+      }
     }
     if (message.epoch > epoch) this.#earlyMessages.hold(from, message);
     this.#options.onEpochMismatch?.(from, partition, message.epoch);
@@ -426,12 +430,22 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     this.#options.onFailure(error);
   }
 
+  /** A failed assertion stops the node before the next turn is written, whatever the caller does with the error. */
+  #rethrow(error: unknown): never {
+    if (error instanceof FailedAssertion) this.#fail(error);
+    throw error;
+  }
+
   // Configurations.
 
   /** See `OpenReplicas.reconfigure`. Then delivers the messages that waited for these configurations. */
   async reconfigure(configurations: readonly Configuration[]): Promise<void> {
     if (this.#stopped) return;
-    await this.#replicas.reconfigure(configurations);
+    try {
+      await this.#replicas.reconfigure(configurations);
+    } catch (error) {
+      this.#rethrow(error);
+    }
     this.#earlyMessages.release(
       (partition) => this.#replicas.configurations[partition]?.epoch ?? 0,
       (from, message) => this.#onPartitionMessage(from, message),

@@ -23,6 +23,7 @@ import type {
 } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { sourceFor, votersOf } from "../../ring/configuration.js";
+import { FailedAssertion } from "../consensus/assertion.js";
 import { EMPTY_LOG } from "../consensus/messages.js";
 import { isReplica, isVoter } from "../consensus/quorum.js";
 import {
@@ -400,6 +401,8 @@ export class CatchUp {
       this.#installing = { applied: shown, lastKey: undefined, bytes: 0 };
     }
     const installing = this.#installing;
+    if (consensus.isComplete)
+      throw new FailedAssertion("R16", "a replica kept its vote during a transfer", consensus.partition);
     await store.write(
       chunk.rows.map(({ key, value }) => ({ family, key, value })),
       { sync: "none" },
@@ -416,6 +419,8 @@ export class CatchUp {
     }
     if (this.#closed) return;
     const { applied } = installing;
+    if (compareEnds(this.acceptedEnd, applied) > 0)
+      throw new FailedAssertion("R18", `a transfer ends too early, at ${applied.index}`, consensus.partition);
     // While the transfer still counts as unfinished: it begins anew when they cannot be read.
     this.#replica.operations.clear();
     await restoreOperations(store, family, this.#replica.operations);

@@ -1,6 +1,7 @@
 /** What a replica has promised: the highest ballot that it has heard a claim to, and which one of its own is higher (R1). */
 import { compareBallots, type Ballot } from "../../core/ballot.js";
 import type { NodeId } from "../../core/ids.js";
+import { FailedAssertion } from "./assertion.js";
 
 export class BallotPromise {
   readonly #self: NodeId;
@@ -44,7 +45,11 @@ export class BallotPromise {
 
   /** Throws unless `ballot` is higher than the present one. */
   raise(ballot: Ballot): void {
-    if (compareBallots(ballot, this.#ballot) <= 0) throw new Error("a promise must never decrease");
+    if (compareBallots(ballot, this.#ballot) <= 0)
+      throw new FailedAssertion(
+        "R1",
+        `the promise would go from round ${this.#ballot.round} to ${ballot.round}`,
+      );
     this.#ballot = ballot;
     this.sawRound(ballot.round);
     this.#isChanged = true;

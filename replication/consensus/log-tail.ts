@@ -5,8 +5,9 @@
  *
  * Invariant: entries are contiguous; `baseIndex` is the index before the first one held, `baseBallot` its ballot.
  */
-import { BALLOT_NONE, type Ballot } from "../../core/ballot.js";
+import { BALLOT_NONE, compareBallots, type Ballot } from "../../core/ballot.js";
 import type { LogIndex } from "../../core/ids.js";
+import { FailedAssertion } from "./assertion.js";
 import type { LogEntry } from "./messages.js";
 
 /** What an entry costs beside its bytes, roughly. */
@@ -52,8 +53,13 @@ export class LogTail {
 
   append(entry: LogEntry): void {
     if (entry.index !== this.lastIndex + 1) {
-      throw new Error(`log entry ${entry.index} does not follow ${this.lastIndex}`);
+      throw new FailedAssertion("R4", `log entry ${entry.index} does not follow ${this.lastIndex}`);
     }
+    if (compareBallots(entry.ballot, this.lastBallot) < 0)
+      throw new FailedAssertion(
+        "R4",
+        `log entry ${entry.index} has an older ballot than the entry before it`,
+      );
     this.#entries.push(entry);
     this.#bytes += entry.bytes.length + ENTRY_OVERHEAD_BYTES;
   }

@@ -5,9 +5,10 @@
  * Sources: Lamport, "Paxos Made Simple", section 2.2 (phase 2); Ongaro, "In Search of an Understandable Consensus
  * Algorithm", section 5.4.2 (why nothing older counts before OPEN), and his thesis, section 6.4 (read index).
  */
-import { compareBallots, type Ballot } from "../../core/ballot.js";
+import { compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { isQuorum } from "../../ring/configuration.js";
+import { FailedAssertion } from "./assertion.js";
 import { encodeOpenEntry } from "./entry.js";
 import { FollowerProgress } from "./follower-progress.js";
 import type { Accepted, AcceptRefused, Confirmed } from "./messages.js";
@@ -69,6 +70,8 @@ export class Proposer {
 
   /** Appends an entry. Returns its index. */
   propose(bytes: Uint8Array): LogIndex {
+    if (!sameBallot(this.ballot, this.#parts.promise.ballot))
+      throw new FailedAssertion("R1", "the leader's ballot is not the promised one", this.#parts.partition);
     return this.#log.append(this.ballot, bytes);
   }
 
@@ -215,7 +218,7 @@ export class Proposer {
   }
 
   #appendOpen(): LogIndex {
-    return this.#log.append(this.ballot, encodeOpenEntry(this.#log.lastBallot));
+    return this.propose(encodeOpenEntry(this.#log.lastBallot));
   }
 
   #followEveryone(nowMs: number): void {

@@ -4,6 +4,7 @@
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
+import { FailedAssertion } from "./assertion.js";
 import { previousBallotOf } from "./entry.js";
 import type { LogTail } from "./log-tail.js";
 import type { LogEntry } from "./messages.js";
@@ -31,8 +32,10 @@ export class ReplicaLog {
     this.tail = tail;
     this.#commitIndex = commitIndex;
     if (tail.baseIndex > commitIndex || tail.lastIndex < commitIndex) {
-      throw new Error(
-        `partition ${partition}: log ${tail.baseIndex}-${tail.lastIndex} does not contain commit index ${commitIndex}`,
+      throw new FailedAssertion(
+        "R5",
+        `log ${tail.baseIndex}-${tail.lastIndex} does not contain commit index ${commitIndex}`,
+        partition,
       );
     }
   }
@@ -108,8 +111,10 @@ export class ReplicaLog {
   /** Drops `from` and everything after it. Throws if that is committed: callers check `conflictsWith` first. */
   truncate(from: LogIndex): void {
     if (from <= this.#commitIndex) {
-      throw new Error(
-        `partition ${this.#partition}: entry ${from} is committed (${this.#commitIndex}) but conflicts`,
+      throw new FailedAssertion(
+        "R4",
+        `entry ${from} is committed (${this.#commitIndex}) but conflicts`,
+        this.#partition,
       );
     }
     this.tail.truncateFrom(from);
@@ -162,8 +167,10 @@ export class ReplicaLog {
     while (this.#commitIndex < index) {
       const entry = this.tail.entryAt(this.#commitIndex + 1);
       if (entry === undefined)
-        throw new Error(
-          `partition ${this.#partition}: entry ${this.#commitIndex + 1} is committed but missing`,
+        throw new FailedAssertion(
+          "R4",
+          `entry ${this.#commitIndex + 1} is committed but missing`,
+          this.#partition,
         );
       this.#commitIndex = entry.index;
       this.#committed.push(entry);
@@ -196,7 +203,11 @@ export class ReplicaLog {
   /** A transfer replaced everything up to `index`; the log continues after it (R18). After a conflict, it may go back (R40). */
   reset(index: LogIndex, ballot: Ballot): void {
     if (index < this.#commitIndex && !this.conflictsAt(index, ballot))
-      throw new Error(`transfer at index ${index} is older than commit index ${this.#commitIndex}`);
+      throw new FailedAssertion(
+        "R18",
+        `transfer at index ${index} is older than commit index ${this.#commitIndex}`,
+        this.#partition,
+      );
     this.tail.reset(index, ballot);
     this.#commitIndex = index;
   }

@@ -16,6 +16,7 @@ import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import type { Random } from "../../core/random.js";
 import type { Configuration } from "../../ring/configuration.js";
 import { Acceptor } from "./acceptor.js";
+import { FailedAssertion } from "./assertion.js";
 import { BallotPromise } from "./ballot-promise.js";
 import { Campaign } from "./campaign.js";
 import type { LogTail } from "./log-tail.js";
@@ -85,6 +86,8 @@ export class Replica {
     this.#acceptor = new Acceptor(this.#parts, restored.canVote, () => this.#standAside());
     if (restored.hasDamagedTail === true) this.#acceptor.requiredEnd = "unknown";
     this.#campaign = new Campaign(this.#parts);
+    // A crash can come after a transfer was stored and before the promise was raised to its ballot.
+    if (restored.canVote) this.promiseAtLeast(this.#log.lastBallot);
   }
 
   // What the driver may look at.
@@ -391,6 +394,7 @@ export class Replica {
     let write: LogWrite | undefined;
     if (this.#log.isChanged || this.#promise.isChanged) {
       write = this.#log.takeWrite(++this.#mark, this.#promise.takeChange());
+      if (write.append.length > 0) this.#assertMayAppend();
       const ballot = proposer?.ballot ?? BALLOT_NONE;
       this.#writesInFlight.push({ mark: write.mark, lastIndex: this.#log.lastIndex, ballot });
       this.#campaign.wrote(write.mark);
@@ -421,6 +425,12 @@ export class Replica {
   releaseTail(appliedIndex: LogIndex): void {
     if (this.#proposer !== undefined) this.#log.learnMatched(this.#proposer.matchedEverywhere);
     this.#log.release(appliedIndex, this.#parts.settings.tailBytesMax);
+  }
+
+  #assertMayAppend(): void {
+    if (!this.isComplete) throw new FailedAssertion("R16", "an incomplete replica appended", this.partition);
+    if (compareBallots(this.lastBallot, this.promised) > 0)
+      throw new FailedAssertion("R1", `entry ${this.lastIndex} is newer than the promise`, this.partition);
   }
 
   // Proposing.

@@ -14,6 +14,7 @@
 import { batchesOf } from "../../core/batches.js";
 import type { LogIndex } from "../../core/ids.js";
 import type { Family, Mutation, Reader } from "../../storage/store.js";
+import { FailedAssertion } from "../consensus/assertion.js";
 import { operationOf, timeOf } from "../consensus/entry.js";
 import type { Replica } from "../consensus/replica.js";
 import { BATCH_BYTES_MAX } from "../message-limits.js";
@@ -59,7 +60,7 @@ export interface Hints {
 
 /** The replica whose log is kept. */
 interface LogOwner {
-  readonly consensus: Pick<Replica, "lastIndex" | "tail">;
+  readonly consensus: Pick<Replica, "partition" | "lastIndex" | "tail">;
   readonly operations: OperationTable;
   readonly visibleIndex: LogIndex;
   /** Its data are being replaced. */
@@ -263,6 +264,12 @@ export class LogKeeper {
     mutations.push(...(await this.#expiredOperations(expiredTo, last, records.length)));
     // A transfer that began meanwhile replaces the log, and these operations are none of what it brings (R18).
     if (this.#closed || replica.transferring || generation !== this.#generation) return;
+    if (last > replica.visibleIndex)
+      throw new FailedAssertion(
+        "R17",
+        `entry ${last} is trimmed but not applied`,
+        replica.consensus.partition,
+      );
     await store.write(mutations, { sync: "none" });
     if (generation !== this.#generation) return;
     this.#firstIndex = last + 1;

@@ -89,11 +89,17 @@ async function restoreAll(store: Reader, family: Family, settings: ReplicationSe
       if (entry.index > tail.baseIndex) {
         if (entry.index !== tail.lastIndex + 1)
           throw new CorruptRecordError(`log entry ${tail.lastIndex + 1} is missing`);
+        if (compareBallots(entry.ballot, tail.lastBallot) < 0)
+          throw new CorruptRecordError(
+            `log entry ${entry.index} has an older ballot than the entry before it`,
+          );
         tail.append(entry);
       }
       tail.release(appliedState.index, settings.consensus.tailBytesMax);
     }
   }
+  if (tail !== undefined && tail.lastIndex < appliedState.index)
+    throw new CorruptRecordError(`log entry ${tail.lastIndex + 1} is missing`);
   return {
     promised: decodeBallot(promise),
     applied: appliedState,

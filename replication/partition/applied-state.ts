@@ -3,13 +3,14 @@
  * Eventual reads see nothing else, and strong ones only once what they must see is here.
  */
 import { CoveyError, isPassing } from "../../core/errors.js";
-import type { LogIndex } from "../../core/ids.js";
+import type { LogIndex, PartitionId } from "../../core/ids.js";
 import { RecordKind } from "../../core/record-kind.js";
 import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
 import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
 import { ApplyPause } from "../scrub/apply-pause.js";
 import type { Settle } from "./request.js";
+import { FailedAssertion } from "../consensus/assertion.js";
 import { decodeEntry } from "../consensus/entry.js";
 import type { CachedView, Effect, PartitionMachine, PartitionView, ViewRead } from "../machine.js";
 import type { LogEntry } from "../messages.js";
@@ -26,6 +27,7 @@ export type OnApplied = (index: LogIndex, keys: readonly Uint8Array[] | undefine
 
 export interface AppliedStateOptions {
   readonly context: Pick<NodeContext, "store">;
+  readonly partition: PartitionId;
   readonly family: Family;
   readonly machine: PartitionMachine;
   /** What is applied at the start. */
@@ -124,12 +126,17 @@ export class AppliedState {
   }
 
   /** Has the effects of `entries`, at least one, written with the turn. */
-  apply(entries: readonly LogEntry[], turn: Turn): void {
+  apply(entries: readonly LogEntry[], commitIndex: LogIndex, turn: Turn): void {
     const { family, locks, namesKeys } = this.#options;
+    let next = this.#appliedIndex + 1;
     const keys: Uint8Array[] = [];
     const locked: Effect[] = [];
     const outbox: Row[] = [];
     for (const entry of entries) {
+      if (entry.index !== next++ || entry.index > commitIndex) {
+        const problem = `entry ${entry.index} is applied in place of ${next - 1}, at commit index ${commitIndex}`;
+        throw new FailedAssertion("R5", problem, this.#options.partition);
+      }
       const decoded = decodeEntry(entry.bytes);
       if (decoded.kind !== "write") continue;
       for (const { key, value, end } of decoded.effects) {

@@ -74,6 +74,7 @@ export class PartitionReplica {
     this.#locks = new Locks(restored.locks);
     this.#applied = new AppliedState({
       context,
+      partition,
       family,
       locks: this.#locks,
       machine: options.machine,
@@ -391,7 +392,7 @@ export class PartitionReplica {
     const due = this.#applied.due(output.committed);
     if (due.length > 0) {
       for (const entry of due) this.#pipeline.committed(entry);
-      this.#applied.apply(due, turn);
+      this.#applied.apply(due, this.consensus.commitIndex, turn);
     }
     for (const { id, index } of output.readsReady) this.#reads.ready(id, index);
     for (const request of output.diskRequests) this.#answerFromDisk(request);

@@ -10,6 +10,7 @@ import { CoveyError, throttled, unknownOutcome } from "../../core/errors.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import type { ContinueTrace } from "../../core/request-trace.js";
 import { MISS } from "../../storage/cache/row-cache.js";
+import { FailedAssertion } from "../consensus/assertion.js";
 import { decodeEntry, encodeWriteEntry } from "../consensus/entry.js";
 import type { Evaluation, PartitionMachine, WriteCommand } from "../machine.js";
 import { OversizedError, PAYLOAD_BYTES_MAX } from "../message-limits.js";
@@ -166,7 +167,8 @@ export class WritePipeline {
     if (repeated === undefined) return;
     this.#repeated.delete(entry.index);
     const decoded = decodeEntry(entry.bytes);
-    if (decoded.kind !== "write") throw new Error(`entry ${entry.index} should hold a write`);
+    if (decoded.kind !== "write")
+      throw new FailedAssertion("R11", `entry ${entry.index} should hold a write`, this.#options.partition);
     for (const again of repeated) again.settle({ kind: "done", result: decoded.result, index: entry.index });
   }
 
@@ -316,7 +318,8 @@ export class WritePipeline {
     });
     // No follower could ever accept it, and every later entry would wait behind it.
     if (entry.length > PAYLOAD_BYTES_MAX) return this.#refuseOversized(write, "log entry", entry);
-    consensus.propose(entry);
+    if (consensus.propose(entry) !== index)
+      throw new FailedAssertion("R6", `a write was not logged at index ${index}`, this.#options.partition);
     this.#overlay.add(index, effects);
     if (operationId !== "") operations.add({ operationId, index, commandHash, result });
     if (write.request.trace !== undefined) this.traces.proposed(index, write.request.trace);

@@ -17,6 +17,7 @@ import type { AttemptResult, PendingRequest, Request, Settle } from "../partitio
 import type { ReplicationSettings } from "../settings.js";
 import type { Transport } from "../transport.js";
 import type { Arrivals } from "./arrivals.js";
+import { FailedAssertion } from "../consensus/assertion.js";
 
 /** How often a request may be passed on before it goes back to its coordinator (R12). */
 const HOPS = 2;
@@ -35,6 +36,8 @@ export interface ForwardingOptions {
   readonly transport: Pick<Transport, "send" | "isLinked" | "waitingBytes">;
   readonly settings: Pick<ReplicationSettings, "forwardsMax">;
   readonly continueTrace?: ContinueTrace | undefined;
+  /** Stops the node. */
+  readonly fail: (error: unknown) => void;
   /** This node's replica of a partition, if it holds one. */
   readonly replicaOf: (partition: PartitionId) => PartitionReplica | undefined;
 }
@@ -156,11 +159,15 @@ export class Forwarding {
 
   #tryHere(request: Request, settle: Settle): void {
     const replica = this.#options.replicaOf(request.partition);
-    if (replica === undefined || this.#failed) settle({ kind: "elsewhere", hint: undefined });
-    else if (request.trace === undefined) replica.serve(request, settle);
-    else {
+    if (replica === undefined || this.#failed) return settle({ kind: "elsewhere", hint: undefined });
+    try {
+      if (request.trace === undefined) return replica.serve(request, settle);
       const part = request.trace.begin(request.operation, { partition: request.partition });
       replica.serve({ ...request, trace: part }, ending(part, settle));
+    } catch (error) {
+      // The caller would turn it into an error response and carry on.
+      if (error instanceof FailedAssertion) this.#options.fail(error);
+      throw error;
     }
   }
 

@@ -67,8 +67,8 @@ export const LOG_MUTANTS: readonly Mutant[] = [
       { file: PROMISE, from: "this.#boot = options.boot;", to: "this.#boot = 1;" },
       {
         file: PROMISE,
-        from: "if (compareBallots(ballot, this.#ballot) <= 0) throw",
-        to: "if (compareBallots(ballot, this.#ballot) < 0) throw",
+        from: "if (compareBallots(ballot, this.#ballot) <= 0)",
+        to: "if (compareBallots(ballot, this.#ballot) < 0)",
       },
     ],
   },

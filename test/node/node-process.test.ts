@@ -11,6 +11,7 @@ import {
 } from "../../node/node-process.js";
 import { StartError } from "../../core/start-error.js";
 import { StoreFailedError } from "../../storage/errors.js";
+import { FailedAssertion } from "../../replication/consensus/assertion.js";
 
 /** A process that only remembers how it ended. */
 class FakeHost extends EventEmitter implements ProcessHost {
@@ -189,6 +190,16 @@ describe("what goes wrong", () => {
     host.emit(event, new Error("lost"));
     expect(host.exitCodes).toEqual([70]);
     expect(lines[0]).toMatchObject({ level: "fatal", err: { message: "lost" } });
+  });
+
+  it("of an assertion names the broken rule, and ends the process with 70", async () => {
+    const { host, lines, done } = launch(() => Promise.resolve(nodeThatStops()));
+    await done;
+    host.emit("uncaughtException", new FailedAssertion("R4", "entry 7 is missing", 3));
+    expect(host.exitCodes).toEqual([70]);
+    expect(JSON.stringify(lines[0])).toContain(
+      "bug in Covey: rule R4 is broken in partition 3: entry 7 is missing",
+    );
   });
 
   it("on the disk is one line, in the log and for people, and exit code 74", async () => {

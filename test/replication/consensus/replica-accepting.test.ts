@@ -6,7 +6,8 @@ import { asText, diskOf, logOf, ReplicaGroup } from "./replica-group.js";
 import { is, THREE } from "./replica-scenario.js";
 
 describe("accepting in order (R4)", () => {
-  const proposer: Ballot = { round: 9, nodeId: "a", boot: 1 };
+  /** The ballot that `logOf` gives to the entries of round 9. */
+  const proposer: Ballot = { round: 9, nodeId: "z", boot: 1 };
 
   /** b hears from a, which has the log `text` and sends what follows `previousIndex`. */
   function accept(
@@ -80,7 +81,7 @@ describe("accepting in order (R4)", () => {
       replica.receive(ballot.nodeId, acceptOf(ballot, span), 0);
     };
     send("1open 1x 8open 8p", { round: 8, nodeId: "c", boot: 1 }, 2);
-    send("1open 9open 9q", { round: 9, nodeId: "a", boot: 1 }, 1);
+    send("1open 9open 9q", proposer, 1);
     group.at("b", () => undefined);
     group.persist("b");
     expect(group.log("b")).toBe("1open 9open 9q");

@@ -143,6 +143,22 @@ describe("what a replica finds on disk", () => {
     expect([operations.size, tail.lastIndex]).toEqual([0, 1]);
   });
 
+  it("is corrupt if its log ends before what is applied", async () => {
+    const disk = await (await new DiskByHand().log(1, 3)).applied(5);
+    const corruption = { message: "log entry 4 is missing" };
+    expect(await disk.restore()).toMatchObject({ complete: false, corruption, accepted: { index: 5 } });
+  });
+
+  it("is corrupt if the ballots of its log decrease", async () => {
+    const disk = await new DiskByHand().log(1, 3);
+    await disk.put(
+      logKey(2),
+      encodeLogEntry({ index: 2, ballot: ballot(2), bytes: encodeOpenEntry(ballot(1)) }),
+    );
+    const corruption = { message: "log entry 3 has an older ballot than the entry before it" };
+    expect(await disk.restore()).toMatchObject({ complete: false, corruption, accepted: { index: 3 } });
+  });
+
   it("is incomplete in the middle of a transfer, and says what it may have accepted before", async () => {
     const disk = new DiskByHand();
     await disk.put(INSTALLING_KEY, encodeApplied({ index: 40, ballot: ballot(1) }));

@@ -23,6 +23,7 @@ class Asking {
       },
       settings: { forwardsMax },
       replicaOf: () => undefined,
+      fail: (error) => expect.unreachable(String(error)),
     });
   }
 

@@ -1,0 +1,138 @@
+/** Each test plants a bug, and expects that an assertion stops the node before the bug reaches its disk. */
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { BALLOT_NONE, type Ballot } from "../../core/ballot.js";
+import { FailedAssertion } from "../../replication/consensus/assertion.js";
+import { BallotPromise } from "../../replication/consensus/ballot-promise.js";
+import { encodeOpenEntry } from "../../replication/consensus/entry.js";
+import { LogTail } from "../../replication/consensus/log-tail.js";
+import { ReplicaLog } from "../../replication/consensus/replica-log.js";
+import type { Replica } from "../../replication/consensus/replica.js";
+import { PartitionReplica } from "../../replication/partition/partition-replica.js";
+import { CachedStore } from "../../storage/cache/cached-store.js";
+import { SimulatedCluster } from "../simulator/cluster.js";
+import { runSeed } from "../simulator/seeds/seed-run.js";
+import { encodeCommand } from "../simulator/world/register-machine.js";
+import { World } from "../simulator/world/world.js";
+import { ReplicaGroup } from "./consensus/replica-group.js";
+
+const PUT = encodeCommand({ kind: "put", key: "x", value: 1 });
+const OPEN = encodeOpenEntry(BALLOT_NONE);
+const ballot = (round: number): Ballot => ({ round, nodeId: "a", boot: 1 });
+
+afterEach(() => vi.restoreAllMocks());
+
+describe("a log with two entries, the first of them committed", () => {
+  test.each<[string, (log: ReplicaLog) => void, string]>([
+    ["a gap", (log) => log.adopt([{ index: 4, ballot: ballot(2), bytes: OPEN }]), "R4"],
+    ["an older ballot", (log) => log.append(ballot(1), OPEN), "R4"],
+    ["truncating a committed entry", (log) => log.truncate(1), "R4"],
+    ["a commit beyond its end", (log) => log.commitTo(3), "R4"],
+    ["a transfer that lowers the commit index", (log) => log.reset(0, BALLOT_NONE), "R18"],
+  ])("refuses %s", (_name, bug, rule) => {
+    const log = new ReplicaLog(0, new LogTail(), 0);
+    log.append(ballot(2), OPEN);
+    log.commitTo(log.append(ballot(2), OPEN) - 1);
+    expect(() => bug(log)).toThrow(`rule ${rule} is broken`);
+    expect(log.lastIndex).toBe(2);
+  });
+});
+
+test("a promise cannot be lowered", () => {
+  const promise = new BallotPromise({ self: "a", boot: 1, ballot: ballot(2) });
+  expect(() => promise.raise(ballot(1))).toThrow("rule R1 is broken");
+  expect([promise.ballot, promise.isChanged]).toEqual([ballot(2), false]);
+});
+
+test("a replica that crashed at the end of a transfer promises the ballot of its log", () => {
+  const disks = { a: { promised: ballot(1), log: [{ index: 1, ballot: ballot(5), bytes: OPEN }] } };
+  const group = new ReplicaGroup({ epoch: 1, voters: [["a"]], learners: [] }, { disks });
+  expect(group.member("a").replica.promised).toEqual(ballot(5));
+});
+
+describe("a node", () => {
+  async function started() {
+    const world = new World(1);
+    const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
+    await cluster.start();
+    await world.within(2_000, cluster.nodes[0]!.driver.write(0, PUT, {}));
+    await world.run(world.nowMs + 200);
+    const leader = cluster.nodes.find(({ driver }) => driver.replicaOf(0)!.consensus.isLeading)!;
+    const failed = vi.spyOn(world, "fail").mockImplementation(() => undefined);
+    const written = vi.spyOn(CachedStore.prototype, "write");
+    async function expectStopped(message: string): Promise<void> {
+      await world.run(world.nowMs + 100);
+      expect(failed.mock.calls.map(([error]) => String(error))).toEqual([expect.stringContaining(message)]);
+      expect(written.mock.calls.flatMap(([rows]) => rows).filter(({ family }) => family === 0)).toEqual([]);
+    }
+    return { driver: leader.driver, replica: leader.driver.replicaOf(0)!, expectStopped };
+  }
+  type Started = Awaited<ReturnType<typeof started>>;
+
+  /** Makes the next turn apply an entry with this index. */
+  function applyNext(consensus: Replica, index: number): void {
+    const entry = { index, ballot: consensus.lastBallot, bytes: OPEN };
+    const output = consensus.takeOutput();
+    vi.spyOn(consensus, "takeOutput").mockReturnValue({ ...output, committed: [entry] });
+  }
+
+  test.each<[string, (consensus: Replica) => unknown, string]>([
+    ["appends after it promised another ballot", (one) => one.promiseAtLeast(ballot(99)), "R1"],
+    [
+      "logs an entry that is newer than its promise",
+      (one) => vi.spyOn(one, "promised", "get").mockReturnValue(BALLOT_NONE),
+      "R1",
+    ],
+    [
+      "appends without a complete copy",
+      (one) => vi.spyOn(one, "isComplete", "get").mockReturnValue(false),
+      "R16",
+    ],
+    [
+      "evaluates a write and does not log it",
+      (one) => vi.spyOn(one, "propose").mockReturnValue(undefined),
+      "R6",
+    ],
+    ["applies an entry twice", (one) => applyNext(one, one.commitIndex), "R5"],
+    ["applies an entry that is not committed", (one) => applyNext(one, one.commitIndex + 1), "R5"],
+  ])("stops if it %s", async (_name, plant, rule) => {
+    const { driver, replica, expectStopped } = await started();
+    plant(replica.consensus);
+    driver.write(0, PUT, {}).catch(() => undefined);
+    await expectStopped(`rule ${rule} is broken in partition 0`);
+  });
+
+  test.each<["receive" | "serve" | "configure", (node: Started) => unknown]>([
+    [
+      "receive",
+      ({ driver, replica }) =>
+        driver.onMessage("n2", { kind: "catchUp", ...replica.consensus.header, fromIndex: 1 }),
+    ],
+    ["serve", ({ driver }) => driver.write(0, PUT, {})],
+    [
+      "configure",
+      ({ driver }) => driver.reconfigure([0, 1].map((partition) => driver.configurationOf(partition))),
+    ],
+  ])("stops although the caller catches an assertion that fails in %s", async (method, call) => {
+    const node = await started();
+    const { replica, expectStopped } = node;
+    const failure = new FailedAssertion("R4", "planted");
+    // The next turn would write this entry.
+    replica.consensus.propose(OPEN);
+    replica.linkChanged("n2", true);
+    vi.spyOn(PartitionReplica.prototype, method).mockImplementationOnce(() => {
+      throw failure;
+    });
+    await expect((async () => call(node))()).rejects.toBe(failure);
+    await expectStopped("planted");
+  });
+});
+
+test("the simulator reports a failed assertion as a failed seed", async () => {
+  const { takeCommitted } = ReplicaLog.prototype;
+  vi.spyOn(ReplicaLog.prototype, "takeCommitted").mockImplementation(function (this: ReplicaLog) {
+    return takeCommitted.call(this).filter(({ index }) => index !== 2);
+  });
+  const { failure } = await runSeed({ simulation: "log", seed: 1, without: [] });
+  expect(failure?.invariant).toBe("assertion");
+  expect(failure?.message).toContain("FailedAssertion: rule R5 is broken");
+});
