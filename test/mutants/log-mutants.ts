@@ -86,6 +86,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: "the longest log is adopted, whatever its ballot",
     rule: "R2",
+    foundBy: "explorer",
     patches: [
       {
         file: CAMPAIGN,

@@ -32,7 +32,8 @@ import { TopologyNemesis } from "./topology-nemesis.js";
 import { TopologyWatch } from "./topology-watch.js";
 import { World } from "../world/world.js";
 
-const PARTITIONS = 4;
+/** With one partition, some members get no replica at all. */
+const PARTITION_COUNTS = [1, 4, 4, 4, 4, 4];
 const REGISTERS = 2;
 const CLIENTS = 5;
 const MEMBERS_MAX = 7;
@@ -54,6 +55,7 @@ class TopologyChaos {
   readonly #nemesis: TopologyNemesis;
   readonly #log: (line: string) => void;
   readonly #watch: TopologyWatch;
+  readonly #partitionCount: number;
   #chaos = true;
   #active = 0;
   #value = 0;
@@ -62,13 +64,15 @@ class TopologyChaos {
   constructor(seed: number, log: (line: string) => void = () => undefined) {
     this.#world = new World(seed);
     this.#operator = this.#world.stream("operator");
-    this.#watch = new TopologyWatch(this.#world, PARTITIONS);
+    this.#partitionCount =
+      PARTITION_COUNTS[nextInteger(this.#world.stream("partitions"), PARTITION_COUNTS.length)]!;
+    this.#watch = new TopologyWatch(this.#world, this.#partitionCount);
     const founders = FOUNDERS[nextInteger(this.#operator, FOUNDERS.length)]!;
     this.#cluster = new TopologyCluster(this.#world, {
       founders,
       // Small clusters may also begin with one replica, and get more by a plan.
       replicationFactor: founders < 3 && this.#operator.next() < 0.3 ? 1 : 3,
-      partitionCount: PARTITIONS,
+      partitionCount: this.#partitionCount,
       // Small bounds, so that trimming and transfers happen within a run.
       settings: { logBytesKept: 4_000, requestTimeoutMs: 4_000 },
       onStarted: (node) => this.#watch.started(node),
@@ -128,7 +132,7 @@ class TopologyChaos {
       await this.#world.sleep(nextBetween(random, 1, 60));
       const node = this.#anyMember(random);
       if (node === undefined) continue;
-      const partition = nextInteger(random, PARTITIONS);
+      const partition = nextInteger(random, this.#partitionCount);
       const key = `p${partition}k${nextInteger(random, REGISTERS)}`;
       const dice = random.next();
       if (dice < 0.4) await this.#read(node, partition, key);
@@ -396,7 +400,7 @@ class TopologyChaos {
     const [node] = this.#cluster.serving.filter(({ nodeId }) =>
       this.#cluster.newest.members.some((member) => member.nodeId === nodeId),
     );
-    for (let partition = 0; partition < PARTITIONS; partition++) {
+    for (let partition = 0; partition < this.#partitionCount; partition++) {
       const keys = [...Array.from({ length: REGISTERS }, (_, i) => `p${partition}k${i}`), `p${partition}c`];
       for (const key of keys) {
         const before = this.#history.of(key).length;
@@ -430,7 +434,7 @@ class TopologyChaos {
       if (total < acknowledged || total > possible)
         throw this.#violation("I5", `${key} is ${total}; ${acknowledged} acknowledged, ${possible} possible`);
     }
-    for (let partition = 0; partition < PARTITIONS; partition++) this.#checkStores(partition);
+    for (let partition = 0; partition < this.#partitionCount; partition++) this.#checkStores(partition);
   }
 
   #checkStores(partition: number): void {
