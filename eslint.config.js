@@ -1,5 +1,6 @@
-// One rule set for the whole repository. It also holds a structural rule of ARCHITECTURE.md: time, timers, sockets and
-// randomness reach the layers below node as arguments. Which folder may import which is in .dependency-cruiser.js.
+// The lint rules that need no types (.oxlintrc.json has the others). They include a structural rule of ARCHITECTURE.md:
+// time, timers, sockets and randomness reach the layers below node as arguments. Which folder may import which is in
+// .dependency-cruiser.js.
 import tseslint from "typescript-eslint";
 import { injected, pure } from "./.dependency-cruiser.js";
 

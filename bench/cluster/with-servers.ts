@@ -10,7 +10,7 @@ export async function withServers<Server extends { stop(): Promise<void> }, T>(
   let stopping: Promise<unknown> | undefined;
   const stop = () =>
     (stopping ??= Promise.allSettled(starting).then((starts) =>
-      Promise.all(starts.map((start) => start.status === "fulfilled" && start.value.stop())),
+      Promise.all(starts.filter((start) => start.status === "fulfilled").map(({ value }) => value.stop())),
     ));
   const onSignal = () => void stop().finally(() => process.exit(EXIT_INTERRUPTED));
   for (const signal of SIGNALS) process.on(signal, onSignal);

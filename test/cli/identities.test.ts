@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { createServer } from "node:http";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,11 +13,16 @@ import { allow, ARN, IamNode, type Key } from "../access/iam/iam-node.js";
 let node: IamNode;
 let directory: string;
 let afterRequest: (() => void) | undefined;
-const server = createServer(async (request, response) => {
+const server = createServer((request, response) => {
+  // A request fails at once if its handler throws, instead of waiting for a timeout.
+  respond(request, response).catch((error: unknown) => response.writeHead(500).end(String(error)));
+});
+
+async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
   const { status, xml } = await node.handle(await text(request));
   afterRequest?.();
   response.writeHead(status).end(xml);
-});
+}
 
 beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), "covey-identities-"));

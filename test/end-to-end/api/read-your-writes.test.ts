@@ -36,7 +36,7 @@ describe("an eventual read through the node that acknowledged the write", () => 
     await nodes().restart(0);
     expect(await reading).toEqual([0, 0, 0]);
     await load.stop();
-    await client.close();
+    client.close();
   });
 
   it("shows a client of the library all that it has written, whichever nodes it speaks to", async () => {
@@ -53,7 +53,7 @@ describe("an eventual read through the node that acknowledged the write", () => 
       const { items = [] } = await client.scan({ tableName: TABLE });
       if (items.filter(({ value }) => value === i).length < ids.length) misses.scan++;
     }
-    await client.close();
+    client.close();
     expect(misses).toEqual({ getItem: 0, scan: 0 });
   });
 

@@ -50,7 +50,7 @@ it("shows writers nothing but closed connections, and loses nothing", async () =
     );
   }
   await writer.stop();
-  await covey.close();
+  covey.close();
   expect(errors).toEqual([]);
   const client = sdkClient(nodes().http[0]!);
   expect(await missing(client, TABLE, writer.acknowledged, { consistent: true })).toEqual([]);

@@ -98,7 +98,9 @@ export class TopologyWatch {
   async #run(): Promise<void> {
     while (!this.#stopped && this.#violation === undefined) {
       const { admin } = this.#nodes();
-      const sweep = await Promise.all(admin.map((url, i) => (i === this.#ignored ? undefined : viewOf(url))));
+      const sweep = await Promise.all(
+        admin.map(async (url, i) => (i === this.#ignored ? undefined : viewOf(url))),
+      );
       try {
         for (const view of sweep) if (view !== undefined) this.#observe(view);
         checkOneMajority(configurationsOf(this.#last), configurationsOf(sweep));

@@ -5,5 +5,6 @@ import { runSeed, type SeedTask } from "./seed-run.js";
 if (parentPort === null) throw new Error("this file is a worker thread");
 const port = parentPort;
 port.on("message", (task: SeedTask) => {
-  runSeed(task).then((outcome) => port.postMessage(outcome));
+  // runSeed returns failures as values. Any other error ends the thread, which SeedPool reports.
+  void runSeed(task).then((outcome) => port.postMessage(outcome));
 });

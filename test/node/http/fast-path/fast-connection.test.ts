@@ -3,8 +3,8 @@ import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { CoveyError } from "../../../../core/errors.js";
+import { runsFor } from "../../../support/fuzz-runs.js";
 import { Endpoint, type Call } from "../endpoint.js";
-import { runsFor, SECONDS } from "../fuzz-runs.js";
 import { RawClient, rawRequest, turns } from "../raw-client.js";
 
 let endpoint: Endpoint;
@@ -80,7 +80,7 @@ describe("a request in pieces", () => {
     await expect.poll(held).toBeGreaterThan(9_000);
     client.write(long.subarray(long.length - 1));
     expect((await client.answer()).status).toBe(200);
-    expect(await held()).toBe(0);
+    expect(held()).toBe(0);
     client.write(long.subarray(0, long.length - 1));
     await expect.poll(held).toBeGreaterThan(9_000);
     client.socket.resetAndDestroy();
@@ -328,7 +328,7 @@ describe("any requests, in any pieces", () => {
         seen.conversations++;
         if ((await endpoint.handedOver()) === before) seen.fastOnly++;
       }),
-      runsFor(300 * SECONDS, 150),
+      runsFor(18_000, 150),
     );
     expect(seen.fastOnly).toBeGreaterThan(10);
     expect(seen.conversations - seen.fastOnly).toBeGreaterThan(10);
