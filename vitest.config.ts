@@ -1,13 +1,26 @@
 import { defineConfig } from "vitest/config";
+import { SkipReporter } from "./test/harness/skip-reporter.js";
 import { HEAP_FLAGS } from "./test/simulator/seeds/heap-flags.js";
 
-/** Long computations with no real timers or sockets: it does not matter to them how slowly they run (test/run.ts). */
+/** Long computations with no real timers or sockets: it does not matter to them how slowly they run (test/harness/run.ts). */
 const SIMULATIONS = [
   "test/{simulator,explorer}/**/*.test.ts",
   "test/cluster/founding/bootstrap.test.ts",
   "test/mutants/workshop.test.ts",
   "test/ring/placement.test.ts",
 ];
+
+/** Tests of the code that works with disks, sockets and processes, and the slowest tests of the layers below it. */
+const INTEGRATION = [
+  "test/{storage,node,client,cli,sinks,deploy,proto,harness}/**/*.test.ts",
+  "test/structure.test.ts",
+  // These compare thousands of responses with dynalite's.
+  "test/database/**/{compatibility,differential,dynalite-agreement}.test.ts",
+  // These send messages of the largest size.
+  "test/{database,replication}/message-{sizes,limits}.test.ts",
+];
+
+const END_TO_END = ["test/{end-to-end,clients}/**/*.test.ts"];
 
 export default defineConfig({
   test: {
@@ -17,17 +30,27 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     // A third of the time went into loading the same modules for each file. So no file may change what it shares.
     isolate: false,
+    setupFiles: ["test/harness/setup.ts"],
+    reporters: ["default", new SkipReporter()],
+    coverage: {
+      include: [
+        "{access,cli,client,cluster,core,database,gossip,node,replication,ring,sinks,storage}/**/*.ts",
+      ],
+      reporter: ["text-summary", "html"],
+      reportOnFailure: true,
+    },
     projects: [
       {
         extends: true,
         test: {
-          name: "parts",
+          name: "unit",
           include: ["test/**/*.test.ts"],
-          exclude: ["test/end-to-end/**", "test/clients/**", ...SIMULATIONS],
+          exclude: [...INTEGRATION, ...SIMULATIONS, ...END_TO_END],
           // Two cores are the smallest machine that the suite must pass on.
           maxWorkers: 2,
         },
       },
+      { extends: true, test: { name: "integration", include: INTEGRATION, maxWorkers: 2 } },
       {
         extends: true,
         test: {
@@ -43,7 +66,7 @@ export default defineConfig({
         test: {
           // Clusters of real processes wait much, so that two fit on two cores.
           name: "end-to-end",
-          include: ["test/end-to-end/**/*.test.ts", "test/clients/**/*.test.ts"],
+          include: END_TO_END,
           globalSetup: ["test/end-to-end/build.ts"],
           // Every new node would write and sync 128 MiB.
           env: { COVEY_BALLAST_BYTES: "0" },

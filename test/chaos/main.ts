@@ -1,22 +1,24 @@
 /**
- * `npm run chaos -- --minutes 10 --seed 7 [--nodes 5] [--only "node killed,power cut"] [--report chaos.html]`: lets faults
+ * `npm run test:long chaos -- --minutes 10 --seed 7 [--nodes 5] [--only "node killed,power cut"] [--report chaos.html]`: lets faults
  * strike a cluster of real nodes under load, checks what Covey guarantees, and writes a report.
  *
  * `--mutant "strong reads ask nobody"` runs one of the broken products of `test/mutants`: a run that passes then missed it.
  */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { findMissing } from "../harness/requirements.js";
+import { freshSeed } from "../simulator/seeds/seed-arguments.js";
 import { breakBuild } from "./cluster/broken-build.js";
 import { NEMESES, nemesisNamed } from "./nemeses/all.js";
 import { kindsOf, recoveriesOf } from "./report/recovery.js";
 import { report } from "./report/report.js";
-import { run } from "./run.js";
+import { CHAOS_REQUIREMENTS, run } from "./run.js";
 import { planFaults } from "./schedule.js";
 
 const { values } = parseArgs({
   options: {
     minutes: { type: "string", default: "10" },
-    seed: { type: "string", default: String(Math.floor(Math.random() * 1_000_000)) },
+    seed: { type: "string", default: String(freshSeed()) },
     nodes: { type: "string", default: "5" },
     only: { type: "string" },
     "fixed-members": { type: "boolean", default: false },
@@ -24,6 +26,11 @@ const { values } = parseArgs({
     report: { type: "string", default: "chaos.html" },
   },
 });
+const missing = findMissing(CHAOS_REQUIREMENTS);
+if (missing !== undefined) {
+  console.error(`The chaos test needs ${missing}. On Debian, .ci/install installs its programs.`);
+  process.exit(2);
+}
 const seed = Number(values.seed);
 const names = values.only?.split(",").map((name) => nemesisNamed(name.trim()).name);
 const startMs = Date.now();

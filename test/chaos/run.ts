@@ -13,6 +13,8 @@ import { nemesisNamed } from "./nemeses/all.js";
 import { TOPOLOGY_CHANGES } from "./nemeses/topology.js";
 import type { PlannedFault } from "./schedule.js";
 
+export const CHAOS_REQUIREMENTS = ["network namespaces", "loop disks", "gcc", "faketime"] as const;
+
 export interface RunOptions {
   readonly seed: number;
   /** Nodes that found the cluster; faults strike these. */

@@ -7,7 +7,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { unpackProgram } from "../support/debian-packages.js";
+import { needs } from "../harness/requirements.js";
 
 const root = join(import.meta.dirname, "..", "..");
 const rulesFile = join(root, "deploy", "monitoring", "alerts.yaml");
@@ -118,7 +118,7 @@ describe("alert rules", () => {
   const directory = mkdtempSync(join(tmpdir(), "covey-alerts-"));
   afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-  it("fire when they should, and only then", () => {
+  it("fire when they should, and only then", needs("prometheus"), () => {
     expect(Object.keys(SITUATIONS).sort()).toEqual([...alerts].sort());
     const tests = Object.entries(SITUATIONS).flatMap(([alert, { given = {}, bad, good }]) =>
       [bad, good].map((state) => ({
@@ -137,7 +137,7 @@ describe("alert rules", () => {
     // JSON is YAML, too.
     const file = join(directory, "tests.yaml");
     writeFileSync(file, JSON.stringify({ rule_files: [rulesFile], evaluation_interval: "5m", tests }));
-    execFileSync(unpackProgram("promtool", "prometheus"), ["test", "rules", file], { stdio: "pipe" });
+    execFileSync("promtool", ["test", "rules", file], { stdio: "pipe" });
   });
 
   it("have a page that says what to do", () => {

@@ -8,16 +8,15 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
-import { requireProgram } from "../support/debian-packages.js";
+import { needs } from "../harness/requirements.js";
 
 const SCRIPT = fileURLToPath(new URL("../../deploy/components/zone-from-node/zone.mjs", import.meta.url));
 
-it("writes the zone of the pod's machine into a configuration file", async () => {
+it("writes the zone of the pod's machine into a configuration file", needs("openssl"), async () => {
   const directory = mkdtempSync(join(tmpdir(), "covey-zone-"));
   const [key, certificate, token, file] = ["key", "certificate", "token", "file"].map((name) =>
     join(directory, name),
   );
-  requireProgram("openssl", "openssl");
   const subject = ["-subj", "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1"];
   const newKey = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
   execFileSync("openssl", ["req", "-x509", ...newKey, "-keyout", key!, "-out", certificate!, ...subject], {

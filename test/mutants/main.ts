@@ -1,5 +1,5 @@
 /**
- * `npm run sim:mutants [-- --seeds 1000 --from 1 --jobs 2 --only text --by log]`: every broken variant of the product must be
+ * `npm run test:long mutants [-- --seeds 1000 --from 1 --jobs 2 --only text --by log]`: every broken variant of the product must be
  * caught by some seed. Prints which seed, after how many, and by which checker; fails when one survives, or when
  * the product fails that seed too.
  */
@@ -12,7 +12,7 @@ import type { Mutant } from "./mutant.js";
 import { Workshop } from "./workshop.js";
 
 const USAGE =
-  "npm run sim:mutants -- [--seeds 1000] [--from 1] [--jobs N] [--only part-of-a-name] [--by simulation,...]";
+  "npm run test:long mutants -- [--seeds 1000] [--from 1] [--jobs N] [--only part-of-a-name] [--by simulation,...]";
 const { range, jobs, mutants } = orUsage(USAGE, () => {
   const { values } = parseArgs({
     options: {

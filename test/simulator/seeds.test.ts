@@ -1,21 +1,21 @@
-/** Seeds that nobody has run before. `npm run sim` runs more of them, shortens what fails and replays it. */
+/** `npm run sim log` runs more seeds, and shrinks a failure. */
 import { describe, expect, test } from "vitest";
 import { InvariantViolation } from "../checkers/violation.js";
 import { runChaos } from "./chaos.js";
 import { RegisterMachine } from "./world/register-machine.js";
-import { runFreshSeeds } from "./seeds/fresh-seeds.js";
+import { runTestSeeds } from "./seeds/test-seeds.js";
 
-const FRESH_SEEDS = 120;
+const SEEDS = 120;
 
 describe("the simulator", () => {
-  test(`finds no violation in ${FRESH_SEEDS} fresh seeds`, async () => {
-    const tally = await runFreshSeeds("log", FRESH_SEEDS, "npm run sim --");
+  test(`finds no violation in ${SEEDS} seeds`, async () => {
+    const tally = await runTestSeeds("log", SEEDS);
     // A run in which nothing happened would have shown nothing.
-    expect(tally.sum("operations")).toBeGreaterThan(100 * FRESH_SEEDS);
+    expect(tally.sum("operations")).toBeGreaterThan(100 * SEEDS);
     const others = ["scrubs", "rows healed", "quarantines", "quorum reads", "stand-ins asked"];
     const happened = ["transfers", "catch-ups", "logs fetched", "hand-overs", "repeated", "unknown"];
     for (const name of [...happened, ...others]) expect(tally.sum(name), name).toBeGreaterThan(0);
-    expect(tally.sum("histories undecided")).toBeLessThan(FRESH_SEEDS / 20);
+    expect(tally.sum("histories undecided")).toBeLessThan(SEEDS / 20);
   });
 
   test.each([139, 6_000_092])(

@@ -7,6 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Bucket } from "../../sinks/bucket.js";
 import { Folder } from "../../sinks/folder.js";
 import { JsonLines } from "../../sinks/json-lines.js";
+import { needs } from "../harness/requirements.js";
 import { Receiver, type Received } from "../support/receiver.js";
 import { NEVER, recordOf, STREAM_ARN } from "./records.js";
 import { makeDirectories } from "../../storage/directory/make-directories.js";
@@ -39,7 +40,7 @@ describe("JSON lines in a folder", () => {
   });
 });
 
-it("a folder that cannot be made is reported at once", async () => {
+it("a folder that cannot be made is reported at once", needs("linux"), async () => {
   await expect(Folder.open("/proc/x/y", makeDirectories)).rejects.toThrow(
     "cannot create the folder /proc/x/y (ENOENT)",
   );

@@ -1,6 +1,6 @@
 /**
  * A disk of its own for a node under test: a file system in a file, on a loop device, that can lose its power, fill up and
- * freeze. Needs Linux and root; `whyNoLoopDisks` says what is missing.
+ * freeze. Tests that use one declare `needs("loop disks")`.
  *
  * A guard process waits for the end of this one, however that comes, then thaws, unmounts and removes: no mount outlives
  * a test. The loop device goes with the mount.
@@ -20,7 +20,6 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { requireProgram } from "./debian-packages.js";
 import { Guard } from "./guard.js";
 
 const TRIES_MAX = 100;
@@ -34,19 +33,6 @@ rm -rf --one-file-system "$1"
 `;
 
 export type FileSystem = "ext4" | "xfs";
-
-/** Undefined when loop disks can be had here. */
-export function whyNoLoopDisks(): string | undefined {
-  if (process.platform !== "linux") return "loop devices need Linux";
-  if (process.getuid?.() !== 0) return "mounting needs root";
-  try {
-    const disk = new LoopDisk({ bytes: 16 * 1024 * 1024 });
-    void disk.remove();
-    return undefined;
-  } catch (error) {
-    return `nothing can be mounted here: ${(error as Error).message.split("\n").at(-1)}`;
-  }
-}
 
 export class LoopDisk {
   /** Where it is mounted. */
@@ -70,7 +56,6 @@ export class LoopDisk {
       mkdirSync(this.path);
       closeSync(openSync(this.#image, "w"));
       truncateSync(this.#image, bytes);
-      if (fileSystem === "xfs") requireProgram("mkfs.xfs", "xfsprogs");
       run(`mkfs.${fileSystem}`, "-q", this.#image);
       this.#mount();
     } catch (error) {
@@ -81,7 +66,6 @@ export class LoopDisk {
 
   /** From now on nothing reaches the disk, and what was not synced never did. Every call on its files fails. */
   cutPower(): void {
-    requireProgram("xfs_io", "xfsprogs");
     run("xfs_io", "-x", "-c", "shutdown", this.path);
   }
 

@@ -6,7 +6,6 @@
 import { execFileSync } from "node:child_process";
 import { statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { requireProgram } from "./debian-packages.js";
 import { TemporaryDirectory } from "./guard.js";
 
 const SOURCE = `
@@ -59,9 +58,8 @@ ssize_t pwrite64(int descriptor, const void *bytes, size_t length, off64_t posit
 export class SyncShim {
   readonly #directory = new TemporaryDirectory("covey-shim-");
 
-  /** Throws where there is no compiler and none can be installed. */
+  /** Throws if gcc is missing. */
   constructor() {
-    requireProgram("gcc", "gcc", "libc6-dev");
     const source = join(this.#directory.path, "shim.c");
     writeFileSync(source, SOURCE);
     execFileSync("gcc", ["-O2", "-shared", "-fPIC", source, "-o", this.#library, "-ldl"], {

@@ -6,15 +6,15 @@ import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { authorityCertificates, authorityOf } from "../../../access/tls/authority.js";
 import { leafCertificate } from "../../../access/tls/certificate.js";
+import { needs } from "../../harness/requirements.js";
 import { certificatesOf, DAY_MS, temporaryFile } from "../../node/tls/fixture.js";
-import { requireProgram } from "../../support/debian-packages.js";
 
 const secrets = new ClusterSecrets([new ClusterSecret()]);
 
 it.each(["sslserver", "sslclient"])(
   "passes OpenSSL's strict rules as %s, on a clock that is hours behind",
+  needs("openssl"),
   (purpose) => {
-    requireProgram("openssl", "openssl");
     const input = certificatesOf("a", secrets).current.pem.cert;
     const ca = temporaryFile("ca.pem");
     const time = String(Math.floor((Date.now() - DAY_MS / 2) / 1_000));

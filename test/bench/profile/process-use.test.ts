@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { memoryOf, threadUse } from "../../../bench/profile/process-use.js";
+import { needs } from "../../harness/requirements.js";
 
-it.runIf(process.platform === "linux")("tells what this process uses", () => {
+it("tells what this process uses", needs("linux"), () => {
   const cpuMs = (): number => threadUse(process.pid).reduce((sum, thread) => sum + thread.cpuMs, 0);
   const before = cpuMs();
   const { user, system } = process.cpuUsage();

@@ -2,9 +2,8 @@
  * The cluster under test: machines on a network of their own, some of which found the cluster and others wait to join it.
  * Everything that a fault does to a machine goes through here; nothing outlives the process.
  */
-import { execFileSync } from "node:child_process";
 import { adminPage } from "../../support/admin-page.js";
-import { requireProgram } from "../../support/debian-packages.js";
+import { faketimeLibrary } from "../../support/faketime.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { SyncShim } from "../../support/sync-shim.js";
 import { Gateway } from "../../support/network/gateway.js";
@@ -64,7 +63,7 @@ export class Cluster {
     this.shim = new SyncShim();
     this.network = new Network([...names, CLIENT_HOST]);
     this.#gateway = new Gateway(this.network, CLIENT_HOST);
-    const clockLibrary = pathOfClockLibrary();
+    const clockLibrary = faketimeLibrary("libfaketimeMT")!;
     for (const [i, name] of names.entries()) {
       const { LD_PRELOAD, SYNC_CONTROL } = this.shim.environment(i);
       const environment = {
@@ -184,11 +183,4 @@ export class Cluster {
   #probe(name: string, page: string): Promise<Response> {
     return adminPage(`${this.admin(name)}/${page}`, { signal: AbortSignal.timeout(PROBE_TIMEOUT_MS) });
   }
-}
-
-/** For programs with several threads. */
-function pathOfClockLibrary(): string {
-  requireProgram("faketime", "faketime");
-  const files = execFileSync("dpkg", ["-L", "libfaketime"], { encoding: "utf8" });
-  return files.split("\n").find((file) => file.endsWith("libfaketimeMT.so.1"))!;
 }

@@ -5,12 +5,16 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Item } from "../../../core/items/attribute-value.js";
+import { nextInteger, SeededRandom } from "../../../core/random.js";
 import { textOfItem } from "../../checkers/item-text.js";
 import type { RegisterOperation } from "../../checkers/linearizability.js";
+import { SEED } from "../../harness/mode.js";
 import type { RegisterResult } from "../../simulator/world/register-machine.js";
 import type { Client, Ending } from "./clients.js";
 import type { LoadRecord } from "./record.js";
 import { colorOf, itemOf, TABLE, valueOf } from "./table.js";
+
+const random = new SeededRandom(SEED);
 
 /** Of each kind of client, for each of the given connections. */
 const LANES = { registers: 2, counters: 2, onceWritten: 1 };
@@ -66,17 +70,17 @@ export class Workload {
   async #repeat(pauseMs: number, turn: () => Promise<void>): Promise<void> {
     while (!this.#isStopped) {
       await turn();
-      await delay(pauseMs * (0.5 + Math.random()));
+      await delay(pauseMs * (0.5 + random.next()));
     }
   }
 
   async #useRegister(client: Client): Promise<void> {
-    const slot = Math.floor(Math.random() * REGISTERS);
+    const slot = nextInteger(random, REGISTERS);
     const register = this.#registers[slot]!;
     const key = register.name;
     if (++register.uses === OPERATIONS_EACH)
       this.#registers[slot] = { name: `r${slot}-${this.#value}`, uses: 0 };
-    const kind = Math.random();
+    const kind = random.next();
     if (kind < 0.4) await this.#read(client, key);
     else if (kind < 0.65) await this.#write(client, { kind: "put", key, value: ++this.#value });
     else if (kind < 0.75) await this.#write(client, { kind: "delete", key });
@@ -94,7 +98,7 @@ export class Workload {
 
   /** A node that is struck may well refuse, which is no failure of the cluster. */
   async #witness(client: Client): Promise<void> {
-    const key = this.#registers[Math.floor(Math.random() * REGISTERS)]!.name;
+    const key = this.#registers[nextInteger(random, REGISTERS)]!.name;
     const [calledMs, wallMs] = [performance.now(), Date.now()];
     const [operation, input] = readOf(key);
     const end = await client.send(operation, { TableName: TABLE, ...input });

@@ -1,6 +1,6 @@
 /**
  * Whatever text arrives, a parser accepts it or refuses it with a ValidationException; it never fails in another way.
- * `npm run fuzz` runs it for as many seconds as FUZZ_SECONDS says.
+ * `npm run test:long fuzz` runs it for longer.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -22,8 +22,7 @@ import {
   Substitutions,
 } from "../../../database/expressions/expressions.js";
 import { arbitraryItem } from "../../core/items/arbitrary-values.js";
-
-const SECONDS = Number(process.env["FUZZ_SECONDS"] ?? 0);
+import { runsFor } from "../../support/fuzz-runs.js";
 
 const words = fc.constantFrom(
   ...'a b c.d e[0] #n :s :n :l :ss AND OR NOT BETWEEN IN and ( ) [ ] . , = <> < <= > >= + - size( contains( begins_with( SET REMOVE ADD DELETE set 0 99999999999 abort _ ! " é 😀 # :'.split(
@@ -89,15 +88,10 @@ function runAll(source: string, item: Item): void {
 }
 
 describe("fuzzing the parsers", () => {
-  it(
-    "accepts or refuses every text",
-    () => {
-      const long = { numRuns: 1e9, interruptAfterTimeLimit: 1000 * SECONDS, markInterruptAsFailure: false };
-      fc.assert(fc.property(text, arbitraryItem, runAll), SECONDS > 0 ? long : { numRuns: 4000 });
-      expect(accepted).toBeGreaterThan(100);
-    },
-    2000 * SECONDS + 600_000,
-  );
+  it("accepts or refuses every text", () => {
+    fc.assert(fc.property(text, arbitraryItem, runAll), runsFor(60_000, 4_000));
+    expect(accepted).toBeGreaterThan(100);
+  });
 
   it("takes time in proportion to the length of a hostile text", () => {
     for (const part of [

@@ -1,10 +1,11 @@
 /**
  * Goal: load that doubles and falls gives one way up and one way down, also when the active one of two autoscalers is killed in the
  * middle of a step. Method: as in autoscale.test.ts; the target follows from what this machine needs for the first load. Run it by
- * `npm run test:autoscale`, which prints the timeline.
+ * `npm run test:long autoscale`, which prints the timeline.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { IS_LONG } from "../../harness/mode.js";
 import { ask } from "../support/topology-admin.js";
 import { until } from "../support/patience.js";
 import { AutoscaledCluster } from "./autoscaled-cluster.js";
@@ -15,7 +16,7 @@ const STEADY_MS = 45_000;
 /** Of the first load: twice that needs four or five nodes. */
 const TARGET = 1.35;
 
-describe.runIf(process.env["AUTOSCALE"] === "long")("load that doubles and falls", () => {
+describe.runIf(IS_LONG)("load that doubles and falls", () => {
   let cluster: AutoscaledCluster;
   beforeAll(async () => {
     cluster = await AutoscaledCluster.start({ max: 5, partitions: 32 });

@@ -4,6 +4,7 @@
  * preloaded library delays or fails the syncs of Node.js and RocksDB while the nodes run.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { needs } from "../../harness/requirements.js";
 import { SyncShim } from "../../support/sync-shim.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, putBySdk, sdkClient } from "../support/message-table.js";
@@ -16,31 +17,33 @@ const WRITES = 300;
 const SLOW_MS = 80;
 const VERY_SLOW_MS = 1_500;
 
-const shim = makeShim();
-
-describe.skipIf(shim === undefined)("with syncs", () => {
-  afterAll(() => shim!.remove());
+describe("with syncs", needs("gcc"), () => {
+  let shim: SyncShim;
+  beforeAll(() => {
+    shim = new SyncShim();
+  });
+  afterAll(() => shim.remove());
   const nodes = useNodes({
     environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_BYTES: "0" },
-    wrapper: (i) => shim!.wrapper(i),
+    wrapper: (i) => shim.wrapper(i),
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
   it("that are slow on every node, everything goes on, and no write is answered before its sync", async () => {
-    for (const i of [0, 1, 2]) shim!.control(i, { delayMs: SLOW_MS });
+    for (const i of [0, 1, 2]) shim.control(i, { delayMs: SLOW_MS });
     const { writer, durationsMs } = timedWriter();
     await writer.more(WRITES);
     expect(Math.min(...durationsMs)).toBeGreaterThanOrEqual(SLOW_MS);
-    for (const i of [0, 1, 2]) shim!.control(i, {});
+    for (const i of [0, 1, 2]) shim.control(i, {});
     await writer.stop();
     await untilFoundAlone(nodes(), 0, TABLE, writer.acknowledged);
   });
 
   it("that are slow on one node, writes do not wait for it", async () => {
-    shim!.control(1, { delayMs: VERY_SLOW_MS });
+    shim.control(1, { delayMs: VERY_SLOW_MS });
     const { writer, durationsMs } = timedWriter();
     await writer.more(WRITES);
-    shim!.control(1, {});
+    shim.control(1, {});
     await writer.stop();
     expect(Math.min(...durationsMs)).toBeLessThan(VERY_SLOW_MS);
     await untilFoundAlone(nodes(), 1, TABLE, writer.acknowledged);
@@ -53,7 +56,7 @@ describe.skipIf(shim === undefined)("with syncs", () => {
     );
     await writer.more(WRITES);
     const logBytes = nodes().log(1).length;
-    shim!.control(1, { failing: true });
+    shim.control(1, { failing: true });
     expect(await nodes().ended(1)).toBe("exit code 74");
     const said = nodes().log(1).slice(logBytes).split("\n");
     expect(said.filter((line) => line.startsWith("covey: "))).toEqual([
@@ -68,7 +71,7 @@ describe.skipIf(shim === undefined)("with syncs", () => {
     );
     await nodes().ended(1);
 
-    shim!.control(1, {});
+    shim.control(1, {});
     await nodes().restart(1);
     await writer.more(LANES);
     await writer.stop();
@@ -90,16 +93,3 @@ describe.skipIf(shim === undefined)("with syncs", () => {
     return { writer: new Writer(puts), durationsMs };
   }
 });
-
-function makeShim(): SyncShim | undefined {
-  if (process.platform !== "linux") {
-    console.warn("SKIPPED: tests of slow and failing syncs; they need Linux");
-    return undefined;
-  }
-  try {
-    return new SyncShim();
-  } catch (error) {
-    console.warn(`SKIPPED: tests of slow and failing syncs; ${(error as Error).message}`);
-    return undefined;
-  }
-}

@@ -4,13 +4,14 @@
  * Method: its file system is frozen, so that every write to it waits; nothing fails and nothing ends.
  */
 import { beforeAll, describe, expect, it } from "vitest";
+import { needs } from "../../harness/requirements.js";
 import { adminPage } from "../../support/admin-page.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
 import { until } from "../support/patience.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";
-import { useLoopDisks, whyNoDisks } from "./use-disks.js";
+import { useLoopDisks } from "./use-disks.js";
 
 const TABLE = "messages";
 const LANES = 12;
@@ -23,7 +24,7 @@ interface Status {
   readonly partitions: readonly { readonly proposer?: string; readonly leading: boolean }[];
 }
 
-describe.skipIf(whyNoDisks !== undefined)("a frozen disk", () => {
+describe("a frozen disk", needs("loop disks"), () => {
   const disks = useLoopDisks();
   const nodes = useNodes({
     environment: {

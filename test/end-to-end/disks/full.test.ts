@@ -6,11 +6,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
+import { needs } from "../../harness/requirements.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, putBySdk, sdkClient } from "../support/message-table.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";
-import { useLoopDisks, whyNoDisks } from "./use-disks.js";
+import { useLoopDisks } from "./use-disks.js";
 
 const TABLE = "messages";
 const LANES = 12;
@@ -19,7 +20,7 @@ const VICTIM = 1;
 const OTHERS = [0, 2];
 const BALLAST_BYTES = 16 * 1024 * 1024;
 
-describe.skipIf(whyNoDisks !== undefined)("a full disk", () => {
+describe("a full disk", needs("loop disks"), () => {
   const disks = useLoopDisks({ mebibytes: 128 });
   const nodes = useNodes({
     environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_BYTES: String(BALLAST_BYTES) },

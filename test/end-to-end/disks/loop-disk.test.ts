@@ -4,12 +4,10 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { LoopDisk, whyNoLoopDisks } from "../../support/loop-disk.js";
+import { needs } from "../../harness/requirements.js";
+import { LoopDisk } from "../../support/loop-disk.js";
 
-const whyNot = whyNoLoopDisks();
-if (whyNot !== undefined) console.warn(`SKIPPED: tests of disks; ${whyNot}`);
-
-describe.skipIf(whyNot !== undefined)("a loop disk", () => {
+describe("a loop disk", needs("loop disks"), () => {
   test("has its power back although another process still had it mounted", async () => {
     const disk = new LoopDisk({ bytes: 16 * 1024 * 1024 });
     try {

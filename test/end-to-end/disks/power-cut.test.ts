@@ -5,19 +5,21 @@
  * power cut, and the node started.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { IS_LONG } from "../../harness/mode.js";
+import { needs } from "../../harness/requirements.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";
-import { useLoopDisks, whyNoDisks } from "./use-disks.js";
+import { useLoopDisks } from "./use-disks.js";
 
 const TABLE = "messages";
 const LANES = 12;
 const WRITES = 500;
-/** How often it is done; more with `npm run test:disks`. */
-const ROUNDS = Number(process.env["DISK_ROUNDS"] ?? 1);
+/** How often it is done; more with `npm run test:long disks`. */
+const ROUNDS = IS_LONG ? 5 : 1;
 
-describe.skipIf(whyNoDisks !== undefined)("a power cut", () => {
+describe("a power cut", needs("loop disks"), () => {
   const disks = useLoopDisks();
   const nodes = useNodes({
     environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_BYTES: "0" },

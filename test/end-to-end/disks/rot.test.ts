@@ -7,6 +7,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { BLOCK_BYTES } from "../../../storage/journal/journal-record.js";
+import { IS_LONG } from "../../harness/mode.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, putBySdk, sdkClient } from "../support/message-table.js";
 import { until } from "../support/patience.js";
@@ -16,8 +17,6 @@ import { Writer } from "../support/writer.js";
 const TABLE = "messages";
 const LANES = 12;
 const WRITES = 300;
-/** More with `npm run test:disks`. */
-const LONG = Number(process.env["DISK_ROUNDS"] ?? 1) > 1;
 
 describe("a flipped bit", () => {
   const nodes = useNodes({
@@ -71,17 +70,20 @@ describe("a flipped bit", () => {
     await expectTrusted(victim);
   });
 
-  it.runIf(LONG)("in a stored log entry: the start finds it, and the partition is copied anew", async () => {
-    const victim = 2;
-    await write();
-    await intoTables(victim);
-    const before = flipInTable(victim, "log entry");
-    nodes().launch(victim);
-    await expectFound(victim, before);
-    await expectHealed(victim);
-  });
+  it.runIf(IS_LONG)(
+    "in a stored log entry: the start finds it, and the partition is copied anew",
+    async () => {
+      const victim = 2;
+      await write();
+      await intoTables(victim);
+      const before = flipInTable(victim, "log entry");
+      nodes().launch(victim);
+      await expectFound(victim, before);
+      await expectHealed(victim);
+    },
+  );
 
-  it.runIf(LONG)(
+  it.runIf(IS_LONG)(
     "in the last item, whose block is still read after a copy: the store is rebuilt",
     async () => {
       const victim = 0;

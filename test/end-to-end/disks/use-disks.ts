@@ -1,10 +1,6 @@
 /** The disks of a test file's nodes: made before its tests, removed after its nodes. */
 import { afterAll, beforeAll } from "vitest";
-import { LoopDisk, whyNoLoopDisks, type FileSystem } from "../../support/loop-disk.js";
-
-/** Undefined when the machine can have them; otherwise it was said, loudly, that tests are skipped. */
-export const whyNoDisks = whyNoLoopDisks();
-if (whyNoDisks !== undefined) console.warn(`SKIPPED: tests of failing disks; ${whyNoDisks}`);
+import { LoopDisk, type FileSystem } from "../../support/loop-disk.js";
 
 const MEBIBYTE = 1024 * 1024;
 

@@ -1,22 +1,18 @@
 /**
  * Goal: on a real network, and with the faults that only one can have, nothing that Covey guarantees is broken. Method: a
- * few faults, always the same, strike four nodes under load; each proves that it was in force. `npm run chaos` lets all of them
+ * few faults, always the same, strike four nodes under load; each proves that it was in force. `npm run test:long chaos` lets all of them
  * strike, at random and for longer.
  */
 import { describe, expect, it } from "vitest";
 import { recoveriesOf } from "../../chaos/report/recovery.js";
-import { run } from "../../chaos/run.js";
-import { whyNoLoopDisks } from "../../support/loop-disk.js";
-import { whyNoNetwork } from "../../support/network/network.js";
+import { CHAOS_REQUIREMENTS, run } from "../../chaos/run.js";
+import { needs } from "../../harness/requirements.js";
 import { PATIENCE_MS } from "../support/patience.js";
-
-const whyNot = whyNoNetwork() ?? whyNoLoopDisks();
-if (whyNot !== undefined) console.warn(`SKIPPED: chaos on a real network; ${whyNot}`);
 
 const FAULTS = ["node not heard", "halves share a node", "clocks jump", "power cut everywhere"];
 const HOLD_MS = 5_000;
 
-describe.skipIf(whyNot !== undefined)("a cluster on a network of its own", () => {
+describe("a cluster on a network of its own", needs(...CHAOS_REQUIREMENTS), () => {
   it("keeps its guarantees when links are cut one way or between halves, clocks jump and power fails", async () => {
     const result = await run({
       seed: 1,

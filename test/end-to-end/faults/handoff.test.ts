@@ -3,11 +3,12 @@
  * partition past their bounds; and then answers for all of it by itself (alone.ts).
  * Method: one of three nodes is killed while clients write to the others. The metrics of all tell which way it went.
  *
- * AWAY_SECONDS=60 npm run test:handoff   keeps it away for so long under full load, with 128 partitions, and tells how long it took
+ * `npm run test:long handoff` keeps it away for a minute under full load, with 128 partitions, and times its recovery.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { beforeAll, describe, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
+import { IS_LONG } from "../../harness/mode.js";
 import type { LocalNodes } from "../../support/local-nodes.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, missing, sdkClient } from "../support/message-table.js";
@@ -22,7 +23,7 @@ const AWAY = 2;
 const OTHERS = [0, 1];
 /** More than a proposer keeps of its log in memory, so that the disk is asked. */
 const FILLING = "x".repeat(8_000);
-const AWAY_SECONDS = Number(process.env["AWAY_SECONDS"] ?? 0);
+const AWAY_SECONDS = 60;
 
 describe("a replica that was away for a little", () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1", COVEY_HINT_BYTES_MAX: "1048576" } });
@@ -82,7 +83,7 @@ describe("a node of four that is away", () => {
   });
 });
 
-describe.runIf(AWAY_SECONDS > 0)(`a replica that was away for ${AWAY_SECONDS} seconds of writes`, () => {
+describe.runIf(IS_LONG)(`a replica that was away for ${AWAY_SECONDS} seconds of writes`, () => {
   const lanes = 64;
   const until = (): Promise<void> => delay(AWAY_SECONDS * 1_000);
 
@@ -140,7 +141,7 @@ async function writeCountWithoutIt(nodes: LocalNodes, count: number): Promise<st
     }
   };
   await Promise.all(Array.from({ length: LANES }, lane));
-  await client.close();
+  client.close();
   return ids;
 }
 
@@ -160,7 +161,7 @@ async function writeWithoutIt(
     await until(writer);
   } finally {
     await writer.stop();
-    await client.close();
+    client.close();
   }
   return writer.acknowledged;
 }

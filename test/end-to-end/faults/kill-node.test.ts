@@ -4,9 +4,9 @@
  * that the killed node proposed for; it is started again while they still write. That it has caught up is asked of the node
  * by itself (alone.ts).
  */
-import { randomInt } from "node:crypto";
 import { beforeAll, describe, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
+import { IS_LONG, SEED } from "../../harness/mode.js";
 import { untilFoundAlone } from "../support/alone.js";
 import { createMessageTable, missing, putByCovey, putBySdk, sdkClient } from "../support/message-table.js";
 import { useNodes } from "../support/use-nodes.js";
@@ -14,8 +14,8 @@ import { Writer, type Put } from "../support/writer.js";
 
 const TABLE = "messages";
 const LANES = 8;
-/** One of them, a different one each time; all with `KILLS=all`. */
-const VICTIMS = process.env["KILLS"] === "all" ? [0, 1, 2] : [randomInt(3)];
+/** `npm run test:long kills` kills each node in turn. */
+const VICTIMS = IS_LONG ? [0, 1, 2] : [SEED % 3];
 /** Twice as many random ids, of both writers, reach every one of 128 partitions but for one chance in a thousand. */
 const WRITES = 750;
 /** A few seconds are expected; a machine that does other things at the same time may take longer. */
@@ -56,7 +56,7 @@ describe("with one of three nodes killed", () => {
       expect(await missing(client, TABLE, acknowledged, { consistent: true })).toEqual([]);
       await untilFoundAlone(nodes(), victim, TABLE, acknowledged);
       for (const one of [client, ...sdkClients]) one.destroy();
-      await coveyClient.close();
+      coveyClient.close();
     },
   );
 

@@ -4,11 +4,11 @@
  * writes something newer, with more writes after it than nodes used to remember; a proposer whose wall clock is
  * behind dies, and others that must recognise its operations take over.
  */
-import { execFileSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
-import { requireProgram } from "../../support/debian-packages.js";
+import { needs } from "../../harness/requirements.js";
+import { faketimeLibrary } from "../../support/faketime.js";
 import { createMessageTable } from "../support/message-table.js";
 import { attempt, type Ending } from "../support/one-attempt.js";
 import { useNodes } from "../support/use-nodes.js";
@@ -55,7 +55,7 @@ describe("a first attempt that a frozen coordinator holds", () => {
     await untilDone(() => put(other, "2", randomUUID(), 1));
     const client = new CoveyClient({ endpoints: [nodes().grpc[other]!] });
     await writeMany(client, LATER_WRITES);
-    await client.close();
+    client.close();
     thaw();
     console.log(`the late attempt was answered: ${JSON.stringify(await first)}`);
     expect(await valueOf(nodes().http[other]!, "a")).toBe("2");
@@ -77,13 +77,18 @@ async function writeMany(client: CoveyClient, count: number): Promise<void> {
   await Promise.all(Array.from({ length: 8 }, lane));
 }
 
-describe("operations of a proposer whose wall clock is behind", () => {
+describe("operations of a proposer whose wall clock is behind", needs("faketime"), () => {
   const COUNTERS = 24;
   const BEHIND_S = 7_000;
   const nodes = useNodes({
     wrapper: (i) =>
       i === 0
-        ? ["env", `LD_PRELOAD=${faketime()}`, `FAKETIME=-${BEHIND_S}s`, "FAKETIME_DONT_FAKE_MONOTONIC=1"]
+        ? [
+            "env",
+            `LD_PRELOAD=${faketimeLibrary("libfaketime")!}`,
+            `FAKETIME=-${BEHIND_S}s`,
+            "FAKETIME_DONT_FAKE_MONOTONIC=1",
+          ]
         : [],
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
@@ -117,9 +122,3 @@ describe("operations of a proposer whose wall clock is behind", () => {
     expect(values).toEqual(increments.map(() => "1"));
   });
 });
-
-function faketime(): string {
-  requireProgram("faketime", "faketime");
-  const files = execFileSync("dpkg", ["-L", "libfaketime"], { encoding: "utf8" }).split("\n");
-  return files.find((file) => file.endsWith("libfaketime.so.1"))!;
-}

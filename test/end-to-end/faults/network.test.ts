@@ -2,13 +2,11 @@
 import { execFileSync, spawn, type ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { needs } from "../../harness/requirements.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 import { Gateway } from "../../support/network/gateway.js";
-import { Network, whyNoNetwork } from "../../support/network/network.js";
+import { Network } from "../../support/network/network.js";
 import { until } from "../support/patience.js";
-
-const whyNot = whyNoNetwork();
-if (whyNot !== undefined) console.warn(`SKIPPED: tests of networks; ${whyNot}`);
 
 const HOSTS = ["a", "b", "c"];
 
@@ -26,7 +24,7 @@ require("node:http").createServer((_, response) => response.end(name)).listen(80
 process.on("disconnect", () => process.exit());
 `;
 
-describe.skipIf(whyNot !== undefined)("a network of namespaces", () => {
+describe("a network of namespaces", needs("network namespaces"), () => {
   let network: Network;
   let gateway: Gateway;
   /** Ages by "from>to", of what was sent after `listen` was called. */

@@ -5,8 +5,8 @@
  * there must be no more syncs while all these writes are made than time and ballots account for: far less than one per write.
  */
 import { join } from "node:path";
-import { beforeAll, describe, expect, it } from "vitest";
-import { requireProgram } from "../../support/debian-packages.js";
+import { describe, expect, it } from "vitest";
+import { needs } from "../../harness/requirements.js";
 import { createMessageTable, putBySdk, sdkClient } from "../support/message-table.js";
 import { readSyncs, tracedTo, type Sync } from "./sync-trace.js";
 import { useNodes } from "../support/use-nodes.js";
@@ -28,7 +28,7 @@ interface Seen {
   readonly durationMs: number;
 }
 
-describe.runIf(process.platform === "linux").each([
+describe.each([
   {
     durability: "fsync",
     says: "is synced on a majority before its answer",
@@ -41,8 +41,7 @@ describe.runIf(process.platform === "linux").each([
     holds: ({ syncs, durationMs }: Seen) =>
       expect(syncs).toBeLessThanOrEqual(NODES * (durationMs / UPKEEP_MS + 1 + PARTITIONS + 1)),
   },
-])("with durability $durability a write", ({ durability, says, holds }) => {
-  beforeAll(() => requireProgram("strace", "strace"));
+])("with durability $durability a write", needs("strace"), ({ durability, says, holds }) => {
   const trace = (i: number, directory: string): string => join(directory, `syncs-of-node-${i}`);
   const nodes = useNodes({
     environment: { COVEY_DURABILITY: durability, COVEY_PARTITIONS: `${PARTITIONS}` },

@@ -2,6 +2,8 @@
  * Goal: the manifests run a cluster that can be scaled, restarted and repaired while clients write, and loses none of what they
  * were told is written. Method: what `kubectl kustomize deploy/overlays/dev` prints is really run (test/support/kubernetes),
  * with the autoscaler's component. The test takes the autoscaler's part, with its access key.
+ *
+ * `npm run test:long kubelet` uses the delays of a real cluster, and 1 GB of data.
  */
 import { randomUUID } from "node:crypto";
 import { Agent } from "node:https";
@@ -13,10 +15,13 @@ import {
   type AttributeValue,
   type DynamoDBClientConfig,
 } from "@aws-sdk/client-dynamodb";
-import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { administratorKey } from "../../../access/secret/administrator.js";
 import { parseSecrets } from "../../../access/secret/cluster-secret.js";
 import { Connection } from "../../../cli/connection.js";
+import { nextInteger, SeededRandom } from "../../../core/random.js";
+import { IS_LONG, SEED } from "../../harness/mode.js";
+import { needs } from "../../harness/requirements.js";
 import { KubernetesApi } from "../../support/kubernetes-api.js";
 import { overlayWith } from "../../support/kubernetes/kubectl.js";
 import { MiniCluster } from "../../support/kubernetes/mini-cluster.js";
@@ -28,8 +33,6 @@ import { Writer } from "../support/writer.js";
 
 const TABLE = "messages";
 const LANES = 4;
-/** `npm run test:kubelet`: as in a real cluster, and with much data. */
-const isLong = process.env["KUBELET"] === "long";
 const WRITES_BETWEEN = 50;
 const DATA_BYTES = 1_000_000_000;
 const ITEM_BYTES = 100_000;
@@ -45,6 +48,7 @@ const KEY = "secrets/covey-autoscaler-key";
 /** By endpoint. They try each request once. */
 const writingClients = new Map<string, DynamoDBClient>();
 const clients: DynamoDBClient[] = [];
+const random = new SeededRandom(SEED);
 let api: KubernetesApi;
 let cluster: MiniCluster;
 let writer: Writer | undefined;
@@ -57,7 +61,7 @@ beforeAll(async () => {
   cluster = new MiniCluster(
     overlayWith("dev", ["components/autoscaling"]),
     api,
-    isLong ? { staleNamesMs: 30_000 } : quick,
+    IS_LONG ? { staleNamesMs: 30_000 } : quick,
   );
 });
 afterEach(({ task }) => {
@@ -68,97 +72,101 @@ afterAll(async () => {
   await Promise.all([cluster.remove(), api.stop()]);
 });
 
-it("founds a cluster from nothing but the manifests", async () => {
-  await timed("install", async () => {
-    await cluster.namespace.runJob("covey-provision-secret");
-    api.onScale = (replicas) => cluster.startUpTo(replicas);
-    cluster.startUpTo(api.replicas);
+describe("the StatefulSet", needs("network namespaces", "kubectl", "prometheus"), () => {
+  it("founds a cluster from nothing but the manifests", async () => {
+    await timed("install", async () => {
+      await cluster.namespace.runJob("covey-provision-secret");
+      api.onScale = (replicas) => cluster.startUpTo(replicas);
+      cluster.startUpTo(api.replicas);
+      await provisionKey();
+      await cluster.untilReady();
+    });
+    expect(api.replicas).toBe(3);
+    await createTable(sdk(await urlOf("http")), TABLE, { hash: "id" });
+    if (IS_LONG) await timed("load data", loadData);
+  });
+
+  it("keeps its Secrets when the manifests are applied again", async () => {
+    expect(await cluster.namespace.runJob("covey-provision-secret")).toMatch(/^kept/);
+    expect(await provisionKey()).toMatch(/^kept/);
+  });
+
+  it("keeps the autoscaler from data and secrets, and replaces its key when its Secret is deleted", async () => {
+    const key = cluster.namespace.read(KEY);
+    const credentials = {
+      accessKeyId: key["COVEY_ACCESS_KEY_ID"]!,
+      secretAccessKey: key["COVEY_SECRET_ACCESS_KEY"]!,
+    };
+    const client = sdk(await urlOf("http"), { credentials });
+    await expect(client.send(new ListTablesCommand())).rejects.toMatchObject({
+      name: "AccessDeniedException",
+    });
+    api.stored.delete(KEY);
     await provisionKey();
-    await cluster.untilReady();
+    await expect(client.send(new ListTablesCommand())).rejects.toMatchObject({
+      name: "UnrecognizedClientException",
+    });
+    expect(await asAutoscaler("admin", "/topology/plan", '{"change":"rebalance"}')).toContain("planId");
+    await expect(asAutoscaler("admin", "/secret")).rejects.toThrow("replied 403");
   });
-  expect(api.replicas).toBe(3);
-  await createTable(sdk(await urlOf("http")), TABLE, { hash: "id" });
-  if (isLong) await timed("load data", loadData);
-});
 
-it("keeps its Secrets when the manifests are applied again", async () => {
-  expect(await cluster.namespace.runJob("covey-provision-secret")).toMatch(/^kept/);
-  expect(await provisionKey()).toMatch(/^kept/);
-});
-
-it("keeps the autoscaler from data and secrets, and replaces its key when its Secret is deleted", async () => {
-  const key = cluster.namespace.read(KEY);
-  const credentials = {
-    accessKeyId: key["COVEY_ACCESS_KEY_ID"]!,
-    secretAccessKey: key["COVEY_SECRET_ACCESS_KEY"]!,
-  };
-  const client = sdk(await urlOf("http"), { credentials });
-  await expect(client.send(new ListTablesCommand())).rejects.toMatchObject({ name: "AccessDeniedException" });
-  api.stored.delete(KEY);
-  await provisionKey();
-  await expect(client.send(new ListTablesCommand())).rejects.toMatchObject({
-    name: "UnrecognizedClientException",
+  it("is scraped by a Prometheus that has only the published authority", async () => {
+    const prometheus = await Prometheus.start([new URL(await urlOf("admin")).host], publishedAuthority());
+    onTestFinished(() => prometheus.stop());
+    await expect.poll(() => prometheus.query("covey_insecure == 0"), PATIENT).toHaveLength(1);
   });
-  expect(await asAutoscaler("admin", "/topology/plan", '{"change":"rebalance"}')).toContain("planId");
-  await expect(asAutoscaler("admin", "/secret")).rejects.toThrow("replied 403");
-});
 
-it("is scraped by a Prometheus that has only the published authority", async () => {
-  const prometheus = await Prometheus.start([new URL(await urlOf("admin")).host], publishedAuthority());
-  onTestFinished(() => prometheus.stop());
-  await expect.poll(() => prometheus.query("covey_insecure == 0"), PATIENT).toHaveLength(1);
-});
-
-it("takes writes through the service's name", async () => {
-  writer = new Writer(Array.from({ length: LANES }, () => put));
-  await writer.more(WRITES_BETWEEN);
-  if (isLong) await timed("nothing happens", () => sleep(STEADY_MS));
-});
-
-it("grows to five nodes and shrinks to three", async () => {
-  await timed("scale to 5", async () => {
-    await cluster.scale(5);
-    await untilMembers(5);
+  it("takes writes through the service's name", async () => {
+    writer = new Writer(Array.from({ length: LANES }, () => put));
+    await writer.more(WRITES_BETWEEN);
+    if (IS_LONG) await timed("nothing happens", () => sleep(STEADY_MS));
   });
-  await writer!.more(WRITES_BETWEEN);
-  await timed("decommission 2", async () => {
-    await asAutoscaler("decommission", "covey-4", "--yes");
-    expect(await cluster.pod(0).exec(["covey", "decommission", "covey-3", "--yes"])).toBe(0);
-    await untilMembers(3);
-  });
-  if (isLong) await expectNoComplaint(4);
-  await timed("scale to 3", () => cluster.scale(3));
-});
 
-it("restarts one pod after another, each with a new address", async () => {
-  await timed("rolling restart", () => cluster.restartAll());
-});
-
-it("replaces a pod whose machine and volume are lost", async () => {
-  await timed("replace", async () => {
-    await cluster.replaceMachine(1);
-    await cluster.untilReady();
-  });
-});
-
-it.runIf(isLong)("comes back when all pods were gone at once, each with a new address", async () => {
-  await timed("restart of all", async () => {
-    await cluster.scale(0);
-    await cluster.scale(3);
+  it("grows to five nodes and shrinks to three", async () => {
+    await timed("scale to 5", async () => {
+      await cluster.scale(5);
+      await untilMembers(5);
+    });
     await writer!.more(WRITES_BETWEEN);
+    await timed("decommission 2", async () => {
+      await asAutoscaler("decommission", "covey-4", "--yes");
+      expect(await cluster.pod(0).exec(["covey", "decommission", "covey-3", "--yes"])).toBe(0);
+      await untilMembers(3);
+    });
+    if (IS_LONG) await expectNoComplaint(4);
+    await timed("scale to 3", () => cluster.scale(3));
   });
-});
 
-it("goes on when a pod was scaled away without being decommissioned, and takes it back", async () => {
-  await timed("scale to 2", () => cluster.scale(2));
-  await writer!.more(WRITES_BETWEEN);
-  await timed("scale to 3", () => cluster.scale(3));
-});
+  it("restarts one pod after another, each with a new address", async () => {
+    await timed("rolling restart", () => cluster.restartAll());
+  });
 
-it("has every write that was acknowledged", async () => {
-  await writer!.stop();
-  const client = sdk(await urlOf("http"));
-  expect(await missing(client, TABLE, writer!.acknowledged, { consistent: true })).toEqual([]);
+  it("replaces a pod whose machine and volume are lost", async () => {
+    await timed("replace", async () => {
+      await cluster.replaceMachine(1);
+      await cluster.untilReady();
+    });
+  });
+
+  it.runIf(IS_LONG)("comes back when all pods were gone at once, each with a new address", async () => {
+    await timed("restart of all", async () => {
+      await cluster.scale(0);
+      await cluster.scale(3);
+      await writer!.more(WRITES_BETWEEN);
+    });
+  });
+
+  it("goes on when a pod was scaled away without being decommissioned, and takes it back", async () => {
+    await timed("scale to 2", () => cluster.scale(2));
+    await writer!.more(WRITES_BETWEEN);
+    await timed("scale to 3", () => cluster.scale(3));
+  });
+
+  it("has every write that was acknowledged", async () => {
+    await writer!.stop();
+    const client = sdk(await urlOf("http"));
+    expect(await missing(client, TABLE, writer!.acknowledged, { consistent: true })).toEqual([]);
+  });
 });
 
 function urlOf(port: "http" | "admin", ordinal = 0): Promise<string> {
@@ -237,7 +245,7 @@ function put(id: string): Promise<void> {
 
 async function putItem(item: Record<string, AttributeValue>): Promise<void> {
   const endpoints = await cluster.ready("http");
-  const endpoint = endpoints[Math.floor(Math.random() * endpoints.length)];
+  const endpoint = endpoints[nextInteger(random, endpoints.length)];
   if (endpoint === undefined) throw new Error("no pod is ready");
   if (!writingClients.has(endpoint)) writingClients.set(endpoint, sdk(endpoint, { maxAttempts: 1 }));
   await writingClients.get(endpoint)!.send(new PutItemCommand({ TableName: TABLE, Item: item }));

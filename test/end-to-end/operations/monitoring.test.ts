@@ -13,8 +13,8 @@ import {
   GetShardIteratorCommand,
 } from "@aws-sdk/client-dynamodb-streams";
 import { GetItemCommand, PutItemCommand, UpdateTableCommand } from "@aws-sdk/client-dynamodb";
+import { needs } from "../../harness/requirements.js";
 import { adminPage } from "../../support/admin-page.js";
-import { unpackProgram } from "../../support/debian-packages.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 import { createMessageTable, sdkClient } from "../support/message-table.js";
 import { withMetrics } from "./metrics-reference.js";
@@ -26,7 +26,7 @@ const TABLE = "messages";
 const WRITES = 50;
 const METRIC = /\b(?:covey|process|nodejs)_\w+/g;
 
-describe("a monitored cluster", () => {
+describe("a monitored cluster", needs("prometheus"), () => {
   const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8" } });
   let prometheus: Prometheus;
 
@@ -38,7 +38,7 @@ describe("a monitored cluster", () => {
 
   it("has metrics that Prometheus accepts and docs/metrics.md lists", async () => {
     const text = await (await adminPage(`${nodes().admin[0]!}/metrics`)).text();
-    execFileSync(unpackProgram("promtool", "prometheus"), ["check", "metrics"], { input: text });
+    execFileSync("promtool", ["check", "metrics"], { input: text });
     const page = join(REPOSITORY, "docs", "metrics.md");
     // After a change of metrics, run this test with -u.
     await expect(withMetrics(readFileSync(page, "utf8"), text)).toMatchFileSnapshot(page);

@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { Placement } from "../../../cli/local-cluster/plan.js";
+import { needs } from "../../harness/requirements.js";
 import { freePlacement } from "../../support/free-placement.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
 import { PATIENCE_MS } from "../support/patience.js";
@@ -64,7 +65,7 @@ async function expectOneLine(program: Program, line: RegExp): Promise<void> {
   expect(nodePids()).toEqual([]);
 }
 
-describe("npm start", () => {
+describe("npm start", needs("ps"), () => {
   it("runs three nodes until Ctrl-C or SIGTERM, leaves no process, and finds its data again", async () => {
     const placement = await freePlacement(join(directory, "data"), 3);
     const endpoints = [0, 1, 2].map((i) => `http://${HOST}:${placement.httpPort + i}`);
@@ -203,7 +204,7 @@ describe("npm start", () => {
   });
 });
 
-describe("covey start", () => {
+describe("covey start", needs("ps"), () => {
   const purposes = [
     { flag: "--http-port", port: "httpPort", purpose: "the DynamoDB endpoint" },
     { flag: "--grpc-port", port: "grpcPort", purpose: "the gRPC endpoint" },

@@ -4,17 +4,13 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { vi } from "vitest";
-import { canRequire, requireProgram } from "../../support/debian-packages.js";
 import { PATIENCE_MS } from "../support/patience.js";
-
-export const CAN_CAPTURE = process.getuid?.() === 0 && canRequire("tcpdump");
 
 /**
  * All packets to and from `ports` while `action` runs. Afterwards each port is sent a marker in plaintext, as a control:
  * this rejects unless all of those are found, and unless no packet was dropped.
  */
 export async function capture(ports: readonly number[], action: () => Promise<void>): Promise<Buffer> {
-  requireProgram("tcpdump", "tcpdump");
   const filter = ports.map((port) => `port ${port}`).join(" or ");
   const tcpdump = spawn("tcpdump", ["-i", "lo", "-n", "-U", "-B", "32768", "-w", "-", filter]);
   const closed = once(tcpdump, "close");

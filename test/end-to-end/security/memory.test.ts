@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { DynamoDBClient, GetItemCommand, PutItemCommand } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { fillLarge, LARGE_TABLE } from "../../../bench/attacks/large-items.js";
+import { needs } from "../../harness/requirements.js";
 import { sdkClient } from "../support/message-table.js";
 import { metricOf, untilMetric } from "../support/metrics.js";
 import { until } from "../support/patience.js";
@@ -46,33 +47,37 @@ function residentMebibytes(): number {
   return Number(resident) / 1024;
 }
 
-it("all attacks at once cost a multiple of the bound, no ordinary request, and nothing afterwards", async () => {
-  const before = residentMebibytes();
-  let highest = before;
-  const sampling = setInterval(() => (highest = Math.max(highest, residentMebibytes())), SAMPLE_MS);
-  const http = nodes().http[0]!.replace("http://", "");
-  const attacks = new Program("bench/attacks/main.js", [http, nodes().grpc[0]!]);
-  try {
-    await attacks.shown(/^all attacks completed$/);
-    for (let i = 0; i < REQUESTS; i++) {
-      const key = { id: { S: "ordinary" }, n: { N: String(i) } };
-      await client.send(new PutItemCommand({ TableName: LARGE_TABLE, Item: key }));
-      const get = new GetItemCommand({ TableName: LARGE_TABLE, Key: key, ConsistentRead: true });
-      expect((await client.send(get)).Item).toEqual(key);
+it(
+  "all attacks at once cost a multiple of the bound, no ordinary request, and nothing afterwards",
+  needs("linux"),
+  async () => {
+    const before = residentMebibytes();
+    let highest = before;
+    const sampling = setInterval(() => (highest = Math.max(highest, residentMebibytes())), SAMPLE_MS);
+    const http = nodes().http[0]!.replace("http://", "");
+    const attacks = new Program("bench/attacks/main.js", [http, nodes().grpc[0]!]);
+    try {
+      await attacks.shown(/^all attacks completed$/);
+      for (let i = 0; i < REQUESTS; i++) {
+        const key = { id: { S: "ordinary" }, n: { N: String(i) } };
+        await client.send(new PutItemCommand({ TableName: LARGE_TABLE, Item: key }));
+        const get = new GetItemCommand({ TableName: LARGE_TABLE, Key: key, ConsistentRead: true });
+        expect((await client.send(get)).Item).toEqual(key);
+      }
+      await attacks.shown(/^every compressed request was answered$/);
+      // The attackers still hold on: it is the node that lets go.
+      for (const share of ["messages", "answers"])
+        await untilMetric(
+          `what is held of ${share}`,
+          () => metricOf(nodes().admin[0]!, "covey_memory_held_bytes", `share="${share}"`),
+          (bytes) => bytes === 0,
+        );
+    } finally {
+      attacks.signal("SIGKILL");
+      await attacks.ended;
+      clearInterval(sampling);
     }
-    await attacks.shown(/^every compressed request was answered$/);
-    // The attackers still hold on: it is the node that lets go.
-    for (const share of ["messages", "answers"])
-      await untilMetric(
-        `what is held of ${share}`,
-        () => metricOf(nodes().admin[0]!, "covey_memory_held_bytes", `share="${share}"`),
-        (bytes) => bytes === 0,
-      );
-  } finally {
-    attacks.signal("SIGKILL");
-    await attacks.ended;
-    clearInterval(sampling);
-  }
-  expect(highest - before).toBeLessThan(BOUND_MULTIPLE * BOUND_MEBIBYTES);
-  await until("memory goes back", () => residentMebibytes() < before + 2 * BOUND_MEBIBYTES);
-});
+    expect(highest - before).toBeLessThan(BOUND_MULTIPLE * BOUND_MEBIBYTES);
+    await until("memory goes back", () => residentMebibytes() < before + 2 * BOUND_MEBIBYTES);
+  },
+);

@@ -16,10 +16,11 @@ import { parseSecrets } from "../../../access/secret/cluster-secret.js";
 import { authorityOf } from "../../../access/tls/authority.js";
 import { leafCertificate } from "../../../access/tls/certificate.js";
 import { CoveyClient } from "../../../client/index.js";
+import { needs } from "../../harness/requirements.js";
 import { LocalNodes, REPOSITORY } from "../../support/local-nodes.js";
 import { createTable } from "../support/message-table.js";
 import { PATIENCE_MS } from "../support/patience.js";
-import { CAN_CAPTURE, capture } from "./capture.js";
+import { capture } from "./capture.js";
 
 const MAIN = join(REPOSITORY, "dist", "node", "main.js");
 const ALL = [0, 1, 2];
@@ -74,7 +75,7 @@ async function covey(args: readonly string[], env: NodeJS.ProcessEnv = {}): Prom
   return (await promisify(execFile)(process.execPath, [MAIN, ...args], { env })).stdout;
 }
 
-it.runIf(CAN_CAPTURE)("lets no marker be read between nodes or on the way to clients", async () => {
+it("lets no marker be read between nodes or on the way to clients", needs("tcpdump"), async () => {
   const marker = randomUUID();
   const packets = await capture([...tlsPorts(), ...ALL.map((i) => nodes.gossipPort(i))], async () => {
     await using client = new CoveyClient({ ...nodes.clientOptions(), requestTimeoutMs: PATIENCE_MS });

@@ -3,8 +3,8 @@
  * are tested in test/node/http/web-pages.test.ts and test/node/admin/web-pages.test.ts.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { needs } from "../../harness/requirements.js";
 import { signedRequest } from "../../node/http/endpoint.js";
-import { canRequire, requireProgram } from "../../support/debian-packages.js";
 import { LocalNodes } from "../../support/local-nodes.js";
 import { Browser } from "../support/browser.js";
 import { createMessageTable } from "../support/message-table.js";
@@ -12,16 +12,11 @@ import { createMessageTable } from "../support/message-table.js";
 const TABLE = "secrets";
 const NO_ACCESS = "TypeError: Failed to fetch";
 
-const hasBrowser = canRequire("chromium");
-if (!hasBrowser)
-  console.warn("SKIPPED: pages in a real browser. Install chromium, or run as root on Debian.");
-
-describe.skipIf(!hasBrowser)("a web page", () => {
+describe("a web page", needs("chromium"), () => {
   let browser: Browser;
   let nodes: LocalNodes;
 
   beforeAll(async () => {
-    requireProgram("chromium", "chromium");
     browser = await new Browser().start();
     const environment = { COVEY_ALLOWED_ORIGINS: browser.origin("localhost") };
     nodes = await LocalNodes.start({ count: 1, environment });

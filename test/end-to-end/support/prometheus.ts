@@ -5,7 +5,6 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { unpackProgram } from "../../support/debian-packages.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 
 export const MONITORING = join(REPOSITORY, "deploy", "monitoring");
@@ -53,7 +52,7 @@ export class Prometheus {
       `--web.listen-address=127.0.0.1:${port}`,
       "--log.level=warn",
     ];
-    this.#process = spawn(unpackProgram("prometheus", "prometheus"), flags, {
+    this.#process = spawn("prometheus", flags, {
       stdio: ["ignore", "ignore", "inherit"],
     });
     process.once("exit", this.#killAtExit);

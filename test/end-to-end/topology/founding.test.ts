@@ -6,10 +6,13 @@
  */
 import { copyFileSync, rmSync } from "node:fs";
 import { afterEach, describe, expect, it } from "vitest";
+import { SeededRandom, shuffle } from "../../../core/random.js";
+import { SEED } from "../../harness/mode.js";
 import { LocalNodes, type LocalNodesOptions } from "../../support/local-nodes.js";
 import { until } from "../support/patience.js";
 import { untilAtRest } from "../support/topology-admin.js";
 
+const random = new SeededRandom(SEED);
 const NAMES = ["node-1", "node-2", "node-3"];
 const ENVIRONMENT = { COVEY_PARTITIONS: "8" };
 
@@ -49,7 +52,10 @@ describe("three nodes that expect three", () => {
   ])("with seeds that name $seeds", ({ wrapper, alone, lateOnes }) => {
     it.each(lateOnes)("wait for number %i, which is late, and form one cluster with it", async (late) => {
       const nodes = await prepare({ ...(wrapper && { wrapper }) });
-      const punctual = shuffled([0, 1, 2].filter((i) => i !== late));
+      const punctual = shuffle(
+        random,
+        [0, 1, 2].filter((i) => i !== late),
+      );
       for (const i of punctual) nodes.launch(i);
       // Those who know only the first do not find each other without it.
       const here = late === 0 ? alone : "2 of 3";
@@ -83,7 +89,7 @@ describe("three nodes that expect three", () => {
     expect(before).toHaveLength(1);
     await nodes.stopAll();
     rmSync(nodes.dataDirectory(0), { recursive: true });
-    for (const i of shuffled([0, 1, 2])) nodes.launch(i);
+    for (const i of shuffle(random, [0, 1, 2])) nodes.launch(i);
     for (const i of [0, 1, 2]) await nodes.untilReady(i);
     await untilAtRest(nodes.admin, NAMES);
     expect(await clusterIdsNow(nodes, [0, 1, 2])).toEqual(before);
@@ -185,13 +191,6 @@ async function clusterIdsNow(nodes: LocalNodes, indexes: readonly number[]): Pro
 async function membersOf(nodes: LocalNodes, i: number): Promise<string[]> {
   const { members } = (await nodes.status(i)) as { members: { name: string }[] };
   return members.map(({ name }) => name).toSorted();
-}
-
-function shuffled(indexes: readonly number[]): number[] {
-  return indexes
-    .map((i) => ({ i, at: Math.random() }))
-    .sort((a, b) => a.at - b.at)
-    .map(({ i }) => i);
 }
 
 /** The last of two flags counts; these come after the node's own. */

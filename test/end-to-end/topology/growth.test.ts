@@ -4,11 +4,12 @@
  * one is killed for good and another takes its place, and the cluster shrinks to 3 again. Clients try once, and leave a
  * node alone for a second that refuses them.
  *
- * `npm run test:growth` runs it with more of everything, for figures: a load without pauses, more partitions and data.
+ * `npm run test:long growth` runs it with more of everything, for figures: a load without pauses, more partitions and data.
  */
 import { rmSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { beforeAll, describe, expect, it } from "vitest";
+import { IS_LONG } from "../../harness/mode.js";
 import { createMessageTable } from "../support/message-table.js";
 import { RegisterLoad, type RegisterLoadOptions } from "./register-load.js";
 import { carryOut, untilAtRest } from "../support/topology-admin.js";
@@ -37,7 +38,7 @@ const LONG: Size = {
   warmUpMs: 60_000,
   load: { keys: 200, clients: 16, pauseMs: 0, itemBytes: 4_000 },
 };
-const SIZE = process.env["GROWTH"] === "long" ? LONG : SHORT;
+const SIZE = IS_LONG ? LONG : SHORT;
 
 describe("a cluster under load", () => {
   const environment = { COVEY_PARTITIONS: String(SIZE.partitions) };

@@ -3,10 +3,11 @@
  * resumed or cancelled, there are never two majorities of a partition, and nobody loses an acknowledged write. Method:
  * see move-strikes.ts and topology-watch.ts; a seed chooses the nodes and, in the short run, the steps.
  *
- * `npm run test:kills` strikes every role at every step. `KILLS_SEED` repeats the choices of a run, not its timing.
+ * `npm run test:long kills` strikes every role at every step. `--seed` repeats the choices of a run, not its timing.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { SeededRandom } from "../../../core/random.js";
+import { IS_LONG, SEED } from "../../harness/mode.js";
 import { createMessageTable } from "../support/message-table.js";
 import { ROLES, STEPS } from "./move-moment.js";
 import { MoveStrikes, type Strike } from "./move-strikes.js";
@@ -16,10 +17,8 @@ import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "registers";
 const SHORT = 3;
-const ALL = process.env["KILLS"] === "all";
 /** In how many changes a strike is tried whose moment does not come. Without spare ones it has to come some time. */
-const ATTEMPTS_MAX = ALL ? 30 : 2;
-const SEED = Number(process.env["KILLS_SEED"] ?? Math.floor(Math.random() * 1_000_000));
+const ATTEMPTS_MAX = IS_LONG ? 30 : 2;
 
 const random = new SeededRandom(SEED);
 const every = STEPS.flatMap((step) => ROLES.map((role) => ({ step, role })));
@@ -28,7 +27,7 @@ for (const left = [...every]; left.length > 0;) {
   const [next] = left.splice(Math.floor(random.next() * left.length), 1);
   strikes.push({ ...next!, cancel: random.next() < 0.4 });
 }
-const chosen = ALL ? strikes : strikes.slice(0, SHORT);
+const chosen = IS_LONG ? strikes : strikes.slice(0, SHORT);
 /** Instead of those whose moment does not come: whether an onlooker catches one is luck, and nothing that is promised. */
 const spare = strikes.slice(chosen.length);
 
@@ -50,7 +49,6 @@ describe("four nodes under load, one of which is given away and taken in again",
       clients: 4,
       itemBytes: 10_000,
     });
-    console.log(`KILLS_SEED=${SEED}`);
   });
 
   afterAll(() => Promise.all([load.stop(), watch.stop()]));

@@ -5,10 +5,14 @@
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
+import { nextInteger, SeededRandom } from "../../../core/random.js";
 import { checkLinearizable } from "../../checkers/linearizability.js";
+import { SEED } from "../../harness/mode.js";
 import { History, printHistory } from "../../simulator/history.js";
 import { LoadFigures } from "./load-figures.js";
 import { attempt, type Ending } from "../support/one-attempt.js";
+
+const random = new SeededRandom(SEED);
 
 const PAUSE_MS = 15;
 /** A client leaves a node alone for so long that is not there or does not serve, as a client with a list of nodes would. */
@@ -87,13 +91,13 @@ export class RegisterLoad {
     const { endpoints: used, keys, pauseMs = PAUSE_MS } = this.#options;
     const avoidedUntilMs = new Map<string, number>();
     for (let turn = number; !this.#stopped; turn++) {
-      if (pauseMs > 0) await delay(pauseMs * (0.5 + Math.random()));
+      if (pauseMs > 0) await delay(pauseMs * (0.5 + random.next()));
       const endpoints = used();
       const nowMs = performance.now();
       const good = endpoints.filter((one) => nowMs > (avoidedUntilMs.get(one) ?? 0));
       const from = good.length === 0 ? endpoints : good;
-      const endpoint = from[Math.floor(Math.random() * from.length)]!;
-      const end = await this.#turn(turn % 4, endpoint, Math.floor(Math.random() * keys));
+      const endpoint = from[nextInteger(random, from.length)]!;
+      const end = await this.#turn(turn % 4, endpoint, nextInteger(random, keys));
       if (end === "refused" || end === "failed") avoidedUntilMs.set(endpoint, nowMs + AVOID_MS);
     }
   }

@@ -4,20 +4,22 @@
  * reads 100 items at most, so accounts form branches that transfers stay within, and every audit of a branch must show
  * the same sum. At the end each account must hold exactly what the acknowledged transfers left in it.
  *
- * `npm run test:transactions` runs it with 1,000 accounts and 64 tellers for two minutes.
+ * `npm run test:long transactions` runs it with 1,000 accounts and 64 tellers for two minutes.
  */
-import { randomInt } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { nextInteger, SeededRandom } from "../../../core/random.js";
+import { IS_LONG, SEED } from "../../harness/mode.js";
 import { until } from "../support/patience.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Bank } from "./bank.js";
 
+const random = new SeededRandom(SEED);
+
 /** `transfers` and `audits` must succeed before each kill, and again while the node is down. */
-const SIZE =
-  process.env["TRANSACTIONS"] === "long"
-    ? { branches: 100, tellers: 64, auditors: 8, kills: 3, durationMs: 120_000, transfers: 500, audits: 50 }
-    : { branches: 8, tellers: 8, auditors: 2, kills: 1, durationMs: 0, transfers: 100, audits: 10 };
+const SIZE = IS_LONG
+  ? { branches: 100, tellers: 64, auditors: 8, kills: 3, durationMs: 120_000, transfers: 500, audits: 50 }
+  : { branches: 8, tellers: 8, auditors: 2, kills: 1, durationMs: 0, transfers: 100, audits: 10 };
 const BRANCH_ACCOUNTS = 10;
 const BALANCE = 100;
 const AMOUNT_MAX = 30;
@@ -43,7 +45,7 @@ describe("a bank", () => {
       const branch = anyOf(branches);
       const from = anyOf(branch);
       const to = anyOf(branch.filter((id) => id !== from));
-      const amount = 1 + randomInt(AMOUNT_MAX);
+      const amount = 1 + nextInteger(random, AMOUNT_MAX);
       if (await bank.transfer(from, to, amount)) {
         ledger.set(from, ledger.get(from)! - amount).set(to, ledger.get(to)! + amount);
         counts.transfers++;
@@ -108,5 +110,5 @@ describe("a bank", () => {
 });
 
 function anyOf<T>(choices: readonly T[]): T {
-  return choices[randomInt(choices.length)]!;
+  return choices[nextInteger(random, choices.length)]!;
 }

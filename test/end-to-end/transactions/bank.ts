@@ -2,7 +2,6 @@
  * Accounts in a table, through an AWS SDK that sends each attempt to a random node, as it would behind a load balancer. It
  * retries until it has a definite answer, so the caller knows of every transfer whether it happened.
  */
-import { randomInt } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import {
   DynamoDBClient,
@@ -11,8 +10,12 @@ import {
   TransactWriteItemsCommand,
   type TransactWriteItem,
 } from "@aws-sdk/client-dynamodb";
+import { nextInteger, SeededRandom } from "../../../core/random.js";
+import { SEED } from "../../harness/mode.js";
 import { createMessageTable } from "../support/message-table.js";
 import { PATIENCE_MS } from "../support/patience.js";
+
+const random = new SeededRandom(SEED);
 
 const TableName = "accounts";
 const RETRY_MS = 50;
@@ -49,7 +52,7 @@ export class Bank {
     this.#client.middlewareStack.add(
       (next, { commandName }) =>
         async (args) => {
-          (args.request as { port: number }).port = ports[randomInt(ports.length)]!;
+          (args.request as { port: number }).port = ports[nextInteger(random, ports.length)]!;
           try {
             return await next(args);
           } catch (error) {

@@ -1,11 +1,12 @@
 /**
  * Goal: transactions and single-item operations are strictly serializable on real processes (T1 to T16). Method: the
- * simulator's clients and checker, while coordinators are frozen and killed and partitions move. `TRANSACTIONS=long` does that to
- * every node.
+ * simulator's clients and checker, while coordinators are frozen and killed and partitions move.
+ * `npm run test:long transactions` does that to every node.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { nextInteger, SeededRandom, type Random } from "../../../core/random.js";
+import { IS_LONG, SEED } from "../../harness/mode.js";
 import { TransactionClients, type Call, type Reply } from "../../support/transaction-clients.js";
 import { createTable, sdkClient } from "../support/message-table.js";
 import { attempt } from "../support/one-attempt.js";
@@ -14,7 +15,6 @@ import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "items";
 const CLIENTS = 8;
-const IS_LONG = process.env["TRANSACTIONS"] === "long";
 const VICTIMS = IS_LONG ? [0, 1, 2, 3, 0, 1, 2, 3] : [1];
 /** So many succeed between two faults. */
 const TRANSACTIONS = IS_LONG ? 200 : 30;
@@ -65,7 +65,7 @@ describe("transactions and single-item operations", () => {
       await untilAtRest(nodes().admin.slice(0, 3), ["node-1", "node-2", "node-3"]);
       await progress();
     };
-    const running = Array.from({ length: CLIENTS }, (_, i) => clients.run(new SeededRandom(i + 1)));
+    const running = Array.from({ length: CLIENTS }, (_, i) => clients.run(new SeededRandom(SEED + i)));
     await Promise.all([...running, faults().finally(() => clients.stop())]);
 
     await clients.check(new SeededRandom(0));

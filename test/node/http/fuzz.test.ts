@@ -1,18 +1,18 @@
 /**
  * Whatever arrives at the DynamoDB endpoint, it answers, and never with a failure of its own: the real handler and the real
  * operations over a store in memory. Requests are valid ones that were mutated (members dropped, renamed, replaced by
- * other types and by extreme values), bodies that are no requests, and heads that no SDK sends. `npm run fuzz` runs it for
- * as many seconds as FUZZ_SECONDS says.
+ * other types and by extreme values), bodies that are no requests, and heads that no SDK sends.
+ * `npm run test:long fuzz` runs it for longer.
  */
 import { connect } from "node:net";
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { runsFor } from "../../support/fuzz-runs.js";
 import { SingleNode } from "../../support/single-node.js";
 import { tableRequest } from "../../support/tables.js";
 import { Endpoint, LIMITS, SIGNED, WAYS, type Reply } from "./endpoint.js";
 import { body, broken } from "./fuzz-bodies.js";
-import { runsFor, SECONDS } from "./fuzz-runs.js";
 import { TableName } from "./fuzz-samples.js";
 
 /** When no time is given: by number, so that a slow machine does as much. */
@@ -20,7 +20,6 @@ const RUNS = 150;
 /** Requests at the same time. */
 const ABREAST = 8;
 const ANSWER_TIMEOUT_MS = 60_000;
-const TEST_TIMEOUT_MS = 1000 * SECONDS * 4 + 600_000;
 
 const request = fc.record({
   way: fc.constantFrom(...WAYS),
@@ -80,74 +79,66 @@ describe("fuzzing the DynamoDB endpoint", () => {
   const isAlive = async (): Promise<void> =>
     expect((await endpoint.send({ method: "GET" })).status).toBe(200);
 
-  it(
-    "answers every request, and none as a failure of its own",
-    async () => {
-      const answered = { ok: 0, refused: 0 };
-      let sent = 0;
-      await fc.assert(
-        fc.asyncProperty(fc.array(request, { minLength: ABREAST, maxLength: ABREAST }), async (requests) => {
-          sent += requests.length;
-          const replies = await Promise.all(requests.map((one) => send(endpoint, one)));
-          for (const [i, reply] of replies.entries()) {
-            // A body that cannot be unpacked gets status 500 from the service too.
-            const isBroken = /is not valid gzip/.test(reply.text) && requests[i]!.gzip !== "no";
-            expect([200, 400, 404, 413, 417, ...(isBroken ? [500] : [])], reply.text).toContain(reply.status);
-            answered[reply.status === 200 ? "ok" : "refused"]++;
-          }
-          expect(endpoint.logLines).toEqual([]);
-        }),
-        runsFor(1000 * SECONDS, RUNS),
-      );
-      await isAlive();
-      expect(answered.ok).toBeGreaterThan(20);
-      expect(answered.refused).toBeGreaterThan(20);
-      const handedOver = await endpoint.handedOver();
-      expect(handedOver).toBeGreaterThan(sent / 4);
-      expect(sent - handedOver).toBeGreaterThan(sent / 10);
-    },
-    TEST_TIMEOUT_MS,
-  );
+  it("answers every request, and none as a failure of its own", async () => {
+    const answered = { ok: 0, refused: 0 };
+    let sent = 0;
+    await fc.assert(
+      fc.asyncProperty(fc.array(request, { minLength: ABREAST, maxLength: ABREAST }), async (requests) => {
+        sent += requests.length;
+        const replies = await Promise.all(requests.map((one) => send(endpoint, one)));
+        for (const [i, reply] of replies.entries()) {
+          // A body that cannot be unpacked gets status 500 from the service too.
+          const isBroken = /is not valid gzip/.test(reply.text) && requests[i]!.gzip !== "no";
+          expect([200, 400, 404, 413, 417, ...(isBroken ? [500] : [])], reply.text).toContain(reply.status);
+          answered[reply.status === 200 ? "ok" : "refused"]++;
+        }
+        expect(endpoint.logLines).toEqual([]);
+      }),
+      runsFor(60_000, RUNS),
+    );
+    await isAlive();
+    expect(answered.ok).toBeGreaterThan(20);
+    expect(answered.refused).toBeGreaterThan(20);
+    const handedOver = await endpoint.handedOver();
+    expect(handedOver).toBeGreaterThan(sent / 4);
+    expect(sent - handedOver).toBeGreaterThan(sent / 10);
+  });
 
-  it(
-    "survives whatever comes over a connection",
-    async () => {
-      const head = "POST / HTTP/1.1\r\nHost: a\r\nX-Amz-Target: DynamoDB_20120810.Scan\r\n";
-      const line = fc.oneof(
-        fc.string({ unit: "binary", maxLength: 60 }),
-        fc.constantFrom("Content-Length: 5", "Content-Length: -1", "Content-Length: 99999999999999999999"),
-        fc.constantFrom("Transfer-Encoding: chunked", "Transfer-Encoding: gzip", "Content-Encoding: gzip"),
-        fc.constantFrom(
-          "Expect: 100-continue",
-          "Connection: upgrade\r\nUpgrade: h2c",
-          "X: " + "y".repeat(20_000),
-        ),
-      );
-      const end = fc.constantFrom(
-        "\r\n\r\n{}",
-        "\r\n\r\n5\r\n{}   \r\n0\r\n\r\n",
-        "\r\n\r\nzz\r\n",
-        "",
-        "\r\n",
-      );
-      const raw = fc.oneof(
-        fc
-          .tuple(fc.array(line, { maxLength: 3 }), end)
-          .map(([lines, tail]) => head + lines.join("\r\n") + tail),
-        fc.string({ unit: "binary", maxLength: 200 }),
-      );
-      await fc.assert(
-        fc.asyncProperty(fc.array(raw, { maxLength: ABREAST }), async (texts) => {
-          const answers = await Promise.all(texts.map((text) => exchange(endpoint.port, text)));
-          for (const answer of answers) expect(answer).not.toMatch(/^HTTP\/1.1 5(?![^]*is not valid gzip)/);
-          expect(endpoint.logLines).toEqual([]);
-        }),
-        runsFor(500 * SECONDS, RUNS),
-      );
-      await isAlive();
-    },
-    TEST_TIMEOUT_MS,
-  );
+  it("survives whatever comes over a connection", async () => {
+    const head = "POST / HTTP/1.1\r\nHost: a\r\nX-Amz-Target: DynamoDB_20120810.Scan\r\n";
+    const line = fc.oneof(
+      fc.string({ unit: "binary", maxLength: 60 }),
+      fc.constantFrom("Content-Length: 5", "Content-Length: -1", "Content-Length: 99999999999999999999"),
+      fc.constantFrom("Transfer-Encoding: chunked", "Transfer-Encoding: gzip", "Content-Encoding: gzip"),
+      fc.constantFrom(
+        "Expect: 100-continue",
+        "Connection: upgrade\r\nUpgrade: h2c",
+        "X: " + "y".repeat(20_000),
+      ),
+    );
+    const end = fc.constantFrom(
+      "\r\n\r\n{}",
+      "\r\n\r\n5\r\n{}   \r\n0\r\n\r\n",
+      "\r\n\r\nzz\r\n",
+      "",
+      "\r\n",
+    );
+    const raw = fc.oneof(
+      fc
+        .tuple(fc.array(line, { maxLength: 3 }), end)
+        .map(([lines, tail]) => head + lines.join("\r\n") + tail),
+      fc.string({ unit: "binary", maxLength: 200 }),
+    );
+    await fc.assert(
+      fc.asyncProperty(fc.array(raw, { maxLength: ABREAST }), async (texts) => {
+        const answers = await Promise.all(texts.map((text) => exchange(endpoint.port, text)));
+        for (const answer of answers) expect(answer).not.toMatch(/^HTTP\/1.1 5(?![^]*is not valid gzip)/);
+        expect(endpoint.logLines).toEqual([]);
+      }),
+      runsFor(30_000, RUNS),
+    );
+    await isAlive();
+  });
 
   it("refuses what is too large, packed or not", async () => {
     const large = Buffer.alloc(LIMITS.requestBytesMax * 8, " ");

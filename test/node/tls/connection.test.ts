@@ -15,6 +15,7 @@ import { createGrpcServer } from "../../../node/grpc/grpc-server.js";
 import type { NodeTls } from "../../../node/tls/node-tls.js";
 import { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
 import { TlsAcceptor } from "../../../node/tls/tls-acceptor.js";
+import { needs } from "../../harness/requirements.js";
 import { SteppedClock } from "../http/stepped-clock.js";
 import { operatorFiles, SILENT, temporaryFile, tlsOf } from "./fixture.js";
 
@@ -79,19 +80,23 @@ it("follows a rotation of the secret, and trusts no other cluster", async () => 
   expect(await signer(connection)).toBe(administratorKey(NEW).accessKeyId);
 });
 
-it("needs only an access key and either the cluster's authority or the operator's", async () => {
-  const files = operatorFiles();
-  const operator = await OperatorCertificate.open(files, SILENT);
-  const signer = await serve(tlsOf(new ClusterSecrets([OLD]), { operator }));
-  const aws = { AWS_ACCESS_KEY_ID: "aws", AWS_SECRET_ACCESS_KEY: "s" };
-  const both = { ...aws, COVEY_ACCESS_KEY_ID: "covey", COVEY_SECRET_ACCESS_KEY: "s" };
-  expect(await signer(Connection.of({ caFile: fileWith(authorityCertificates([OLD])) }, aws))).toBe("aws");
-  expect(await signer(Connection.of({ caFile: files.tlsCertFile }, both))).toBe("covey");
-  await expect(signer(Connection.of({ caFile: fileWith("") }, aws))).rejects.toThrow(
-    /contains no certificate/,
-  );
-  expect((await Connection.of({}, { AWS_CA_BUNDLE: files.tlsCertFile }).settings()).usesTls).toBe(false);
-});
+it(
+  "needs only an access key and either the cluster's authority or the operator's",
+  needs("openssl"),
+  async () => {
+    const files = operatorFiles();
+    const operator = await OperatorCertificate.open(files, SILENT);
+    const signer = await serve(tlsOf(new ClusterSecrets([OLD]), { operator }));
+    const aws = { AWS_ACCESS_KEY_ID: "aws", AWS_SECRET_ACCESS_KEY: "s" };
+    const both = { ...aws, COVEY_ACCESS_KEY_ID: "covey", COVEY_SECRET_ACCESS_KEY: "s" };
+    expect(await signer(Connection.of({ caFile: fileWith(authorityCertificates([OLD])) }, aws))).toBe("aws");
+    expect(await signer(Connection.of({ caFile: files.tlsCertFile }, both))).toBe("covey");
+    await expect(signer(Connection.of({ caFile: fileWith("") }, aws))).rejects.toThrow(
+      /contains no certificate/,
+    );
+    expect((await Connection.of({}, { AWS_CA_BUNDLE: files.tlsCertFile }).settings()).usesTls).toBe(false);
+  },
+);
 
 it("falls back to plaintext only for a loopback address, and not against COVEY_TLS", async () => {
   const signer = await serve();

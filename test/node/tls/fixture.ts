@@ -9,7 +9,6 @@ import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { NodeCertificates, type NodeCertificatesOptions } from "../../../access/tls/node-certificates.js";
 import { SystemClock } from "../../../core/system.js";
 import type { NodeTls } from "../../../node/tls/node-tls.js";
-import { requireProgram } from "../../support/debian-packages.js";
 
 export const DAY_MS = 24 * 3_600_000;
 export const SILENT = pino({ level: "silent" });
@@ -50,7 +49,6 @@ export function temporaryFile(name: string): string {
 
 /** A self-signed RSA certificate for 127.0.0.1, made by OpenSSL. */
 export function operatorFiles(): { tlsCertFile: string; tlsKeyFile: string } {
-  requireProgram("openssl", "openssl");
   const files = { tlsCertFile: temporaryFile("cert.pem"), tlsKeyFile: temporaryFile("key.pem") };
   const request = "req -x509 -newkey rsa:2048 -nodes -subj /CN=operator -addext subjectAltName=IP:127.0.0.1";
   execFileSync("openssl", [...request.split(" "), "-out", files.tlsCertFile, "-keyout", files.tlsKeyFile], {

@@ -14,6 +14,7 @@ import { createStoresService, StoreQuestions } from "../../../node/peer/store-qu
 import { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
 import { PeerIdentity } from "../../../node/tls/peer-tls.js";
 import { storesService } from "../../../proto/services.js";
+import { needs } from "../../harness/requirements.js";
 import { linked, PeerNode, until, type PeerNodeOptions } from "../peer/peer-node.js";
 import { certificatesOf, DAY_MS, operatorFiles, SILENT, tlsOf } from "./fixture.js";
 
@@ -129,7 +130,7 @@ it("does not let a thief of the old secret stay by showing the real node's new c
   expect(thief.problem({ nodeId: "a" })).toMatch(/not issued by an authority/);
 });
 
-it("links nodes that show clients an RSA certificate of the operator", async () => {
+it("links nodes that show clients an RSA certificate of the operator", needs("openssl"), async () => {
   const { a, b } = await pair({ b: { operator: await OperatorCertificate.open(operatorFiles(), SILENT) } });
   await linked(a, b);
   await beat(a, b);

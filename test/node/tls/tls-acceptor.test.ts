@@ -12,6 +12,7 @@ import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { authorityCertificates } from "../../../access/tls/authority.js";
 import type { NodeTls } from "../../../node/tls/node-tls.js";
 import { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
+import { needs } from "../../harness/requirements.js";
 import { Endpoint, signedRequest } from "../http/endpoint.js";
 import { certificatesOf, operatorFiles, tlsOf } from "./fixture.js";
 
@@ -101,7 +102,7 @@ describe.each([
   });
 });
 
-it("keeps the operator's certificate until the new one and its key match", async () => {
+it("keeps the operator's certificate until the new one and its key match", needs("openssl"), async () => {
   const files = operatorFiles();
   const first = readFileSync(files.tlsCertFile, "utf8");
   const errors: string[] = [];

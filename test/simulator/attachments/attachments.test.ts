@@ -1,11 +1,11 @@
-/** `npm run sim:attachments` runs more seeds, and shortens what fails. */
+/** `npm run sim attachments` runs more seeds, and shortens what fails. */
 import { expect, test } from "vitest";
-import { runFreshSeeds } from "../seeds/fresh-seeds.js";
+import { runTestSeeds } from "../seeds/test-seeds.js";
 
 const SEEDS = 16;
 
-test(`${SEEDS} fresh seeds leave no index wrong and no stream broken`, async () => {
-  const tally = await runFreshSeeds("attachments", SEEDS, "npm run sim:attachments --");
+test(`${SEEDS} seeds leave no index wrong and no stream broken`, async () => {
+  const tally = await runTestSeeds("attachments", SEEDS);
   // A run in which nothing happened would have shown nothing.
   expect(tally.sum("operations")).toBeGreaterThan(50 * SEEDS);
   for (const name of ["index changes", "expired items"]) expect(tally.sum(name), name).toBeGreaterThan(0);

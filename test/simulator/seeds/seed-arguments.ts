@@ -1,7 +1,9 @@
 /** What the commands of the simulators are told: `--seeds 2000 --from 1 --jobs 2 --without 3,5-9 --verbose`. */
+import { randomInt } from "node:crypto";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
-import { parseNumbers } from "./number-list.js";
+import { formatNumbers, parseNumbers } from "./number-list.js";
+import type { Simulation } from "./seed-run.js";
 
 export interface SeedArguments {
   readonly from: number;
@@ -14,12 +16,12 @@ export interface SeedArguments {
 }
 
 /** Throws an Error whose message is for the person who typed them. */
-export function parseSeedArguments(args: readonly string[], seeds: number): SeedArguments {
+export function parseSeedArguments(args: readonly string[]): SeedArguments {
   const { values } = parseArgs({
     args: [...args],
     options: {
-      seeds: { type: "string", default: String(seeds) },
-      from: { type: "string", default: "1" },
+      seeds: { type: "string", default: "200" },
+      from: { type: "string", default: String(freshSeed()) },
       jobs: { type: "string", default: String(availableParallelism()) },
       without: { type: "string", default: "" },
       verbose: { type: "boolean", default: false },
@@ -32,6 +34,17 @@ export function parseSeedArguments(args: readonly string[], seeds: number): Seed
     without: parseNumbers(values.without),
     verbose: values.verbose,
   };
+}
+
+/** A random seed, far above those that `npm test` runs. */
+export function freshSeed(): number {
+  return randomInt(1_000_000, 1_000_000_000);
+}
+
+/** The command that runs one seed again with its log, leaving out the faults in `without`. */
+export function replayCommand(simulation: Simulation, seed: number, without: readonly number[] = []): string {
+  const command = `npm run sim ${simulation} -- --from ${seed} --seeds 1 --verbose`;
+  return without.length === 0 ? command : `${command} --without ${formatNumbers(without)}`;
 }
 
 export function wholeNumber(name: string, text: string, min: number): number {

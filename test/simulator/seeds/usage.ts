@@ -1,5 +1,9 @@
-/** What `parse` returns; when it throws, its message and the usage are printed, and the process ends. */
+/** Returns the result of `parse`. If it throws, or the only argument is `--help`, prints the usage and exits. */
 export function orUsage<T>(usage: string, parse: () => T): T {
+  if (process.argv.slice(2).join() === "--help") {
+    console.log(`usage: ${usage}`);
+    process.exit(0);
+  }
   try {
     return parse();
   } catch (error) {

@@ -1,16 +1,16 @@
-/** More seeds: `npm run sim:topology -- --seeds 500`. */
+/** More seeds: `npm run sim topology -- --seeds 500`. */
 import { expect, test } from "vitest";
 import { MOVE_FAULTS } from "./move-faults.js";
-import { runFreshSeeds } from "../seeds/fresh-seeds.js";
+import { runTestSeeds } from "../seeds/test-seeds.js";
 import { runSeed, type Simulation } from "../seeds/seed-run.js";
 
-const FRESH_SEEDS: readonly (readonly [simulation: Simulation, what: string, seeds: number])[] = [
+const SEEDS: readonly (readonly [simulation: Simulation, what: string, seeds: number])[] = [
   ["topology", "topology changes amid crashes and cuts lose nothing, and no epoch has two values", 24],
   ["founding", "nodes that expect each other found one cluster, whoever is late, cut off or wiped", 100],
 ];
 
-test.each(FRESH_SEEDS)("%s: %s, in %d fresh seeds", async (simulation, _, seeds) => {
-  const tally = await runFreshSeeds(simulation, seeds, `npm run sim:topology -- --only ${simulation}`);
+test.each(SEEDS)("%s: %s, in %d seeds", async (simulation, _, seeds) => {
+  const tally = await runTestSeeds(simulation, seeds);
   // A run in which nothing happened would have shown nothing.
   if (simulation === "founding") return expect(tally.sum("founders that formed")).toBeGreaterThan(seeds);
   expect(tally.sum("configurations")).toBeGreaterThan(10 * seeds);

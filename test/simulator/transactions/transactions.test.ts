@@ -1,11 +1,11 @@
-/** `npm run sim:transactions` runs more seeds, and shortens what fails. */
+/** `npm run sim transactions` runs more seeds, and shortens what fails. */
 import { expect, test } from "vitest";
-import { runFreshSeeds } from "../seeds/fresh-seeds.js";
+import { runTestSeeds } from "../seeds/test-seeds.js";
 
 const SEEDS = 10;
 
-test(`${SEEDS} fresh seeds leave no transaction half done`, async () => {
-  const tally = await runFreshSeeds("transactions", SEEDS, "npm run sim:transactions --");
+test(`${SEEDS} seeds leave no transaction half done`, async () => {
+  const tally = await runTestSeeds("transactions", SEEDS);
   // A run in which nothing happened would have shown nothing.
   expect(tally.sum("operations")).toBeGreaterThan(20 * SEEDS);
   expect(tally.sum("reads")).toBeGreaterThan(20 * SEEDS);

@@ -1,4 +1,4 @@
-/** `npm run sim:transfers` runs more seeds. */
+/** `npm run sim transfers` runs more seeds. */
 import { expect, test } from "vitest";
 import { ReportTally } from "../seeds/tally.js";
 import { runTransfersChaos } from "./transfers-chaos.js";

@@ -5,6 +5,7 @@ import { NodeKey } from "../../../core/node-key.js";
 import { newId } from "../../../core/system.js";
 import { DataDirectory, type DataDirectoryOptions } from "../../../storage/directory/data-directory.js";
 import { systemFileSync } from "../../../storage/directory/file-sync.js";
+import { needs } from "../../harness/requirements.js";
 import { makeDirectory, removeDirectory } from "../rocks-directory.js";
 
 describe("a data directory", () => {
@@ -159,7 +160,7 @@ describe("a data directory", () => {
     await expect(open({ path: join(path, "below") })).rejects.toMatchObject({ code: "DirectoryNotWritable" });
   });
 
-  it.runIf(process.platform === "linux")("says so for a place where nothing can be made", async () => {
+  it("says so for a place where nothing can be made", needs("linux"), async () => {
     await expect(open({ path: "/proc/covey/data" })).rejects.toMatchObject({ code: "DirectoryNotWritable" });
   });
 

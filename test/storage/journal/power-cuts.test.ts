@@ -7,15 +7,16 @@ import { isDeepStrictEqual } from "node:util";
 import { expect, it } from "vitest";
 import { SeededRandom } from "../../../core/random.js";
 import type { Mutation } from "../../../storage/store.js";
+import { IS_LONG, SEED } from "../../harness/mode.js";
 import { ModelDisk, recovered, rowsIn, withMutations, type Image, type Rows } from "./model-disk.js";
 
-const SEEDS = Number(process.env["JOURNAL_SEEDS"] ?? 40);
+const SEEDS = IS_LONG ? 1_000 : 40;
 const RUNS = 4;
 const STEPS = 150;
 
 it("recovers every durable write after a power cut at any step, and hides that writes are held back", async () => {
   let records = 0;
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  for (let seed = SEED; seed < SEED + SEEDS; seed++) {
     let image: Image | undefined;
     for (let run = seed * RUNS; run < (seed + 1) * RUNS; run++) {
       const disk = new ModelDisk(run, image);

@@ -6,7 +6,6 @@ import { execFileSync, spawn, type ChildProcessWithoutNullStreams } from "node:c
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { requireProgram } from "../debian-packages.js";
 import { TemporaryDirectory } from "../guard.js";
 
 const START_TIMEOUT_MS = 60_000;
@@ -28,8 +27,6 @@ export class DelayLine {
 
   /** Between the switch in this namespace and the host at `port<number>`. */
   static async insert(namespace: string, number: number, delay: Delay): Promise<DelayLine> {
-    requireProgram("vde_switch", "vde-switch");
-    requireProgram("wirefilter", "vde-wirefilter");
     const line = new DelayLine(namespace, number);
     try {
       await line.#start(delay);

@@ -1,6 +1,6 @@
 /**
  * Hosts on a network of their own, on one machine: a network namespace for each, and a switch between them in another. Links
- * can be cut in one direction, lose packets and be slow. Needs Linux and root; `whyNoNetwork` says what is missing.
+ * can be cut in one direction, lose packets and be slow. Tests that use one declare `needs("network namespaces")`.
  *
  * Nothing outside reaches these addresses, so any number of networks can exist at once; `gateway.ts` lets a test in.
  * A guard process waits for the end of this one, however that comes, then ends what runs on the hosts and removes them.
@@ -9,7 +9,6 @@ import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { requireProgram } from "../debian-packages.js";
 import { Guard } from "../guard.js";
 import { DelayLine, type Delay } from "./delay-line.js";
 import { packetRules, packetsDropped } from "./packet-rules.js";
@@ -41,18 +40,6 @@ interface Host {
   delayLine: DelayLine | undefined;
 }
 
-/** Undefined when networks can be had here. */
-export function whyNoNetwork(): string | undefined {
-  if (process.platform !== "linux") return "network namespaces need Linux";
-  if (process.getuid?.() !== 0) return "network namespaces need root";
-  try {
-    void new Network(["a"]).remove();
-    return undefined;
-  } catch (error) {
-    return `no network namespace can be made here: ${(error as Error).message.split("\n").at(-1)}`;
-  }
-}
-
 export class Network {
   readonly #id = `${PREFIX}-${randomBytes(4).toString("hex")}`;
   readonly #hosts = new Map<string, Host>();
@@ -63,8 +50,6 @@ export class Network {
   #droppedBefore = 0;
 
   constructor(hosts: readonly string[]) {
-    requireProgram("ip", "iproute2");
-    requireProgram("nft", "nftables");
     this.#guard = new Guard(CLEAN_UP, this.#id);
     try {
       run("ip", "netns", "add", this.#switch);

@@ -8,7 +8,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { HEAD_BYTES_MAX, INCOMPLETE, OTHER, readHead } from "../../../../node/http/fast-path/request-head.js";
 import { readRequestHeaders } from "../../../../node/http/request-headers.js";
-import { runsFor, SECONDS } from "../fuzz-runs.js";
+import { runsFor } from "../../../support/fuzz-runs.js";
 
 const REQUEST_LINE = "POST / HTTP/1.1";
 const JAVASCRIPT = [
@@ -319,7 +319,7 @@ describe("of heads near those of SDKs", () => {
         expect(requests[0]!.body).toEqual(body);
         expect(requests.slice(1)).toMatchObject([{ method: "GET", url: "/next" }]);
       }),
-      runsFor(500 * SECONDS, 3_000),
+      runsFor(30_000, 3_000),
     );
     expect(seen.taken).toBeGreaterThan(500);
     expect(seen.other).toBeGreaterThan(500);

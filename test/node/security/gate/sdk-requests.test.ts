@@ -3,7 +3,7 @@
  * CRLF, when each SDK (with default settings, the listener as its endpoint, and the made-up credentials below) sent a PutItem
  * with an access key and a GetItem with a session token.
  *
- * `EVERY_VALUE=1` tries all 255 other values of each byte instead of three.
+ * `npm run test:long fuzz` tries all 255 other values of each byte instead of three.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -11,6 +11,7 @@ import type { SignatureClaim } from "../../../../access/signatures/verifier.js";
 import { CoveyError } from "../../../../core/errors.js";
 import { readHead } from "../../../../node/http/fast-path/request-head.js";
 import { PageGuard } from "../../../../node/page-guard.js";
+import { IS_LONG } from "../../../harness/mode.js";
 import { Endpoint } from "../../http/endpoint.js";
 import { RawClient } from "../../http/raw-client.js";
 import { TestGate } from "./test-gate.js";
@@ -20,7 +21,7 @@ const RECORDED = JSON.parse(readFileSync(new URL("sdk-requests.json", import.met
   operation: string;
   lines: string[];
 }[];
-const MASKS = process.env.EVERY_VALUE ? Array.from({ length: 255 }, (_, i) => i + 1) : [0x02, 0x0c, 0x20];
+const MASKS = IS_LONG ? Array.from({ length: 255 }, (_, i) => i + 1) : [0x02, 0x0c, 0x20];
 const REFUSAL =
   /(MissingAuthenticationToken|IncompleteSignature|InvalidSignature|UnrecognizedClient)Exception/;
 

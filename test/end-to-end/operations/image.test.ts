@@ -1,6 +1,6 @@
 /**
  * Goal: the image can be built, and runs as a user without rights, on a root that nobody can write to. Method: it is built and run
- * without Docker, from Debian's packages and this machine's Node.js. Takes minutes: `npm run test:image`, as root on Debian.
+ * without Docker, from Debian's packages and this machine's Node.js. Takes minutes: `npm run test:long image`, as root on Debian.
  */
 import { execFileSync, spawn } from "node:child_process";
 import {
@@ -17,8 +17,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { expect, it } from "vitest";
-import { requireProgram } from "../support/debian-packages.js";
-import { REPOSITORY } from "../support/local-nodes.js";
+import { IS_LONG } from "../../harness/mode.js";
+import { needs } from "../../harness/requirements.js";
+import { REPOSITORY } from "../../support/local-nodes.js";
 
 const USER = 10_001;
 const ENVIRONMENT = { ...process.env, STORAGE_DRIVER: "vfs", BUILDAH_ISOLATION: "chroot" };
@@ -43,9 +44,7 @@ mount -o remount,bind,ro "$root"
 exec chroot --userspec=${USER}:${USER} "$root" "$@"
 `;
 
-it.runIf(process.env["IMAGE"] === "build")("a node runs in the image", async () => {
-  requireProgram("buildah", "buildah");
-  requireProgram("mmdebstrap", "mmdebstrap");
+it("a node runs in the image", IS_LONG ? needs("buildah") : { skip: true }, async () => {
   const directory = mkdtempSync(join(tmpdir(), "covey-image-"));
   try {
     makeBaseImages(directory);

@@ -4,8 +4,10 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { Guard } from "./support/guard.js";
+import { Guard, TemporaryDirectory } from "../support/guard.js";
 
 /** A tenth of an ordinary share. With much less, vitest could time out while it starts its workers. */
 const NICENESS = 10;
@@ -24,7 +26,12 @@ const background = spawn("nice", ["-n", `${NICENESS}`, "sh", "-c", BACKGROUND], 
 });
 // Ctrl-C does not reach another session.
 const guard = new Guard('kill -TERM "-$1" 2> /dev/null', `${background.pid}`);
-const foreground = spawn("vitest", ["run", "--project", "!simulations"], { stdio: "inherit" });
+const directory = new TemporaryDirectory("covey-test-");
+const skipSummaryFile = join(directory.path, "skipped");
+const foreground = spawn("vitest", ["run", "--project", "!simulations"], {
+  stdio: "inherit",
+  env: { ...process.env, TEST_SKIP_SUMMARY_FILE: skipSummaryFile },
+});
 
 const [[foregroundCode], [backgroundCode], output] = await Promise.all([
   once(foreground, "exit"),
@@ -32,6 +39,9 @@ const [[foregroundCode], [backgroundCode], output] = await Promise.all([
   text(background.stdout),
 ]);
 console.log(output);
-console.log(`parts and end-to-end: ${foregroundCode === 0 ? "passed" : "FAILED"}`);
+// The file is missing if vitest crashed.
+if (existsSync(skipSummaryFile)) console.log(readFileSync(skipSummaryFile, "utf8"));
+await directory.remove();
+console.log(`unit, integration and end-to-end: ${foregroundCode === 0 ? "passed" : "FAILED"}`);
 console.log(`types, lint and simulations: ${backgroundCode === 0 ? "passed" : "FAILED"}`);
 if (foregroundCode !== 0 || backgroundCode !== 0) process.exitCode = 1;

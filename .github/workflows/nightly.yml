@@ -1,0 +1,28 @@
+name: nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  long:
+    runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        # The names in test/harness/long.ts, except `image`, which needs a Debian host.
+        name:
+          [sim, mutants, fuzz, chaos, kills, transactions, handoff, growth, autoscale, disks, kubelet, soak]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with: { node-version: 22, cache: npm }
+      - run: sudo env "PATH=$PATH" .ci/install
+      - run: sudo env "PATH=$PATH" TEST_SKIPS=fail npm run test:long ${{ matrix.name }}
+      - if: ${{ !cancelled() && matrix.name == 'chaos' }}
+        uses: actions/upload-artifact@v4
+        with: { name: chaos-report, path: chaos.html }

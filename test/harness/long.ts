@@ -1,0 +1,92 @@
+/** `npm run test:long [name] -- [--seed N] [arguments]`: tests that take too long for `npm test`, with a fresh seed. */
+import { spawnSync } from "node:child_process";
+import { freshSeed, wholeNumber } from "../simulator/seeds/seed-arguments.js";
+import { orUsage } from "../simulator/seeds/usage.js";
+
+interface LongTest {
+  readonly summary: string;
+  readonly command: (seed: string) => readonly [program: string, ...args: string[]];
+}
+
+/** The paths are relative to test/end-to-end. */
+function endToEnd(...paths: readonly string[]): LongTest["command"] {
+  return () => ["vitest", "run", ...paths.map((path) => `test/end-to-end/${path}`)];
+}
+
+const LONG_TESTS: Readonly<Record<string, LongTest>> = {
+  sim: {
+    summary: "runs 1,000 seeds of every simulation",
+    command: (seed) => ["node", "dist/test/simulator/main.js", "--seeds", "1000", "--from", seed],
+  },
+  mutants: {
+    summary: "removes one protocol rule at a time and checks that a simulation notices",
+    command: () => ["node", "dist/test/mutants/main.js"],
+  },
+  fuzz: {
+    summary: "runs the unit and integration tests with new random cases, and each fuzzer for up to a minute",
+    command: () => ["vitest", "run", "--project", "unit", "--project", "integration"],
+  },
+  chaos: {
+    summary: "injects random faults into real nodes for ten minutes and writes chaos.html (root)",
+    command: (seed) => ["node", "dist/test/chaos/main.js", "--seed", seed],
+  },
+  kills: {
+    summary: "kills each node under load, and each participant at each step of a move",
+    command: endToEnd("topology/kills.test.ts", "faults/kill-node.test.ts"),
+  },
+  transactions: {
+    summary: "runs transactions while nodes are killed, including a two-minute bank workload",
+    command: endToEnd("transactions"),
+  },
+  handoff: {
+    summary: "keeps a replica away for a minute under full load and times its recovery",
+    command: endToEnd("faults/handoff.test.ts"),
+  },
+  growth: {
+    summary: "grows and shrinks a cluster under full load, with more partitions and data",
+    command: endToEnd("topology/growth.test.ts"),
+  },
+  autoscale: { summary: "doubles the load on an autoscaled cluster", command: endToEnd("autoscale") },
+  disks: { summary: "repeats power cuts and other disk faults (root)", command: endToEnd("disks") },
+  kubelet: {
+    summary: "runs the Kubernetes manifests on a test network, with 1 GB of data (root)",
+    command: endToEnd("kubernetes"),
+  },
+  image: {
+    summary: "builds the container image and runs it (root, Debian)",
+    command: endToEnd("operations/image.test.ts"),
+  },
+  soak: {
+    summary: "watches memory and pauses for an hour, with 5 GB of data (Linux)",
+    command: () => ["node", "dist/bench/soak.js"],
+  },
+};
+
+const USAGE = [
+  "npm run test:long [name] -- [--seed N] [arguments for that test]",
+  "Without a name, all of these run, which takes hours:",
+  ...Object.entries(LONG_TESTS).map(([name, { summary }]) => `  ${name.padEnd(13)} ${summary}`),
+].join("\n");
+
+const { names, seed, rest } = orUsage(USAGE, () => {
+  const args = process.argv.slice(2);
+  const at = args.indexOf("--seed");
+  const seed = String(at < 0 ? freshSeed() : wholeNumber("--seed", args.splice(at, 2)[1] ?? "", 0));
+  const [name, ...rest] = args;
+  if (name !== undefined && !Object.hasOwn(LONG_TESTS, name))
+    throw new Error(`there is no long test "${name}"`);
+  return { names: name === undefined ? Object.keys(LONG_TESTS) : [name], seed, rest };
+});
+
+const results: string[] = [];
+for (const name of names) {
+  const replay = ["npm run test:long", name, "-- --seed", seed, ...rest].join(" ");
+  console.log(replay);
+  const [program, ...args] = LONG_TESTS[name]!.command(seed);
+  const env = { ...process.env, TEST_LONG: "1", TEST_SEED: seed };
+  const { status, error } = spawnSync(program, [...args, ...rest], { env, stdio: "inherit" });
+  if (error !== undefined) throw error;
+  results.push(status === 0 ? `${name}: passed` : `${name}: FAILED; repeat it with ${replay}`);
+  if (status !== 0) process.exitCode = 1;
+}
+console.log(results.join("\n"));

@@ -1,0 +1,33 @@
+/** Ends a vitest run with the tests that `needs` skipped: which ones, why, and how to run them. */
+import { writeFileSync } from "node:fs";
+import type { Reporter, TestModule } from "vitest/node";
+
+const ADVICE = `To run them, install the missing programs. On Debian or Ubuntu, .ci/install installs all of them.
+Tests that need root also need Linux:
+  sudo env "PATH=$PATH:/usr/sbin" sh -c '.ci/install && npm test'`;
+
+export class SkipReporter implements Reporter {
+  onTestRunEnd(modules: readonly TestModule[]): void {
+    const summary = summarize(modules);
+    // run.ts prints the file after the output of its other tasks.
+    const file = process.env["TEST_SKIP_SUMMARY_FILE"];
+    if (file === undefined) process.stdout.write(summary);
+    else writeFileSync(file, summary);
+  }
+}
+
+/** Empty if no test was skipped for a missing requirement. */
+function summarize(modules: readonly TestModule[]): string {
+  const counts = new Map<string, number>();
+  for (const module of modules) {
+    for (const test of module.children.allTests("skipped")) {
+      const { missing } = test.meta();
+      if (missing === undefined) continue;
+      const line = `${module.relativeModuleId} needs ${missing}`;
+      counts.set(line, (counts.get(line) ?? 0) + 1);
+    }
+  }
+  if (counts.size === 0) return "";
+  const lines = [...counts.keys()].sort().map((line) => `  ${line} (${counts.get(line)} skipped)`);
+  return ["Some tests were skipped on this machine:", ...lines, ADVICE, ""].join("\n");
+}
