@@ -42,7 +42,7 @@ const THROTTLED_SHARE_MAX = 0.01;
 /** Between two readings; undefined when the node was started in between, or no time has passed. */
 export function cpuShareOf(before: NodeUsage, after: NodeUsage): number | undefined {
   const elapsedMs = after.uptimeMs - before.uptimeMs;
-  if (elapsedMs <= 0) return undefined;
+  if (elapsedMs <= 0 || after.cpuMs < before.cpuMs) return undefined;
   const requests = after.requests - before.requests;
   const throttled = after.requestsThrottled - before.requestsThrottled;
   if (throttled > requests * THROTTLED_SHARE_MAX) return 1;

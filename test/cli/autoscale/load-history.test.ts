@@ -18,6 +18,10 @@ it.each<[string, Partial<NodeUsage>, number | undefined]>([
   ["nothing known after a restart", { uptimeMs: 500, cpuMs: 400 }, undefined],
 ])("is %s", (_what, after, share) => expect(cpuShareOf(IDLE, { ...IDLE, ...after })).toBe(share));
 
+it("notices a restart even if the node has been up longer than before", () => {
+  expect(cpuShareOf({ ...IDLE, cpuMs: 900 }, { ...IDLE, uptimeMs: 2_000, cpuMs: 800 })).toBeUndefined();
+});
+
 it("knows an average when its window is full, and a peak of averages when the long one is", () => {
   const history = new LoadHistory({ upAfterMs: 30, downAfterMs: 100 });
   const add = (atMs: number, cpu: number, members = "a,b"): void =>
