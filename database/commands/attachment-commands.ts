@@ -1,8 +1,8 @@
 /**
  * What the keeper of a table's attachments sends to partitions.
  *
- *     adopt  8, table id, revision
- *     fill   10, table id, attachment, purpose, item count, (item key, key of a row as seen or nothing) …
+ *     adopt  code, table id, revision
+ *     fill   code, table id, attachment, purpose, item count, (item key, key of a row as seen or nothing) …
  *
  * The answer to `fill`:
  *
@@ -12,6 +12,7 @@
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import { decodePosition, encodePosition, POSITION_BYTES, type Position } from "../../core/position.js";
+import { WriteCode } from "./codes.js";
 
 /** The partition is to feed what its proposer's catalog says, which must have this revision of the attachments (X1). */
 export interface AdoptCommand {
@@ -49,13 +50,11 @@ export type FillResult =
   /** The partition does not feed this attachment. */
   | { readonly kind: "notAdopted" };
 
-export const ADOPT_CODE = 8;
-export const FILL_CODE = 10;
 const NO_BYTES = new Uint8Array(0);
 const RESULTS = ["filled", "paused", "notAdopted"] as const;
 
 export function encodeAdopt({ tableId, revision }: AdoptCommand): Uint8Array {
-  return new ByteWriter(16).byte(ADOPT_CODE).uint32(tableId).varint(revision).finish();
+  return new ByteWriter(16).byte(WriteCode.adopt).uint32(tableId).varint(revision).finish();
 }
 
 /** Reads what follows the code. */
@@ -65,7 +64,7 @@ export function readAdopt(reader: ByteReader): AdoptCommand {
 
 export function encodeFill({ tableId, attachmentId, purpose, items }: FillCommand): Uint8Array {
   const writer = new ByteWriter(16 + 64 * items.length)
-    .byte(FILL_CODE)
+    .byte(WriteCode.fill)
     .uint32(tableId)
     .varint(attachmentId)
     .byte(PURPOSES.indexOf(purpose))

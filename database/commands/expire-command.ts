@@ -1,10 +1,11 @@
 /**
  * The deletion of an item that has expired: only if its time is still the one that was seen (X15) and has come (X16).
  *
- *     6, key, attachment, second
+ *     code, key, attachment, second
  */
 import type { ByteReader } from "../../core/byte-writer.js";
 import { ByteWriter } from "../../core/byte-writer.js";
+import { WriteCode } from "./codes.js";
 
 export interface ExpireCommand {
   readonly kind: "expire";
@@ -16,11 +17,9 @@ export interface ExpireCommand {
   readonly second: number;
 }
 
-export const EXPIRE_CODE = 6;
-
 export function encodeExpire({ key, attachmentId, second }: ExpireCommand): Uint8Array {
   return new ByteWriter(24 + key.length)
-    .byte(EXPIRE_CODE)
+    .byte(WriteCode.expire)
     .bytes(key)
     .varint(attachmentId)
     .varint(second)

@@ -1,16 +1,17 @@
 /**
  * What a partition feeds to the partition of global index rows: changes from its outbox, in order.
  *
- *     9, source, position up to, change count, (position, key, value) …
+ *     feed   code, source, position up to, change count, (position, key, value) …
  *
  * An empty value deletes the row.
  *
- *     11, count, (source, position) …: nothing that these have fed up to there is to be applied any more
+ *     fence  code, count, (source, position) …: nothing that these have fed up to there is to be applied any more
  */
 import type { ByteReader } from "../../core/byte-writer.js";
 import { ByteWriter } from "../../core/byte-writer.js";
 import type { PartitionId } from "../../core/ids.js";
 import { decodePosition, encodePosition, POSITION_BYTES, type Position } from "../../core/position.js";
+import { WriteCode } from "./codes.js";
 
 export interface FedChange {
   /** Of the entry of the source that made the change. */
@@ -36,15 +37,13 @@ export interface FenceCommand {
   readonly positions: readonly { readonly source: PartitionId; readonly position: Position }[];
 }
 
-export const FEED_CODE = 9;
-export const FENCE_CODE = 11;
 const NO_BYTES = new Uint8Array(0);
 
 export function encodeFeed({ source, upTo, changes }: FeedCommand): Uint8Array {
   let capacity = 32;
   for (const { key, value } of changes) capacity += 20 + key.length + (value?.length ?? 0);
   const writer = new ByteWriter(capacity)
-    .byte(FEED_CODE)
+    .byte(WriteCode.feed)
     .varint(source)
     .raw(encodePosition(upTo))
     .varint(changes.length);
@@ -70,7 +69,7 @@ export function readFeed(reader: ByteReader): FeedCommand {
 }
 
 export function encodeFenceCommand({ positions }: FenceCommand): Uint8Array {
-  const writer = new ByteWriter(8 + 16 * positions.length).byte(FENCE_CODE).varint(positions.length);
+  const writer = new ByteWriter(8 + 16 * positions.length).byte(WriteCode.fence).varint(positions.length);
   for (const { source, position } of positions) writer.varint(source).raw(encodePosition(position));
   return writer.finish();
 }

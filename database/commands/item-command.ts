@@ -1,9 +1,9 @@
 /**
  * The writes of one item. The bytes of a new item are carried as they will be stored, and never looked into on the way.
  *
- *     put     1, key, returns, fails-with-item, clauses, size, item JSON
- *     update  2, key, returns, fails-with-item, clauses
- *     delete  3, key, returns, fails-with-item, clauses
+ *     put     code, key, returns, fails-with-item, clauses, size, item JSON
+ *     update  code, key, returns, fails-with-item, clauses
+ *     delete  code, key, returns, fails-with-item, clauses
  *
  * Fails-with-item is the lowest bit of its byte; the other bits hold `sharedBy`.
  *
@@ -14,6 +14,7 @@ import { crc32 } from "node:zlib";
 import type { LookupKey } from "../../access/sealing/lookup-key.js";
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import { readClauses, writeClauses, type Clauses } from "./clauses.js";
+import { WriteCode } from "./codes.js";
 
 const RETURNS = ["NONE", "ALL_OLD", "UPDATED_OLD", "ALL_NEW", "UPDATED_NEW"] as const;
 /** What `ReturnValues` asks for. */
@@ -49,11 +50,6 @@ export interface DeleteCommand extends ItemCommand {
 export type ItemWriteCommand = PutCommand | UpdateCommand | DeleteCommand;
 
 const MASK_BYTES = 4;
-const Code = { put: 1, update: 2, delete: 3 } as const;
-
-export function isItemCommand(code: number): boolean {
-  return code >= Code.put && code <= Code.delete;
-}
 
 export function encodeItemCommand(command: ItemWriteCommand, lookup?: LookupKey): Uint8Array {
   const writer =
@@ -88,7 +84,7 @@ function readRest(
 ): ItemWriteCommand {
   const clauses = readClauses(reader);
   switch (code) {
-    case Code.put:
+    case WriteCode.put:
       return {
         kind: "put",
         key,
@@ -98,9 +94,9 @@ function readRest(
         size: reader.varint(),
         json: reader.bytes(),
       };
-    case Code.update:
+    case WriteCode.update:
       return { kind: "update", key, returns, failsWithItem, clauses };
-    case Code.delete:
+    case WriteCode.delete:
       return { kind: "delete", key, returns, failsWithItem, clauses };
     default:
       throw new MalformedRecordError(`unknown item write code ${code}`);
@@ -109,7 +105,7 @@ function readRest(
 
 function itemWriter(command: ItemWriteCommand, capacity: number): ByteWriter {
   const writer = new ByteWriter(capacity)
-    .byte(Code[command.kind])
+    .byte(WriteCode[command.kind])
     .bytes(command.key)
     .byte(RETURNS.indexOf(command.returns))
     .byte(((command.sharedBy ?? 0) << 1) | (command.failsWithItem ? 1 : 0));

@@ -1,29 +1,24 @@
 /**
- * The reads that travel to a replica of a partition.
+ * The reads that travel to a replica of a partition. Each begins with its code (codes.ts).
  *
- *     get         1, clauses, key count, keys, 1 if it must tell whether an item is held
- *     page        2, flags, gte, lt, limit, bytes limit, clauses, work limit if any
- *     statistics  3, table id, count of local indexes, numbers of global indexes
- *     keys        4, gte, lt, limit: only the keys of a range
+ *     get         clauses, key count, keys, 1 if it must tell whether an item is held
+ *     page        flags, gte, lt, limit, bytes limit, clauses, work limit if any
+ *     statistics  table id, count of local indexes, numbers of global indexes
+ *     keys        gte, lt, limit: only the keys of a range
  *     stream      see stream-request.ts
- *     attachment  6, table id, attachment: its fill record (fill-record.ts) and its statistics
+ *     attachment  table id, attachment: its fill record (fill-record.ts) and its statistics
  *     look, record, claim  see transaction-read.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import { readClauses, writeClauses, type Clauses } from "./clauses.js";
+import { ReadCode } from "./codes.js";
 import {
   encodeStreamRequest,
   readStreamRequest,
-  STREAM_CODE,
   type StreamPageRequest,
   type StreamTimeRequest,
 } from "./stream-request.js";
-import {
-  encodeTransactionRead,
-  readTransactionRead,
-  TRANSACTION_READ_CODE,
-  type TransactionRead,
-} from "./transaction-read.js";
+import { encodeTransactionRead, readTransactionRead, type TransactionRead } from "./transaction-read.js";
 
 export interface GetRequest {
   readonly kind: "get";
@@ -85,13 +80,12 @@ export type ReadRequest =
   | StreamPageRequest
   | StreamTimeRequest;
 
-const Code = { get: 1, page: 2, statistics: 3, keys: 4, attachment: 6 } as const;
 const Flag = { reverse: 1, countOnly: 2, fetchItems: 4 } as const;
 
 export function encodeReadRequest(request: ReadRequest): Uint8Array {
   switch (request.kind) {
     case "get": {
-      const writer = new ByteWriter(128).byte(Code.get);
+      const writer = new ByteWriter(128).byte(ReadCode.get);
       writeClauses(writer, request.clauses);
       writer.varint(request.keys.length);
       for (const key of request.keys) writer.bytes(key);
@@ -100,7 +94,7 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
     }
     case "page": {
       const writer = new ByteWriter(256)
-        .byte(Code.page)
+        .byte(ReadCode.page)
         .byte(
           (request.reverse ? Flag.reverse : 0) |
             (request.countOnly ? Flag.countOnly : 0) |
@@ -116,7 +110,7 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
     }
     case "statistics": {
       const writer = new ByteWriter(48)
-        .byte(Code.statistics)
+        .byte(ReadCode.statistics)
         .uint32(request.tableId)
         .byte(request.localIndexCount);
       for (const id of request.globalIndexIds) writer.varint(id);
@@ -124,7 +118,7 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
     }
     case "keys":
       return new ByteWriter(64)
-        .byte(Code.keys)
+        .byte(ReadCode.keys)
         .bytes(request.gte)
         .bytes(request.lt)
         .varint(request.limit)
@@ -134,7 +128,7 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
       return encodeStreamRequest(request);
     case "attachment":
       return new ByteWriter(8)
-        .byte(Code.attachment)
+        .byte(ReadCode.attachment)
         .uint32(request.tableId)
         .varint(request.attachmentId)
         .finish();
@@ -148,14 +142,14 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
 /** Byte arrays alias `bytes`. Throws MalformedRecordError on bytes that `encodeReadRequest` cannot make. */
 export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
   const reader = new ByteReader(bytes);
-  const code = reader.byte();
+  const code = reader.byte() as ReadCode;
   switch (code) {
-    case Code.get: {
+    case ReadCode.get: {
       const clauses = readClauses(reader);
       const keys = Array.from({ length: reader.varint() }, () => reader.bytes());
       return { kind: "get", keys, clauses, ...(!reader.atEnd && { asksForLocks: true }) };
     }
-    case Code.page: {
+    case ReadCode.page: {
       const flags = reader.byte();
       return {
         kind: "page",
@@ -170,23 +164,23 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
         ...(!reader.atEnd && { workMax: reader.varint() }),
       };
     }
-    case Code.statistics:
+    case ReadCode.statistics:
       return {
         kind: "statistics",
         tableId: reader.uint32(),
         localIndexCount: reader.byte(),
         globalIndexIds: readToEnd(reader),
       };
-    case Code.keys:
+    case ReadCode.keys:
       return { kind: "keys", gte: reader.bytes(), lt: reader.bytes(), limit: reader.varint() };
-    case STREAM_CODE:
+    case ReadCode.stream:
       return readStreamRequest(reader);
-    case TRANSACTION_READ_CODE:
+    case ReadCode.transaction:
       return readTransactionRead(reader);
-    case Code.attachment:
+    case ReadCode.attachment:
       return { kind: "attachment", tableId: reader.uint32(), attachmentId: reader.varint() };
     default:
-      throw new MalformedRecordError(`unknown read request code ${code}`);
+      throw new MalformedRecordError(`unknown read request code ${code satisfies never}`);
   }
 }
 

@@ -1,10 +1,11 @@
 /**
  * Seals rows of a table and its indexes again, with the current key (E5).
  *
- *     command  13, table id, key id, row count, row keys
+ *     command  code, table id, key id, row count, row keys
  *     result   rows done, resealed, unreadable
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
+import { WriteCode } from "./codes.js";
 
 export interface ResealCommand {
   readonly kind: "reseal";
@@ -22,11 +23,9 @@ export interface ResealResult {
   readonly unreadable: number;
 }
 
-export const RESEAL_CODE = 13;
-
 export function encodeReseal({ tableId, keyId, keys }: ResealCommand): Uint8Array {
   const writer = new ByteWriter(16 + 64 * keys.length)
-    .byte(RESEAL_CODE)
+    .byte(WriteCode.reseal)
     .uint32(tableId)
     .uint32(keyId)
     .varint(keys.length);

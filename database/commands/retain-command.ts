@@ -1,12 +1,13 @@
 /**
  * Deletes the records of a stream that nobody may read any more, in one partition.
  *
- *     7, table id, stream id, up to (12 bytes), newest (6 bytes), 1 for the whole stream or 0
+ *     code, table id, stream id, up to (12 bytes), newest (6 bytes), 1 for the whole stream or 0
  *
  * The answer is 1, or 0 for "not yet".
  */
 import { ByteWriter, type ByteReader } from "../../core/byte-writer.js";
 import { decodePoint, encodePoint, POINT_BYTES, type StreamPoint } from "../records/stream-record.js";
+import { WriteCode } from "./codes.js";
 
 export interface RetainCommand {
   readonly kind: "retain";
@@ -20,11 +21,9 @@ export interface RetainCommand {
   readonly isWhole: boolean;
 }
 
-export const RETAIN_CODE = 7;
-
 export function encodeRetain(command: RetainCommand): Uint8Array {
   return new ByteWriter(32)
-    .byte(RETAIN_CODE)
+    .byte(WriteCode.retain)
     .uint32(command.tableId)
     .uint16(command.streamId)
     .raw(encodePoint(command.upTo))

@@ -1,17 +1,16 @@
 /**
  * What is asked of a stream in one partition, and the answers.
  *
- *     5, 0, table id, stream id, from, limit, bytes limit     a page of records
+ *     code, 0, table id, stream id, from, limit, bytes limit     a page of records
  *          → fed, trimmed to, at end, record count, (point, head, new image) …
- *     5, 1, table id, stream id, time                         the first record of that time or later
+ *     code, 1, table id, stream id, time                         the first record of that time or later
  *          → point, trimmed to
  *
  * Points have 12 bytes. Heads and images are as they are stored (stream-record.ts); an empty image is none.
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import { decodePoint, encodePoint, POINT_BYTES, type StreamPoint } from "../records/stream-record.js";
-
-export const STREAM_CODE = 5;
+import { ReadCode } from "./codes.js";
 
 interface StreamRequest {
   readonly tableId: number;
@@ -63,7 +62,7 @@ const NO_BYTES = new Uint8Array(0);
 
 export function encodeStreamRequest(request: StreamPageRequest | StreamTimeRequest): Uint8Array {
   const { tableId, streamId } = request;
-  const writer = new ByteWriter(48).byte(STREAM_CODE).byte(request.kind === "streamPage" ? PAGE : TIME);
+  const writer = new ByteWriter(48).byte(ReadCode.stream).byte(request.kind === "streamPage" ? PAGE : TIME);
   writer.uint32(tableId).uint16(streamId);
   if (request.kind === "streamTime") return writer.uint48(request.timeMs ?? TIME_END).finish();
   return writer.raw(encodePoint(request.from)).varint(request.limit).varint(request.bytesMax).finish();

@@ -2,7 +2,7 @@
  * The commands that coordinators send to partitions, in the order in which a transaction uses them; the rules are T1 to T17 of
  * docs/protocol.md. All of it may come late or twice.
  *
- *     12, kind, token, then
+ *     code, kind, token, then
  *     transact  0  hash, actions: everything in one entry (T1)
  *     prepare   1  hash, operation id, attempt, decider, whether this is it, actions (T3)
  *     decide    2  hash, attempt, places, item keys (T5)
@@ -26,6 +26,7 @@ import {
   type Attempt,
   type Place,
 } from "../records/transaction-record.js";
+import { WriteCode } from "./codes.js";
 import { decodeItemCommand, encodeItemCommand, type ItemWriteCommand } from "./item-command.js";
 import { readTableIds, writeTableIds } from "./table-ids.js";
 
@@ -116,12 +117,11 @@ export type TransactionCommand =
   | ClaimCommand
   | ForgetCommand;
 
-export const TRANSACTION_CODE = 12;
 const STEPS = ["transact", "prepare", "decide", "finish", "settle", "refuse", "claim", "forget"] as const;
 
 export function encodeTransaction(command: TransactionCommand): Uint8Array {
   const writer = new ByteWriter(256)
-    .byte(TRANSACTION_CODE)
+    .byte(WriteCode.transaction)
     .byte(STEPS.indexOf(command.step))
     .string(command.token);
   switch (command.step) {

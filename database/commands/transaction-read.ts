@@ -1,14 +1,15 @@
 /**
  * Strong reads for transactions.
  *
- *     look    7 0, whether to show the items, clauses, key count, keys: items with their locks and versions (T14 to T16)
- *     record  7 1, token: what the partition knows of a transaction (T14)
- *     claim   7 2, token: the hash of the request that the token belongs to (T13)
+ *     look    code, 0, whether to show the items, clauses, key count, keys: items with their locks and versions (T14 to T16)
+ *     record  code, 1, token: what the partition knows of a transaction (T14)
+ *     claim   code, 2, token: the hash of the request that the token belongs to (T13)
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { LogIndex } from "../../core/ids.js";
 import { decodeLock, type Lock } from "../records/transaction-record.js";
 import { readClauses, writeClauses, type Clauses } from "./clauses.js";
+import { ReadCode } from "./codes.js";
 import type { FoundItem } from "./read-result.js";
 
 export interface LookRequest {
@@ -36,11 +37,10 @@ export interface SeenItem {
   readonly item: FoundItem | undefined;
 }
 
-export const TRANSACTION_READ_CODE = 7;
 const Kind = { look: 0, record: 1, claim: 2 } as const;
 
 export function encodeTransactionRead(request: TransactionRead): Uint8Array {
-  const writer = new ByteWriter(128).byte(TRANSACTION_READ_CODE).byte(Kind[request.kind]);
+  const writer = new ByteWriter(128).byte(ReadCode.transaction).byte(Kind[request.kind]);
   if (request.kind !== "look") return writer.string(request.token).finish();
   writeClauses(writer.byte(request.showsItems ? 1 : 0), request.clauses);
   writer.varint(request.keys.length);

@@ -1,9 +1,9 @@
 /**
- * The writes that travel to a partition's proposer.
+ * The writes that travel to a partition's proposer. Each begins with its code (codes.ts).
  *
- *     put, update, delete  1 to 3, see item-command.ts
- *     sweep   4, keys: deletes rows, whatever they are
- *     close   5, table ids: refuses every later write to dropped tables, for good
+ *     put, update, delete  see item-command.ts
+ *     sweep   keys: deletes rows, whatever they are
+ *     close   table ids: refuses every later write to dropped tables, for good
  *     expire  see expire-command.ts
  *     retain  see retain-command.ts
  *     feed, fence  see feed-command.ts
@@ -13,41 +13,28 @@
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import {
-  ADOPT_CODE,
   encodeAdopt,
   encodeFill,
-  FILL_CODE,
   readAdopt,
   readFill,
   type AdoptCommand,
   type FillCommand,
 } from "./attachment-commands.js";
-import { encodeExpire, EXPIRE_CODE, readExpire, type ExpireCommand } from "./expire-command.js";
-import { encodeReseal, readReseal, RESEAL_CODE, type ResealCommand } from "./reseal-command.js";
-import { encodeRetain, readRetain, RETAIN_CODE, type RetainCommand } from "./retain-command.js";
+import { WriteCode } from "./codes.js";
+import { encodeExpire, readExpire, type ExpireCommand } from "./expire-command.js";
+import { encodeReseal, readReseal, type ResealCommand } from "./reseal-command.js";
+import { encodeRetain, readRetain, type RetainCommand } from "./retain-command.js";
 import {
   encodeFeed,
   encodeFenceCommand,
-  FEED_CODE,
-  FENCE_CODE,
   readFeed,
   readFenceCommand,
   type FeedCommand,
   type FenceCommand,
 } from "./feed-command.js";
-import {
-  decodeItemCommand,
-  encodeItemCommand,
-  isItemCommand,
-  type ItemWriteCommand,
-} from "./item-command.js";
+import { decodeItemCommand, encodeItemCommand, type ItemWriteCommand } from "./item-command.js";
 import { readTableIds, writeTableIds } from "./table-ids.js";
-import {
-  encodeTransaction,
-  readTransaction,
-  TRANSACTION_CODE,
-  type TransactionCommand,
-} from "./transaction-command.js";
+import { encodeTransaction, readTransaction, type TransactionCommand } from "./transaction-command.js";
 
 export interface SweepCommand {
   readonly kind: "sweep";
@@ -72,8 +59,6 @@ export type DatabaseCommand =
   | ResealCommand
   | TransactionCommand;
 
-const Code = { sweep: 4, close: 5 } as const;
-
 export function encodeCommand(command: DatabaseCommand): Uint8Array {
   switch (command.kind) {
     case "put":
@@ -81,12 +66,12 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
     case "delete":
       return encodeItemCommand(command);
     case "sweep": {
-      const writer = new ByteWriter(1024).byte(Code.sweep).varint(command.keys.length);
+      const writer = new ByteWriter(1024).byte(WriteCode.sweep).varint(command.keys.length);
       for (const key of command.keys) writer.bytes(key);
       return writer.finish();
     }
     case "close":
-      return writeTableIds(new ByteWriter(8).byte(Code.close), command.tableIds).finish();
+      return writeTableIds(new ByteWriter(8).byte(WriteCode.close), command.tableIds).finish();
     case "expire":
       return encodeExpire(command);
     case "retain":
@@ -109,32 +94,35 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
 /** Byte arrays of the command alias `bytes`. Throws MalformedRecordError on bytes that `encodeCommand` cannot make. */
 export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
   const reader = new ByteReader(bytes);
-  const code = reader.byte();
-  if (isItemCommand(code)) return decodeItemCommand(bytes);
+  const code = reader.byte() as WriteCode;
   switch (code) {
-    case Code.sweep: {
+    case WriteCode.put:
+    case WriteCode.update:
+    case WriteCode.delete:
+      return decodeItemCommand(bytes);
+    case WriteCode.sweep: {
       const keys = Array.from({ length: reader.varint() }, () => reader.bytes());
       return { kind: "sweep", keys };
     }
-    case Code.close:
+    case WriteCode.close:
       return { kind: "close", tableIds: readTableIds(reader) };
-    case EXPIRE_CODE:
+    case WriteCode.expire:
       return readExpire(reader);
-    case RETAIN_CODE:
+    case WriteCode.retain:
       return readRetain(reader);
-    case FEED_CODE:
+    case WriteCode.feed:
       return readFeed(reader);
-    case FENCE_CODE:
+    case WriteCode.fence:
       return readFenceCommand(reader);
-    case ADOPT_CODE:
+    case WriteCode.adopt:
       return readAdopt(reader);
-    case FILL_CODE:
+    case WriteCode.fill:
       return readFill(reader);
-    case RESEAL_CODE:
+    case WriteCode.reseal:
       return readReseal(reader);
-    case TRANSACTION_CODE:
+    case WriteCode.transaction:
       return readTransaction(reader);
     default:
-      throw new MalformedRecordError(`unknown database command code ${code}`);
+      throw new MalformedRecordError(`unknown database command code ${code satisfies never}`);
   }
 }

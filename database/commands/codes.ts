@@ -1,0 +1,41 @@
+/**
+ * The first byte of every write command and read request. A number that is used twice does not compile, and neither does a
+ * code that `decodeCommand` or `decodeReadRequest` does not handle.
+ */
+
+export const WriteCode = uniqueCodes({
+  put: 1,
+  update: 2,
+  delete: 3,
+  sweep: 4,
+  close: 5,
+  expire: 6,
+  retain: 7,
+  adopt: 8,
+  feed: 9,
+  fill: 10,
+  fence: 11,
+  transaction: 12,
+  reseal: 13,
+});
+export type WriteCode = (typeof WriteCode)[keyof typeof WriteCode];
+
+export const ReadCode = uniqueCodes({
+  get: 1,
+  page: 2,
+  statistics: 3,
+  keys: 4,
+  stream: 5,
+  attachment: 6,
+  transaction: 7,
+});
+export type ReadCode = (typeof ReadCode)[keyof typeof ReadCode];
+
+/** Gives the type `never` to each entry that has the same value as another one. */
+type Unique<Codes> = {
+  [Name in keyof Codes]: Codes[Name] extends Codes[Exclude<keyof Codes, Name>] ? never : Codes[Name];
+};
+
+function uniqueCodes<const Codes extends Record<string, number>>(codes: Codes & Unique<Codes>): Codes {
+  return codes;
+}
