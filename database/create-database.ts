@@ -3,21 +3,20 @@
  * commands to the partitions they concern, and builds the answers. What the commands mean there is machine.ts.
  */
 import { Account } from "../access/identities/account.js";
+import { randomTableKey } from "../access/sealing/table-keyring.js";
 import { checkArnScope } from "./operations/resource-arn.js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError, type ErrorCode } from "../core/errors.js";
-import type { Epoch, PartitionId } from "../core/ids.js";
+import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
 import type { Random } from "../core/random.js";
 import type { CachedPartitions, LocalPartitions } from "../replication/local-partitions.js";
 import type { Partitions } from "../replication/partitions.js";
 import { Freshness } from "../replication/system-group/freshness.js";
 import { TimeSlice } from "../replication/time-slice.js";
-import { StreamTrimmer } from "./attachments/stream-trimmer.js";
-import { AttachmentKeeper } from "./attachments/keeper.js";
-import { IndexMender, type MenderOptions } from "./attachments/mender.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
 import type { Database, RequestContext } from "./database.js";
-import type { FeedDriver } from "./feed/feed-driver.js";
+import { Jobs, type JobsOptions } from "./jobs/jobs.js";
+import { tableTask } from "./jobs/runner/job.js";
 import { operationNamed, OPERATIONS } from "./operations/index.js";
 import { AuthorizedTables } from "./operations/needs/authorized-tables.js";
 import { type Operation, type Services } from "./operations/operation.js";
@@ -26,7 +25,6 @@ import { LocalReads } from "./replica/local-reads.js";
 import type { TableCatalog } from "./tables/table-catalog.js";
 import { NO_METER, type TableMeter } from "./tables/table-meter.js";
 import { TableStatistics } from "./tables/table-statistics.js";
-import { TableSweeper } from "./tables/table-sweeper.js";
 import { Transactions, type TransactionsOptions } from "./transactions/transactions.js";
 import { checkConstraints } from "./validation/constraint-check.js";
 import { tableNameOf } from "./validation/table-name.js";
@@ -38,14 +36,16 @@ export interface DatabaseDependencies {
   readonly local: LocalPartitions & CachedPartitions;
   /** Shared with the machine of this node. */
   readonly tables: TableCatalog;
-  /** Feeds global indexes from the partitions of this node. */
-  readonly feed?: Pick<FeedDriver, "start" | "stop">;
   /** The topology's epoch at the last unsafe recovery. Default 0: there was none. */
   readonly lastRecovery?: () => Epoch;
-  /** Whether this node does what one node must do for a partition. Default: it does. */
-  readonly isResponsible?: (partition: PartitionId) => boolean;
-  /** See MenderOptions. */
-  readonly onIndexFault?: MenderOptions["onFault"];
+  /** Whether this node is the first replica of the partition that is not dead. Default: it is. */
+  readonly isFirstReplica?: (partition: PartitionId) => boolean;
+  /** For key rotation. Default: there are no secrets and no other members. */
+  readonly keys?: Pick<JobsOptions, "secrets" | "newKey" | "membersBehind">;
+  /** See FeedDriverOptions. */
+  readonly commandBytesMax?: number;
+  /** Receives the failures of background jobs. */
+  readonly logger: JobsOptions["logger"];
   /** Default: nothing is counted. */
   readonly meter?: TableMeter;
   readonly clock: Clock;
@@ -54,54 +54,41 @@ export interface DatabaseDependencies {
   readonly newUuid: () => string;
   /** Names this life of this node, for transactions: no other has the same. */
   readonly coordinator: TransactionsOptions["coordinator"];
-  readonly isLinked?: TransactionsOptions["isLinked"];
+  /** Whether this node has a link to another one. Default: it has. */
+  readonly isLinked?: (nodeId: NodeId) => boolean;
   /** The users and roles that resource policies can name. Default: there are none. */
   readonly account?: Services["account"] | undefined;
   readonly config?: Partial<DatabaseConfig>;
 }
 
-export function createDatabase(dependencies: DatabaseDependencies): Database {
+export interface DatabaseWithJobs extends Database {
+  readonly jobs: Jobs;
+}
+
+export function createDatabase(dependencies: DatabaseDependencies): DatabaseWithJobs {
   return new Coordinator(dependencies);
 }
 
-interface BackgroundWork {
-  start(): void;
-  /** Resolves when nothing of it is under way any more. */
-  stop(): Promise<void> | void;
-}
-
-class Coordinator implements Database {
+class Coordinator implements DatabaseWithJobs {
+  readonly jobs: Jobs;
   readonly operations: ReadonlySet<string> = new Set(OPERATIONS.map(({ name }) => name));
   readonly #services: Services;
   readonly #freshness: Freshness;
-  /** What runs beside requests. */
-  readonly #background: readonly BackgroundWork[];
+  readonly #transactions: Transactions;
 
   constructor(dependencies: DatabaseDependencies) {
-    const { partitions, local, tables, feed, clock, random, newUuid, config, coordinator } = dependencies;
+    const { partitions, local, tables, clock, newUuid, config, coordinator } = dependencies;
     const {
       lastRecovery = () => 0,
-      isResponsible = () => true,
-      onIndexFault: onFault = () => undefined,
+      isFirstReplica = () => true,
+      isLinked = () => true,
+      keys = { secrets: undefined, newKey: randomTableKey, membersBehind: () => [] },
       meter = NO_METER,
-      isLinked,
     } = dependencies;
-    const parts = { partitions, tables, clock, random };
-    const sweeper = new TableSweeper(parts);
-    const mender = new IndexMender({ ...parts, lastRecovery, isResponsible, onFault });
-    const keeper = new AttachmentKeeper({
-      ...parts,
-      isResponsible,
-      needsRepair: (table) => {
-        const isNeeded = mender.needsRepair(table);
-        if (isNeeded) mender.begin(table.id);
-        return isNeeded;
-      },
-    });
-    tables.onOwnChange = (table) => keeper.changed(table);
-    const trimmer = new StreamTrimmer({ ...parts, local });
-    const transactions = new Transactions({ partitions, local, clock, newUuid, coordinator, isLinked });
-    this.#background = [sweeper, trimmer, keeper, mender, transactions, ...(feed ? [feed] : [])];
+    const isReachable = (nodeId: NodeId): boolean => nodeId === coordinator.nodeId || isLinked(nodeId);
+    this.jobs = new Jobs({ ...dependencies, ...keys, lastRecovery, isFirstReplica, isReachable });
+    const sweeps = this.jobs.runnerOf(this.jobs.tableSweeper);
+    this.#transactions = new Transactions({ partitions, newUuid, coordinator });
     this.#freshness = new Freshness(() => tables.refresh(), clock);
     const slice = new TimeSlice(clock);
     this.#services = {
@@ -112,8 +99,8 @@ class Coordinator implements Database {
       localReads: new LocalReads(partitions, local, tables, slice),
       slice,
       statistics: new TableStatistics(partitions, clock),
-      sweeper,
-      transactions,
+      sweepTable: (table) => sweeps.runNow(tableTask(table, partitions)),
+      transactions: this.#transactions,
       meter,
       account: dependencies.account ?? (() => new Account([], this.#services.config)),
       config: { ...DEFAULT_CONFIG, ...config },
@@ -121,12 +108,12 @@ class Coordinator implements Database {
   }
 
   start(): void {
-    for (const work of this.#background) work.start();
+    this.jobs.start();
   }
 
   async stop(): Promise<void> {
     this.#freshness.stop();
-    await Promise.all(this.#background.map((work) => work.stop()));
+    await Promise.all([this.jobs.stop(), this.#transactions.stop()]);
   }
 
   async execute(name: string, input: unknown, context: RequestContext): Promise<Uint8Array> {

@@ -19,6 +19,7 @@ import { TableCatalog } from "../../database/tables/table-catalog.js";
 import { CachedStore } from "../../storage/cache/cached-store.js";
 import { MemoryStore } from "../../test/support/memory-store.js";
 import { LocalPartitions, LocalSystemGroup } from "../../test/support/single-node.js";
+import { NO_LOG } from "../../test/support/no-log.js";
 
 const ITEMS = 10_000;
 const ROWS_PER_QUERY = 10;
@@ -47,6 +48,7 @@ const database = createDatabase({
   clock,
   random: new SeededRandom(1),
   newUuid: randomUUID,
+  logger: NO_LOG,
   coordinator: { nodeId: "bench", startId: "7fffffff", bootCount: 1 },
 });
 

@@ -1,5 +1,5 @@
 /**
- * What the keeper of a table's attachments sends to partitions.
+ * The commands that schema changes and index repairs send to partitions.
  *
  *     adopt  code, table id, revision
  *     fill   code, table id, attachment, purpose, item count, (item key, key of a row as seen or nothing) …

@@ -10,7 +10,7 @@ import type { LocalReads } from "../replica/local-reads.js";
 import type { TableCatalog } from "../tables/table-catalog.js";
 import type { TableMeter } from "../tables/table-meter.js";
 import type { TableStatistics } from "../tables/table-statistics.js";
-import type { TableSweeper } from "../tables/table-sweeper.js";
+import type { TableDefinition } from "../tables/table-definition.js";
 import type { Transactions } from "../transactions/transactions.js";
 import type { StructureShape } from "../validation/shape.js";
 import type { OperationTraits, RawInput } from "./traits.js";
@@ -41,7 +41,8 @@ export interface Services {
   readonly localReads: LocalReads;
   readonly tables: Tables;
   readonly statistics: TableStatistics;
-  readonly sweeper: TableSweeper;
+  /** Starts deleting the rows of a deleted table in the background. */
+  readonly sweepTable: (table: TableDefinition) => void;
   readonly transactions: Pick<Transactions, "write" | "items">;
   readonly meter: TableMeter;
   readonly clock: Clock;

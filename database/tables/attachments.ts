@@ -15,7 +15,7 @@ const ATTACHMENTS_SKIPPED = 100;
 
 /**
  * `filling`: partitions adopt it, then its rows are made from the items that are there. `closing`: partitions drop it, then
- * its rows are deleted. See attachments/keeper.ts.
+ * its rows are deleted. See jobs/indexes/schema-changer.ts.
  */
 export type AttachmentState = "filling" | "active" | "closing";
 
@@ -208,7 +208,7 @@ export function addExpiry(attachments: Attachments, attribute: string): Attachme
   return { ...attachments, lastId: id, expiry: { id, attribute, state: "filling" } };
 }
 
-/** Items do not expire any more. The keeper forgets the index when its rows are gone. */
+/** Items do not expire any more. `SchemaChanger` forgets the index when its rows are gone. */
 export function closeExpiry(attachments: Attachments, expiry: Expiry): Attachments {
   return { ...attachments, expiry: { ...expiry, state: "closing" } };
 }

@@ -1,8 +1,7 @@
 /**
  * The partitions that take part in transactions, as whoever deals with one uses them: its coordinator, a reader that has met a lock,
- * or the keeper of a partition where something was left behind.
+ * or the job that recovers abandoned transactions.
  */
-import { CoveyError } from "../../core/errors.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import type { Partitions, WriteOptions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
@@ -117,15 +116,6 @@ export class Participants {
     const settled = { kind: "committed", places } as const;
     const others = places.filter(({ partition }) => partition !== decider);
     await Promise.all(others.map(({ partition }) => this.finishFound(partition, attempt, settled, options)));
-  }
-}
-
-/** For work in the background that is tried again later if a partition is too busy or has no majority. */
-export async function unlessRefused(work: () => Promise<void>): Promise<void> {
-  try {
-    await work();
-  } catch (error) {
-    if (!(error instanceof CoveyError)) throw error;
   }
 }
 

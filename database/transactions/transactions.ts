@@ -1,10 +1,8 @@
-/** This node's part in transactions: it coordinates those of its clients, and looks after what others have left behind. */
+/** Coordinates the transactions of this node's clients. jobs/transaction-recovery.ts finishes abandoned ones. */
 import { createHash } from "node:crypto";
-import type { Clock } from "../../core/clock.js";
-import type { NodeId, PartitionId } from "../../core/ids.js";
+import type { PartitionId } from "../../core/ids.js";
 import { partitionOfToken, tokenOf } from "../../core/token.js";
 import { CoveyError, refusalOfRetry } from "../../core/errors.js";
-import type { LocalPartitions } from "../../replication/local-partitions.js";
 import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import type { ClaimCommand } from "../commands/transaction-command.js";
@@ -13,9 +11,7 @@ import { tableIdOfItemKey } from "../records/record-key.js";
 import { HASH_BYTES } from "../records/transaction-record.js";
 import { Attempts, type CoordinatorStart } from "./attempts.js";
 import { ItemReader } from "./held-items.js";
-import { TransactionKeeper } from "./keeper.js";
 import { Participants } from "./participants.js";
-import { TransactionSweeper } from "./sweeper.js";
 import {
   mismatch,
   WriteTransaction,
@@ -25,12 +21,8 @@ import {
 
 export interface TransactionsOptions {
   readonly partitions: Partitions;
-  readonly local: LocalPartitions;
-  readonly clock: Clock;
   /** Names this life of this node: its attempts are never made again (T9). */
   readonly coordinator: CoordinatorStart;
-  /** Whether this node has a link to another one. Default: it has. */
-  readonly isLinked?: ((nodeId: NodeId) => boolean) | undefined;
   /** A random UUID in text. */
   readonly newUuid: () => string;
 }
@@ -39,32 +31,19 @@ export class Transactions {
   readonly items: ItemReader;
   readonly #options: TransactionsOptions;
   readonly #participants: Participants;
-  readonly #keeper: TransactionKeeper;
-  readonly #sweeper: TransactionSweeper;
   readonly #background = new Set<Promise<unknown>>();
   readonly #attempts: Attempts;
 
   constructor(options: TransactionsOptions) {
-    const { partitions, local, clock, coordinator, isLinked } = options;
+    const { partitions, coordinator } = options;
     this.#options = options;
     this.#attempts = new Attempts(coordinator);
     this.#participants = new Participants(partitions);
     this.items = new ItemReader(partitions, this.#participants);
-    const isReachable = (nodeId: NodeId): boolean =>
-      nodeId === coordinator.nodeId || (isLinked?.(nodeId) ?? true);
-    this.#keeper = new TransactionKeeper({ participants: this.#participants, local, clock, isReachable });
-    this.#sweeper = new TransactionSweeper({ participants: this.#participants, local, clock });
-  }
-
-  start(): void {
-    this.#keeper.start();
-    this.#sweeper.start();
   }
 
   /** Resolves when nothing is under way here any more. */
   async stop(): Promise<void> {
-    this.#keeper.stop();
-    await this.#sweeper.stop();
     await Promise.allSettled(this.#background);
   }
 

@@ -134,7 +134,7 @@ export class WriteTransaction {
     return outcome;
   }
 
-  /** What cannot be dropped now is left to the keepers (T8). */
+  /** What cannot be dropped now is left to transaction recovery (T8). */
   #drop(attempt: Attempt): Promise<unknown> {
     const { token } = this.#request;
     return Promise.allSettled(

@@ -229,6 +229,15 @@ groups:
           summary: Readers of the stream of {{ $labels.table }} are behind
           description: "They read records that are {{ $value | humanizeDuration }} old. Records are deleted after 24 hours."
           runbook_url: docs/runbooks/CoveyStreamReadersBehind.md
+      - alert: CoveyJobFailing
+        expr: covey_job_failing_seconds > 600
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The background job {{ $labels.name }} keeps failing
+          description: "A task of {{ $labels.name }} on {{ $labels.instance }} has failed for {{ $value | humanizeDuration }}."
+          runbook_url: docs/runbooks/CoveyJobFailing.md
   - name: covey-security
     rules:
       - alert: CoveyInsecure

@@ -18,7 +18,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Clock } from "../../core/clock.js";
 import { Strangers } from "../../core/connections/strangers.js";
-import type { KeyKeeper } from "../../database/sealing/key-keeper.js";
+import type { KeyRotation } from "../../database/jobs/key-rotation.js";
 import { closeServer, createHttpServer, listen } from "../listener.js";
 import type { Logger } from "../logging.js";
 import type { Metrics } from "../metrics/metrics.js";
@@ -65,7 +65,7 @@ export interface AdminServerOptions {
   readonly load: () => Promise<unknown>;
   /** Absent until the node belongs to a cluster. */
   readonly topology: () => TopologyAdmin | undefined;
-  readonly keys?: () => KeyKeeper | undefined;
+  readonly keys?: () => KeyRotation | undefined;
 }
 
 export interface AdminServer {

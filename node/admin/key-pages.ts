@@ -9,7 +9,7 @@
 import type { IncomingMessage } from "node:http";
 import { z } from "zod";
 import { CoveyError, isPassing } from "../../core/errors.js";
-import type { KeyKeeper } from "../../database/sealing/key-keeper.js";
+import type { KeyRotation } from "../../database/jobs/key-rotation.js";
 import { checkJson, failure, readJson, requestFailure, type JsonAnswer } from "./json-request.js";
 
 const RESEAL_STEP_MS = 1_000;
@@ -24,7 +24,7 @@ const resealSchema = rotateSchema.extend({
 export async function answerKeys(
   path: string,
   request: IncomingMessage,
-  keys: KeyKeeper | undefined,
+  keys: KeyRotation | undefined,
 ): Promise<JsonAnswer | undefined> {
   if (path !== "/keys/rotate" && path !== "/keys/reseal") return undefined;
   if (request.method !== "POST")

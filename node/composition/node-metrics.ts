@@ -2,9 +2,9 @@
 import type { Registry } from "prom-client";
 import type { Participant } from "./participant.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
-import { registerDatabaseMetrics } from "../metrics/database-metrics.js";
 import { registerFeedMetrics } from "../metrics/feed-metrics.js";
 import { figuresOf } from "../metrics/figures.js";
+import { registerJobMetrics } from "../metrics/job-metrics.js";
 import { registerProposerMetrics } from "../metrics/proposer-metrics.js";
 import { registerReplicationMetrics } from "../metrics/replication-metrics.js";
 import { registerStorageMetrics, type StorageParts } from "../metrics/storage-metrics.js";
@@ -36,6 +36,6 @@ export function registerParticipantMetrics(
   registerReplicationMetrics(registry, { replication, transport });
   registerProposerMetrics(registry, { replication, transport });
   registerTopologyMetrics(registry, topology, () => participant.unappliedSettings.length);
-  registerDatabaseMetrics(registry, participant);
-  registerFeedMetrics(registry, participant);
+  registerJobMetrics(registry, participant.jobs);
+  registerFeedMetrics(registry, participant.jobs);
 }

@@ -5,12 +5,11 @@
 import { randomUUID } from "node:crypto";
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
 import type { NodeId, PartitionId } from "../../core/ids.js";
-import { createDatabase } from "../../database/create-database.js";
+import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
 import type { Database } from "../../database/database.js";
-import { Expirer } from "../../database/expiry/expirer.js";
+import type { Jobs } from "../../database/jobs/jobs.js";
+import type { KeyRotation } from "../../database/jobs/key-rotation.js";
 import { createMachine } from "../../database/machine.js";
-import { FeedDriver } from "../../database/feed/feed-driver.js";
-import { KeyKeeper } from "../../database/sealing/key-keeper.js";
 import { mayBeCached } from "../../database/tables/cache-tag.js";
 import { skipLostNumbers, TableCatalog } from "../../database/tables/table-catalog.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
@@ -79,30 +78,18 @@ export class Participant {
   readonly topology: TopologyDriver;
   readonly recovery: Recovery;
   readonly admin: TopologyAdmin;
-  readonly feed: FeedDriver;
   readonly startupCatchUp: StartupCatchUp;
-  /** From `start` on. */
-  keys: KeyKeeper | undefined;
   readonly #options: ParticipantOptions;
   readonly #startedMs: number;
   readonly #systemGroup: SystemGroupFollower;
   #tables: TableCatalog | undefined;
-  #database: Database | undefined;
-  #expirer: Expirer | undefined;
-  #indexFaults = 0;
+  #database: DatabaseWithJobs | undefined;
   #loggedWarnings: readonly string[] = [];
 
   constructor(options: ParticipantOptions) {
     this.#options = options;
     this.#startedMs = options.clock.monotonicMs();
     this.replication = this.#createReplication();
-    const { replication } = this;
-    this.feed = new FeedDriver({
-      partitions: replication,
-      local: replication,
-      tables: { byId: (id) => this.#tables?.byId(id) },
-      clock: options.clock,
-    });
     this.#systemGroup = new SystemGroupFollower({
       replication: this.replication,
       clock: options.clock,
@@ -144,7 +131,7 @@ export class Participant {
     this.#options.identities?.attach(this.#systemGroup, this.#options.topology.arnScope);
     await this.topology.start();
     this.#logWarnings();
-    this.#openCatalog();
+    this.#openDatabase();
   }
 
   /** One warning for each of this node's settings that the cluster does not follow. */
@@ -165,47 +152,18 @@ export class Participant {
 
   /** What answers requests. To be called once, after `start`. */
   startDatabase(): Database {
-    const { clock, random, directory, endpoint, identities, logger, meter, topology } = this.#options;
-    this.#database = createDatabase({
-      partitions: this.replication,
-      local: this.replication,
-      tables: this.#tables!,
-      feed: this.feed,
-      lastRecovery: () => lastRecoveryOf(this.topology.topology),
-      isResponsible: (partition) => this.#isFirstReplica(partition),
-      onIndexFault: (table, index, rows) => {
-        this.#indexFaults += rows;
-        logger.error({ table: table.name, index: index.name, rows }, "rows of a global index were wrong");
-      },
-      meter,
-      clock,
-      random,
-      newUuid: randomUUID,
-      coordinator: { nodeId: directory.nodeId, startId: directory.startId, bootCount: directory.bootCount },
-      isLinked: (nodeId) => this.#options.transport.isLinked(nodeId),
-      account: identities && (() => identities.catalog.account),
-      config: { ...topology.arnScope, endpoint },
-    });
-    this.#database.start();
-    this.#expirer = new Expirer({
-      partitions: this.replication,
-      local: this.replication,
-      tables: this.#tables!,
-      clock,
-      isResponsible: (partition) => this.#isFirstReplica(partition),
-    });
-    this.#expirer.start();
-    return this.#database;
+    this.#database!.start();
+    return this.#database!;
   }
 
-  /** Items that this node has deleted because they had expired. */
-  get expiredItems(): number {
-    return this.#expirer?.expiredItems ?? 0;
+  /** Available after `start`. */
+  get jobs(): Jobs {
+    return this.#database!.jobs;
   }
 
-  /** Rows of global indexes that this node has found to be wrong, but for those that an unsafe recovery explains. */
-  get indexFaults(): number {
-    return this.#indexFaults;
+  /** Available after `start`. */
+  get keys(): KeyRotation {
+    return this.jobs.keyRotation;
   }
 
   /**
@@ -225,7 +183,7 @@ export class Participant {
 
   async stop(): Promise<void> {
     // Background work may wait for a majority that is gone, as when all nodes stop: replication ends that wait.
-    await Promise.all([this.#database?.stop(), this.#expirer?.stop(), this.replication.stop()]);
+    await Promise.all([this.#database?.stop(), this.replication.stop()]);
     await this.topology.stop();
   }
 
@@ -242,8 +200,9 @@ export class Participant {
     this.#loggedWarnings = warnings;
   }
 
-  #openCatalog(): void {
-    const { config, clock, directory, secretKeeper, store } = this.#options;
+  #openDatabase(): void {
+    const { config, clock, random, directory, secretKeeper, store } = this.#options;
+    const { endpoint, identities, logger, meter, topology, transport } = this.#options;
     const { replication } = this;
     const secrets = secretKeeper?.secrets;
     const sealing = secrets && {
@@ -253,17 +212,27 @@ export class Participant {
     };
     this.#tables = new TableCatalog(this.#systemGroup, () => lastRecoveryOf(this.topology.topology), sealing);
     store.cache.admits = (key) => mayBeCached(this.#tables!, key);
-    this.keys = new KeyKeeper({
-      tables: this.#tables,
+    const membersBehind = (version: number): string[] =>
+      this.topology.topology.members
+        .filter(({ nodeId }) => nodeId !== directory.nodeId)
+        .filter(({ nodeId }) => replication.appliedBy(nodeId, replication.systemPartition) < version)
+        .map(({ name }) => name);
+    this.#database = createDatabase({
       partitions: replication,
+      local: replication,
+      tables: this.#tables,
+      lastRecovery: () => lastRecoveryOf(this.topology.topology),
+      isFirstReplica: (partition) => this.#isFirstReplica(partition),
+      keys: { secrets, newKey: randomTableKey, membersBehind },
+      logger,
+      meter,
       clock,
-      secrets,
-      newKey: randomTableKey,
-      membersBehind: (version) =>
-        this.topology.topology.members
-          .filter(({ nodeId }) => nodeId !== directory.nodeId)
-          .filter(({ nodeId }) => replication.appliedBy(nodeId, replication.systemPartition) < version)
-          .map(({ name }) => name),
+      random,
+      newUuid: randomUUID,
+      coordinator: { nodeId: directory.nodeId, startId: directory.startId, bootCount: directory.bootCount },
+      isLinked: (nodeId) => transport.isLinked(nodeId),
+      account: identities && (() => identities.catalog.account),
+      config: { ...topology.arnScope, endpoint },
     });
     secretKeeper?.protect(this.keys);
   }
@@ -304,7 +273,7 @@ export class Participant {
           byId: (id) => this.#tables!.byId(id),
           hasIssued: (id) => this.#tables!.hasIssued(id),
         },
-        outboxes: { fullness: (itemToken, rowToken) => this.feed.fullness(itemToken, rowToken) },
+        outboxes: { fullness: (itemToken, rowToken) => this.jobs.feed.fullness(itemToken, rowToken) },
         config: topology.arnScope,
       }),
       systemMachine: new SystemMachine(),
@@ -318,7 +287,7 @@ export class Participant {
         if (found.kind === "rowDiffers") logger.error(found, "row differs between replicas");
         else logger.error({ partition: found.partition, err: found.cause }, "replica quarantined");
       },
-      onOutbox: (partition, added) => this.feed.notice(partition, added),
+      onOutbox: (partition, added) => this.#database?.jobs.feed.notice(partition, added),
       onEpochMismatch: (peer, partition, epoch) => this.topology.onEpochMismatch(peer, partition, epoch),
     });
   }

@@ -1,13 +1,9 @@
 /** What waits for global indexes on this node, and what was fed to them. */
 import type { Registry } from "prom-client";
-import type { FeedDriver } from "../../database/feed/feed-driver.js";
+import type { Jobs } from "../../database/jobs/jobs.js";
 import { figuresOf } from "./figures.js";
 
-export function registerFeedMetrics(
-  registry: Registry,
-  parts: { readonly feed: FeedDriver; readonly indexFaults: number },
-): void {
-  const { feed } = parts;
+export function registerFeedMetrics(registry: Registry, { feed, indexRepair }: Jobs): void {
   const gauge = figuresOf(registry, "gauge");
   const counter = figuresOf(registry, "counter");
   gauge("covey_outbox_bytes", "Bytes of changes waiting for global indexes, by source partition.", () =>
@@ -26,7 +22,7 @@ export function registerFeedMetrics(
   counter(
     "covey_index_rows_wrong_total",
     "Rows of global indexes that this node found to be missing or wrong, and repaired.",
-    () => parts.indexFaults,
+    () => indexRepair.wrongRows,
   );
   counter(
     "covey_outbox_runs_total",

@@ -5,8 +5,8 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { ITEM_BYTES_MAX } from "../../core/items/item-size.js";
 import { RecordKind } from "../../core/record-kind.js";
-import { Backfill } from "../../database/attachments/backfill.js";
-import { IndexCheck } from "../../database/attachments/index-check.js";
+import { Backfill } from "../../database/jobs/indexes/backfill.js";
+import { IndexCheck } from "../../database/jobs/indexes/index-check.js";
 import { itemKey } from "../../database/records/record-key.js";
 import { attachmentsOf, withAttachments } from "../../database/tables/attachments.js";
 import { addressOfKey } from "../../database/tables/table-key.js";
@@ -39,8 +39,8 @@ async function putAll(node: SingleNode, count: number, value: object): Promise<v
 
 /** Runs the real feed until the global indexes have these numbers of rows. */
 async function expectIndexCounts(node: SingleNode, counts: readonly number[]): Promise<void> {
-  node.feeding.start();
-  onTestFinished(() => node.feeding.stop());
+  node.feedRunner.start();
+  onTestFinished(() => node.feedRunner.stop());
   const indexed = async (): Promise<number[]> => {
     node.clock.advance(10_000);
     const { Table } = await node.run("DescribeTable", { TableName });
@@ -183,7 +183,7 @@ describe("a read of many items", () => {
       attachmentId: index.id,
       isWanted: () => true,
       pause,
-    }).fill(0);
+    }).run(0);
     await expectIndexCounts(node, [14]);
     expect(await check.itemsWithWrongRow(keys)).toEqual([]);
   });

@@ -103,6 +103,7 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
   CoveyClocksDiffer: one(`covey_clock_offset_seconds{${node},peer="b"}`, always(-9), always(0.2)),
   CoveyInsecure: one(`covey_insecure{${node}}`, always(1), always(0)),
   CoveyIndexBehind: one(`covey_outbox_age_seconds{${node},partition="3"}`, always(30), always(0.1)),
+  CoveyJobFailing: one(`covey_job_failing_seconds{${node},name="expiry"}`, growing(60), always(30)),
   CoveyStreamReadersBehind: slow(
     "covey_stream_read_age_seconds",
     `${node},table="orders"`,

@@ -5,15 +5,15 @@ const ITEM_WRITE = "database/replica/item-write.ts";
 const FILL_WRITE = "database/replica/fill-write.ts";
 const FEED_WRITE = "database/replica/feed-write.ts";
 const CHANGES = "database/replica/attached-changes.ts";
-const FEEDER = "database/feed/feeder.ts";
-const FEED_DRIVER = "database/feed/feed-driver.ts";
-const SOURCE = "database/feed/source-feed.ts";
+const FEEDER = "database/jobs/feed/feeder.ts";
+const FEED_DRIVER = "database/jobs/feed/feed-driver.ts";
+const SOURCE = "database/jobs/feed/source-feed.ts";
 const AGREED = "replication/agreed-time.ts";
 
 const BOUND = "database/replica/outbox-bound.ts";
-const KEEPER = "database/attachments/keeper.ts";
+const SCHEMA_CHANGER = "database/jobs/indexes/schema-changer.ts";
 const LIST = "database/replica/attachment-list.ts";
-const MENDER = "database/attachments/mender.ts";
+const TABLE_REPAIR = "database/jobs/indexes/table-repair.ts";
 const PIPELINE = "replication/partition/write-pipeline.ts";
 const POSITIONS = "replication/partition/positions.ts";
 const GET_RECORDS = "database/operations/streams/get-records.ts";
@@ -39,7 +39,7 @@ export const ATTACHMENT_MUTANTS: readonly Mutant[] = [
     rule: "X2",
     foundBy,
     patches: [
-      { file: KEEPER, from: "    await adoptEverywhere(this.#options.partitions, table);\n", to: "" },
+      { file: SCHEMA_CHANGER, from: "    await adoptEverywhere(this.#context.partitions, table);\n", to: "" },
     ],
   },
   {
@@ -48,9 +48,9 @@ export const ATTACHMENT_MUTANTS: readonly Mutant[] = [
     foundBy,
     patches: [
       {
-        file: KEEPER,
-        from: "    await this.#everywhere((partition) => untilArrived(partitions, partition, filledAt[partition]!, pause));\n",
-        to: "    filledAt.length = 0;\n",
+        file: SCHEMA_CHANGER,
+        from: "    await this.#everywhere((partition) => untilArrived(partitions, partition, doneAt[partition]!, pause));\n",
+        to: "    doneAt.length = 0;\n",
       },
     ],
   },
@@ -71,25 +71,25 @@ export const ATTACHMENT_MUTANTS: readonly Mutant[] = [
     name: "a repair leaves rows of attachments that the table has no more",
     rule: "X12",
     foundBy,
-    patches: [{ file: MENDER, from: "if (!isScrub) await this.#restore(table, progress);", to: "" }],
+    patches: [{ file: TABLE_REPAIR, from: "if (!progress.isScrub) await this.#restore();", to: "" }],
   },
   {
     name: "a repair does not fence",
     rule: "X12",
     foundBy,
-    patches: [{ file: MENDER, from: "      await this.#fence(table, index, progress);\n", to: "" }],
+    patches: [{ file: TABLE_REPAIR, from: "      await this.#fence(index);\n", to: "" }],
   },
   {
     name: "a repair does not fill items without a row",
     rule: "X12",
     foundBy,
-    patches: [{ file: MENDER, from: "      await this.#forward(table, index, progress);\n", to: "" }],
+    patches: [{ file: TABLE_REPAIR, from: "      await this.#forward(index);\n", to: "" }],
   },
   {
     name: "a repair does not ask for rows without an item",
     rule: "X12",
     foundBy,
-    patches: [{ file: MENDER, from: "      await this.#backward(table, index, progress);\n", to: "" }],
+    patches: [{ file: TABLE_REPAIR, from: "      await this.#backward(index);\n", to: "" }],
   },
   {
     name: "changes are fed before they are committed",
@@ -174,7 +174,7 @@ export const ATTACHMENT_MUTANTS: readonly Mutant[] = [
     name: "only a proposer feeds, and nobody sees to it that there is one",
     rule: "X7",
     foundBy,
-    patches: [{ file: FEED_DRIVER, from: "if (isStuck) void this.#wake(partition);", to: "" }],
+    patches: [{ file: FEED_DRIVER, from: "if (isStuck) await this.#wake(partition);", to: "" }],
   },
   {
     name: "a node that proposes again does not feed what others have proposed meanwhile",

@@ -15,9 +15,9 @@ export const CATALOG_MUTANTS: readonly Mutant[] = [
   mutant(
     "F1",
     "a table's name is free before its partitions have closed it",
-    "database/tables/table-sweeper.ts",
-    "const partitions = await this.#closer.close(table.id);",
-    "await this.#tables.forget(table);\nconst partitions = await this.#closer.close(table.id);",
+    "database/jobs/table-sweeper.ts",
+    "const withRows = await this.#closer.close(table.id);",
+    "await tables.forget(table);\nconst withRows = await this.#closer.close(table.id);",
   ),
   mutant(
     "F2",

@@ -6,8 +6,8 @@ const REPLICA = "database/replica/transaction-write.ts";
 const ITEM_READ = "database/replica/item-read.ts";
 const WRITER = "database/transactions/write-transaction.ts";
 const READER = "database/transactions/held-items.ts";
-const KEEPER = "database/transactions/keeper.ts";
-const SWEEPER = "database/transactions/sweeper.ts";
+const RECOVERY = "database/jobs/transaction-recovery.ts";
+const SWEEPER = "database/jobs/transaction-sweeper.ts";
 const TOKENS = "database/transactions/transactions.ts";
 
 const foundBy = "transactions";
@@ -96,7 +96,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     foundBy,
     patches: [
       {
-        file: KEEPER,
+        file: RECOVERY,
         from: "const settled = await participants.settle(decider, left, {});",
         to: 'const settled = { kind: "canceled" } as const;',
       },
@@ -106,13 +106,13 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     name: "nobody looks for abandoned prepares",
     rule: "T8",
     foundBy,
-    patches: [{ file: KEEPER, from: "if (isAbandoned &&", to: "if (false &&" }],
+    patches: [{ file: RECOVERY, from: "if (count >= limit)", to: "if (false)" }],
   },
   {
     name: "only proposers look for abandoned prepares",
     rule: "T8",
     foundBy,
-    patches: [{ file: KEEPER, from: ": limit + 1)", to: ": Infinity)" }],
+    patches: [{ file: RECOVERY, from: "isOverdue: count > limit", to: "isOverdue: false" }],
   },
   {
     name: "a canceled attempt is prepared again",

@@ -25,9 +25,11 @@ import { attachmentListOf } from "../../database/replica/attachment-list.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import { statisticsKey } from "../../database/records/record-key.js";
 import { withAttachmentList } from "../../database/records/table-statistics-record.js";
-import { createDatabase } from "../../database/create-database.js";
-import type { Database, RequestContext } from "../../database/database.js";
-import { FeedDriver } from "../../database/feed/feed-driver.js";
+import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
+import type { RequestContext } from "../../database/database.js";
+import type { FeedDriver } from "../../database/jobs/feed/feed-driver.js";
+import type { JobContext } from "../../database/jobs/runner/job.js";
+import type { JobRunner } from "../../database/jobs/runner/job-runner.js";
 import { createMachine } from "../../database/machine.js";
 import type { DatabaseConfig } from "../../database/database-config.js";
 import { mayBeCached } from "../../database/tables/cache-tag.js";
@@ -361,9 +363,14 @@ export class SingleNode {
   readonly cache: RowCache;
   readonly tables: TableCatalog;
   readonly partitions: LocalPartitions;
-  readonly database: Database;
-  /** Started by tests that do not want to call `feed`. */
+  readonly database: DatabaseWithJobs;
   readonly feeding: FeedDriver;
+  /** Started by tests that want neither the other jobs nor to call `feed`. */
+  readonly feedRunner: JobRunner;
+  /** For tests that create a job themselves. */
+  readonly jobContext: JobContext;
+  /** What jobs have logged: the fields of each line, and its `message`. */
+  readonly logged: object[] = [];
 
   constructor(
     options: {
@@ -394,20 +401,28 @@ export class SingleNode {
     });
     const partitions = new LocalPartitions(store, machine, this.clock);
     this.partitions = partitions;
-    this.feeding = new FeedDriver({ partitions, local: partitions, tables: this.tables, clock: this.clock });
     partitions.onOutbox = (partition, added) => this.feeding.notice(partition, added);
-    this.database = createDatabase({
-      partitions: this.partitions,
-      local: this.partitions,
+    const log = (fields: object, message: string): void => void this.logged.push({ ...fields, message });
+    this.jobContext = {
+      partitions,
+      local: partitions,
       tables: this.tables,
       clock: this.clock,
       random: new SeededRandom(1),
+      logger: { warn: log, error: log },
+      isFirstReplica: () => true,
+    };
+    this.database = createDatabase({
+      ...this.jobContext,
+      local: partitions,
       newUuid: randomUUID,
       coordinator: { nodeId: "single", startId: "7fffffff", bootCount: 1 },
       account: () => this.account,
       ...(options.config && { config: options.config }),
       ...(options.meter && { meter: options.meter }),
     });
+    this.feeding = this.database.jobs.feed;
+    this.feedRunner = this.database.jobs.runnerOf(this.feeding);
   }
 
   /** Runs an operation and parses its answer. The input is copied, as a request from a client would be. */

@@ -45,7 +45,7 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
     });
     const described = Object.entries(describeTable(services.config, table, "DELETING"));
     const description = Object.fromEntries(described.filter(([member]) => !OMITTED.has(member)));
-    services.sweeper.sweep(table);
+    services.sweepTable(table);
     return jsonAnswer({ TableDescription: description });
   },
 };

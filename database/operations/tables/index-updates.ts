@@ -170,7 +170,7 @@ function schemaText({ partition, sort }: IndexKey): string {
   return `Schema:[${elements.map((element) => `SchemaElement: key{${element}}`).join(", ")}]`;
 }
 
-/** The index gets no more rows, and those that it has are deleted by the keeper. */
+/** The index gets no more rows, and those that it has are deleted by `SchemaChanger`. */
 function withClosedIndex(table: TableDefinition, attachments: Attachments, name: string): TableDefinition {
   const index = indexToChange(table, name, "delete");
   if (index.state === "filling" && index.backfilling !== true) {

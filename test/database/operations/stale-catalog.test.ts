@@ -9,6 +9,7 @@ import { TableCatalog } from "../../../database/tables/table-catalog.js";
 import type { SystemGroup } from "../../../replication/system-group/system-group.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable, globalIndex } from "../../support/tables.js";
+import { NO_LOG } from "../../support/no-log.js";
 
 const TableName = "things";
 const Key = { pk: { S: "a" } };
@@ -64,6 +65,7 @@ function staleCoordinator(): (
     clock,
     random: new SeededRandom(1),
     newUuid: randomUUID,
+    logger: NO_LOG,
     coordinator: { nodeId: "stale", startId: "00000001", bootCount: 1 },
   });
   return async (operation, input, context = {}) =>

@@ -12,7 +12,8 @@ import { decodeCommand, encodeCommand } from "../../../database/commands/write-c
 import { createMachine } from "../../../database/machine.js";
 import { isCollectionKey, itemKey } from "../../../database/records/record-key.js";
 import { jsonOfStored, storedItem } from "../../../database/records/stored-item.js";
-import { KeyKeeper, type ResealCursor } from "../../../database/sealing/key-keeper.js";
+import { KeyRotation, type ResealCursor } from "../../../database/jobs/key-rotation.js";
+import { TaskRunner } from "../../../database/jobs/runner/task-runner.js";
 import { openResult, sealShown } from "../../../database/sealing/sealed-result.js";
 import { encodeWriteResult } from "../../../database/commands/write-result.js";
 import { skipLostNumbers, TableCatalog, type TableLookup } from "../../../database/tables/table-catalog.js";
@@ -28,7 +29,7 @@ const ALTERED = {
   message: "a row of table Things cannot be decrypted: it was altered on disk",
 };
 let node: SingleNode;
-let keeper: KeyKeeper;
+let rotation: KeyRotation;
 let behind: string[];
 
 const keyOf = (pk: string) => ({ pk: { S: pk }, sk: { S: "s" } });
@@ -53,15 +54,13 @@ const update = (pk: string) =>
 async function start(encryptAtRest = true, cacheBytes = ROOMY_CACHE_BYTES): Promise<void> {
   node = new SingleNode({ partitionCount: 1, encryptAtRest, cacheBytes });
   behind = [];
-  const { tables, partitions, clock, secrets } = node;
-  keeper = new KeyKeeper({
-    tables,
-    partitions,
-    clock,
-    secrets,
-    newKey: randomTableKey,
-    membersBehind: () => behind,
-  });
+  const { jobContext, secrets } = node;
+  const runner = new TaskRunner("key-rotation", jobContext);
+  runner.start();
+  rotation = new KeyRotation(
+    { ...jobContext, secrets, newKey: randomTableKey, membersBehind: () => behind },
+    runner,
+  );
   await createTable(node, TableName, "pk:S sk:S", {
     localIndexes: ["local n:N ALL"],
     globalIndexes: ["global color:S - ALL"],
@@ -122,7 +121,7 @@ describe("rotation", () => {
   it("affects new writes; a reseal rewrites the others and changes nothing else", async () => {
     for (let i = 0; i < 40; i++) await put(`k${i}`, "x".repeat(40_000));
     await node.feed();
-    expect(await keeper.rotate(TableName)).toEqual({ keyId: 2, otherKeys: 1 });
+    expect(await rotation.rotate(TableName)).toEqual({ keyId: 2, otherKeys: 1 });
     await put("b");
     await node.feed();
     expect(await keyIds()).toEqual(new Set([1, 2]));
@@ -138,7 +137,7 @@ describe("rotation", () => {
     let resealed = 0;
     let next: ResealCursor | undefined;
     do {
-      const step = await keeper.reseal(TableName, next, 0);
+      const step = await rotation.reseal(TableName, next, 0);
       resealed += step.resealed;
       next = step.next;
     } while (next !== undefined);
@@ -150,36 +149,36 @@ describe("rotation", () => {
   it("uses a key only when every member has it", async () => {
     behind = ["n3"];
     const ticks = setInterval(() => node.clock.advance(100));
-    await expect(keeper.rotate(TableName).finally(() => clearInterval(ticks))).rejects.toThrow(
+    await expect(rotation.rotate(TableName).finally(() => clearInterval(ticks))).rejects.toThrow(
       "has not reached n3",
     );
     await put("b");
     expect(await keyIds()).toEqual(new Set([1]));
     behind = [];
-    expect(await keeper.rotate(TableName)).toEqual({ keyId: 2, otherKeys: 1 });
+    expect(await rotation.rotate(TableName)).toEqual({ keyId: 2, otherKeys: 1 });
   });
 
   it("does not reuse the id of a key that an unsafe recovery has lost", async () => {
     const { key, value } = node.group.get("table/Things")!;
-    const lost = await keeper.rotate(TableName);
+    const lost = await rotation.rotate(TableName);
     await node.group.compareAndSet([{ key, value, expectedVersion: node.group.get(key)!.version }]);
     await node.group.compareAndSet(skipLostNumbers(node.group));
-    expect((await keeper.rotate(TableName)).keyId).toBeGreaterThan(lost.keyId);
+    expect((await rotation.rotate(TableName)).keyId).toBeGreaterThan(lost.keyId);
     expect(await node.run("GetItem", { TableName, Key: keyOf("a") })).toEqual({ Item: itemOf("a") });
   });
 
   it("of the cluster secret asks the system group nothing about tables that are done", async () => {
     const refresh = vi.spyOn(node.group, "refresh");
-    expect(await keeper.rewrap()).toBe(0);
+    expect(await rotation.rewrap()).toBe(0);
     expect(refresh).toHaveBeenCalledOnce();
   });
 
   it("of the cluster secret rewraps all keys", async () => {
-    await keeper.rotate(TableName);
+    await rotation.rotate(TableName);
     const secret = new ClusterSecret();
     node.secrets.replace([secret, node.secrets.first]);
-    expect([await keeper.rewrap(), await keeper.rewrap()]).toEqual([3, 0]);
-    expect(new Set(keeper.wrappedKeys().map(sealerOf))).toEqual(new Set([secret.fingerprint]));
+    expect([await rotation.rewrap(), await rotation.rewrap()]).toEqual([3, 0]);
+    expect(new Set(rotation.wrappedKeys().map(sealerOf))).toEqual(new Set([secret.fingerprint]));
     node.secrets.replace([secret]);
     expect(await node.run("GetItem", { TableName, Key: keyOf("a") })).toEqual({ Item: itemOf("a") });
   });
@@ -188,7 +187,7 @@ describe("rotation", () => {
 describe("a node", () => {
   it("that has not learned of a key waits", async () => {
     const [lagging, earlier] = [frozenCatalog(), table()];
-    await keeper.rotate(TableName);
+    await rotation.rotate(TableName);
     await put("b");
     await expect(read(lagging, "b")).rejects.toMatchObject({ code: "ServiceUnavailable" });
     expect(await evaluate(lagging, encodeCommand(update("b")))).toBe("tooEarly");
@@ -255,8 +254,8 @@ describe("a row on disk", () => {
     await alter();
     for (const operation of ["GetItem", "UpdateItem", "Scan"])
       expect(await node.error(operation, { TableName, Key: keyOf("a") })).toMatchObject(ALTERED);
-    await keeper.rotate(TableName);
-    expect(await keeper.reseal(TableName, undefined, 1)).toMatchObject({ resealed: 3, unreadable: 1 });
+    await rotation.rotate(TableName);
+    expect(await rotation.reseal(TableName, undefined, 1)).toMatchObject({ resealed: 3, unreadable: 1 });
   });
 
   it("that was altered does not make a decided transaction skip its write", async () => {
@@ -308,7 +307,7 @@ it("a table without keys works, and nothing claims that it is encrypted", async 
   await expect(node.run("CreateTable", tableRequest("Other", "pk:S", { request }))).rejects.toThrow(
     "cannot be encrypted",
   );
-  await expect(keeper.rotate(TableName)).rejects.toThrow("is not encrypted");
+  await expect(rotation.rotate(TableName)).rejects.toThrow("is not encrypted");
 });
 
 it("a KMS key is refused", async () => {

@@ -15,6 +15,7 @@ import { rowsOf } from "../../replication/scrub/flip-bit.js";
 import { SimulatedCluster, type NodeLayer } from "../../simulator/cluster.js";
 import type { SimulatedNode } from "../../simulator/node.js";
 import { World } from "../../simulator/world/world.js";
+import { NO_LOG } from "../../support/no-log.js";
 
 const SYSTEM = 1;
 const TableName = "things";
@@ -80,6 +81,7 @@ function layerOf(node: SimulatedNode): NodeLayer {
         // Sweepers look every 15 s exactly.
         random: { next: () => 0 },
         newUuid: () => String(random.next()),
+        logger: NO_LOG,
         coordinator: { nodeId, startId: identity.startId, bootCount: life },
       });
       database.start();

@@ -43,7 +43,6 @@ describe("a catalog that has lost its newest entries", () => {
     node = new SingleNode({ partitionCount: PARTITIONS });
     await createTable(node, "Things", "pk:S");
     node.database.start();
-    node.feeding.start();
     time = setInterval(() => node.clock.advance(100), 1);
     for (let i = 0; i < 10; i++) await put(i);
     const { value } = node.group.get(TABLE_KEY)!;
@@ -56,7 +55,6 @@ describe("a catalog that has lost its newest entries", () => {
   });
   afterEach(async () => {
     await node.database.stop();
-    node.feeding.stop();
     clearInterval(time);
   });
 

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { throttled } from "../../../core/errors.js";
 import { addStream, attachmentsOf, withAttachments } from "../../../database/tables/attachments.js";
 import { TableCatalog } from "../../../database/tables/table-catalog.js";
-import { TableCloser } from "../../../database/tables/table-closer.js";
+import { TableCloser } from "../../../database/jobs/table-closer.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 

@@ -10,6 +10,7 @@ const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Signatures and audit log", /^covey_(auth|audit)_/],
   ["Tables", /^covey_(table|consumed|items|stream)/],
   ["Global indexes", /^covey_(outbox|index)/],
+  ["Background jobs", /^covey_job_/],
   ["Proposers and logs", /^covey_(elections|proposer|log|operations|quorum|clock|partitions_(leading|w))/],
   ["Replicas, hints and transfers", /^covey_(partitions|hints|stand_in|catch_up|transfer)/],
   ["Scrub", /^covey_scrub/],

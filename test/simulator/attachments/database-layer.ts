@@ -1,16 +1,15 @@
 /** What one life of a simulated node runs above replication: the database with everything that follows a table's changes. */
 import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
+import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
 import { nextInteger, SeededRandom, type Random } from "../../../core/random.js";
 import { createDatabase } from "../../../database/create-database.js";
 import type { FeedCommand } from "../../../database/commands/feed-command.js";
 import type { Database } from "../../../database/database.js";
-import { Expirer } from "../../../database/expiry/expirer.js";
-import { FeedDriver } from "../../../database/feed/feed-driver.js";
+import type { FeedDriver } from "../../../database/jobs/feed/feed-driver.js";
+import type { KeyRotation } from "../../../database/jobs/key-rotation.js";
 import { createMachine } from "../../../database/machine.js";
-import { KeyKeeper } from "../../../database/sealing/key-keeper.js";
 import { TableCatalog } from "../../../database/tables/table-catalog.js";
-import { unlessRefused } from "../../../database/transactions/participants.js";
 import type { PartitionMachine } from "../../../replication/machine.js";
 import type { Partitions } from "../../../replication/partitions.js";
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
@@ -18,6 +17,7 @@ import { SystemGroupFollower } from "../../../replication/system-group/follower.
 import type { OnApplied } from "../../../replication/partition/applied-state.js";
 import type { RowCache } from "../../../storage/cache/row-cache.js";
 import { InvariantViolation } from "../../checkers/violation.js";
+import { NO_LOG } from "../../support/no-log.js";
 import { seededKeys } from "../../support/seeded-keys.js";
 import type { NodeLayer } from "../cluster.js";
 import { LateCopies } from "./late-copies.js";
@@ -119,25 +119,19 @@ export class DatabaseLayer implements NodeLayer {
       lastRecovery,
       secrets && { secrets, notes: cache, newKey: seededKeys(random) },
     );
-    if (secrets !== undefined && this.#options.rotatesKeys)
-      clock.after(
-        nextInteger(random, ROTATE_WITHIN_MS),
-        () => void this.#rotate(replication, tables).catch(fail),
-      );
     const disturbed = this.#options.disturb?.(replication, clock) ?? replication;
     const partitions = new LateCopies({ partitions: disturbed, clock, random, onFeed, fail });
-    const feed = new FeedDriver({
-      partitions,
-      local: replication,
-      tables,
-      clock,
-      ...(this.#splits && { commandBytesMax: 1 }),
-    });
+    const membersBehind = (version: number): string[] =>
+      this.#options.others().filter((id) => replication.appliedBy(id, replication.systemPartition) < version);
     const database = createDatabase({
       partitions,
       local: replication,
       tables,
-      feed,
+      ...(this.#splits && { commandBytesMax: 1 }),
+      // Every node claims to be the first replica: tasks must be safe to run twice.
+      isFirstReplica: () => true,
+      keys: { secrets, newKey: seededKeys(random), membersBehind },
+      logger: NO_LOG,
       lastRecovery,
       clock,
       random: new SeededRandom(nextInteger(random, 2 ** 32)),
@@ -146,43 +140,33 @@ export class DatabaseLayer implements NodeLayer {
       coordinator: { nodeId, startId: this.#options.startId, bootCount: Math.floor(clock.monotonicMs()) },
       isLinked: (id) => peers().includes(id),
     });
-    this.#running = { database, tables, feed };
+    const { jobs } = database;
+    this.#running = { database, tables, feed: jobs.feed };
     database.start();
     // A real node takes over after half a minute, and then too another one may still be at it.
     clock.every(TAKE_OVER_MS, () => {
       const table = tables.byName(THINGS)?.table;
       if (table !== undefined && random.next() < TAKEN_OVER) tables.onOwnChange?.(table);
     });
-    // Every node, whatever the others do: an expiry that is sent twice deletes once.
-    const expirer = new Expirer({
-      partitions,
-      local: replication,
-      tables,
-      clock,
-      isResponsible: () => true,
-    });
-    clock.every(EXPIRE_MS, () => void expirer.expireDue().catch(fail));
+    clock.every(EXPIRE_MS, () => void jobs.runnerOf(jobs.expirer).poll().catch(fail));
+    if (secrets !== undefined && this.#options.rotatesKeys)
+      clock.after(
+        nextInteger(random, ROTATE_WITHIN_MS),
+        () => void this.#rotate(jobs.keyRotation, tables).catch(fail),
+      );
   }
 
   /** Once in a life, whatever the other nodes do. Those whose catalog lags meet rows before their key (E8). */
-  async #rotate(partitions: ReplicationDriver, tables: TableCatalog): Promise<void> {
-    const { clock, random, secrets, others } = this.#options;
-    const membersBehind = (version: number): string[] =>
-      others().filter((id) => partitions.appliedBy(id, partitions.systemPartition) < version);
-    const keeper = new KeyKeeper({
-      tables,
-      partitions,
-      clock,
-      secrets,
-      newKey: seededKeys(random),
-      membersBehind,
-    });
-    for (const { name } of tables.all())
-      await unlessRefused(async () => {
-        await keeper.rotate(name);
-        const { unreadable } = await keeper.reseal(name, undefined, Infinity);
+  async #rotate(rotation: KeyRotation, tables: TableCatalog): Promise<void> {
+    for (const { name } of tables.all()) {
+      try {
+        await rotation.rotate(name);
+        const { unreadable } = await rotation.reseal(name, undefined, Infinity);
         if (unreadable > 0)
           throw new InvariantViolation("E7", `${unreadable} rows of ${name} cannot be decrypted`);
-      });
+      } catch (error) {
+        if (!(error instanceof CoveyError)) throw error;
+      }
+    }
   }
 }

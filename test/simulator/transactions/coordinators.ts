@@ -5,8 +5,9 @@
 import { CoveyError, refusalOfRetry } from "../../../core/errors.js";
 import { nextBetween, type Random } from "../../../core/random.js";
 import { tokenOfRecordKey, FORGOTTEN_ROWS } from "../../../database/records/transaction-record.js";
-import { Participants } from "../../../database/transactions/participants.js";
-import { TransactionSweeper } from "../../../database/transactions/sweeper.js";
+import { TaskRunner } from "../../../database/jobs/runner/task-runner.js";
+import { TransactionSweeper } from "../../../database/jobs/transaction-sweeper.js";
+import { NO_LOG } from "../../support/no-log.js";
 import type { Call, Reply } from "../../support/transaction-clients.js";
 import type { DatabaseCluster } from "../attachments/database-cluster.js";
 import type { SimulatedNode } from "../node.js";
@@ -83,12 +84,10 @@ export class Coordinators {
         // The disk's faults are for the node's own reads to find.
         const rows = await view.scan({ ...FORGOTTEN_ROWS.record, limit: 1_000 }).catch(() => []);
         const unused = rows.filter(({ key }) => this.#isUnused(tokenOfRecordKey(key)));
-        const sweeper = new TransactionSweeper({
-          participants: new Participants(driver),
-          local: driver,
-          clock,
-        });
-        await sweeper.forgetDecisions(partition, unused);
+        const sweeper = new TransactionSweeper({ partitions: driver, local: driver });
+        const runner = new TaskRunner(sweeper.name, { clock, logger: NO_LOG });
+        runner.start();
+        await runner.run("forget early", (attempt) => sweeper.forgetDecisions(partition, unused, attempt));
       };
       clock.deliver(() => {
         forget().catch((error: unknown) => {

@@ -1,6 +1,7 @@
 /** What streams, indexes and time to live make of transactions, through the AWS SDK. */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { Expirer } from "../../../../database/expiry/expirer.js";
+import { Expirer } from "../../../../database/jobs/expirer.js";
+import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
 import { attachmentsOf, withAttachments } from "../../../../database/tables/attachments.js";
 import { SdkNode } from "../../../support/sdk-node.js";
 import { ManualClock } from "../../../support/single-node.js";
@@ -83,13 +84,16 @@ async function expectEverywhere(items: readonly object[]): Promise<void> {
 }
 
 async function expire(): Promise<void> {
-  const { partitions, tables } = sdk.node;
   const clock = new ManualClock();
   vi.spyOn(clock, "after").mockImplementation((_, callback) => {
     const immediate = setImmediate(callback);
     return () => clearImmediate(immediate);
   });
-  await new Expirer({ partitions, local: partitions, tables, clock, isResponsible: () => true }).expireDue();
+  vi.spyOn(clock, "every").mockReturnValue(() => undefined);
+  const context = { ...sdk.node.jobContext, clock };
+  const runner = new JobRunner(new Expirer(context), context);
+  runner.start();
+  await runner.poll();
 }
 
 describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
@@ -139,9 +143,9 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
   });
 
   it("reaches the global index when one log entry has more rows than are fed at once", async () => {
-    const { feeding, clock } = sdk.node;
-    feeding.start();
-    onTestFinished(() => feeding.stop());
+    const { feedRunner, clock } = sdk.node;
+    feedRunner.start();
+    onTestFinished(() => feedRunner.stop());
     const text = { S: "x".repeat(12_000) };
     await write(Array.from({ length: 100 }, (_, i) => put("many", FUTURE, { sk: { N: `${i}` }, text })));
     const indexed = async () => {

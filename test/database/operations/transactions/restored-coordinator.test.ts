@@ -6,6 +6,7 @@ import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { createDatabase } from "../../../../database/create-database.js";
 import type { SdkNode } from "../../../support/sdk-node.js";
 import { add, balances, check, holdBeforeDecision, IDS, put, startAccounts } from "./accounts.js";
+import { NO_LOG } from "../../../support/no-log.js";
 
 const DEPOSITS = IDS.map((id) => add(id, 1));
 
@@ -24,6 +25,7 @@ function transact(start: { startId: string; bootCount: number }, TransactItems: 
     clock,
     random: new SeededRandom(1),
     newUuid: randomUUID,
+    logger: NO_LOG,
     coordinator: { nodeId: "restored", ...start },
   });
   const input = structuredClone({ TransactItems, ClientRequestToken: token });

@@ -1,0 +1,143 @@
+/**
+ * Deletes items that have expired. Every 10 s, one replica of each partition reads the rows of the expiry indexes that are
+ * due, and sends a command for each item; the proposer checks again whether the item has expired (X15, X16).
+ *
+ * Expiry must keep up with the writes that make items, but has no hurry: it rests for as long as its commands took. So it
+ * gets slower as the cluster gets busier. Partitions do not wait for each other, and share what may be under way at once. One
+ * that takes no command, as without a majority, is left alone until the next poll. So is a table there whose expiries are
+ * refused, as when its indexes are behind.
+ */
+import { CoveyError, type ErrorCode } from "../../core/errors.js";
+import { forEachBounded } from "../../core/for-each-bounded.js";
+import type { PartitionId } from "../../core/ids.js";
+import type { LocalPartition } from "../../replication/local-partitions.js";
+import { encodeExpire } from "../commands/expire-command.js";
+import { decodeWriteResult } from "../commands/write-result.js";
+import { addressOfExpiryKey, rangeOfExpiries } from "../records/attachment-key.js";
+import { keyAfter, type KeyRange } from "../records/record-key.js";
+import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
+
+/** Commands that are under way at once, over all partitions; but each may always have one. */
+const ITEM_CONCURRENCY = 64;
+/** Shorter than for clients: so long a partition without a majority keeps its share of the commands. */
+const COMMAND_TIMEOUT_MS = 2_000;
+/** Older times are taken for mistakes, as in DynamoDB: five years, in seconds. */
+const AGE_MAX = 5 * 365 * 24 * 60 * 60;
+/** Refusals that are not failures: the item was changed, its table was deleted, or a transaction holds it. */
+const EXPECTED_REFUSALS: ReadonlySet<ErrorCode> = new Set([
+  "ConditionalCheckFailedException",
+  "ResourceNotFoundException",
+  "TransactionConflictException",
+]);
+
+/** What is due in one partition of one table. */
+interface Due {
+  readonly replica: LocalPartition;
+  readonly attachmentId: number;
+  readonly range: KeyRange;
+}
+
+export class Expirer implements Job {
+  readonly name = "expiry";
+  readonly owner = "firstReplica";
+  readonly pollMs = 10_000;
+  readonly jitter = false;
+  /** The partitions share ITEM_CONCURRENCY instead. */
+  readonly concurrency = Infinity;
+  readonly retry = "nextPoll";
+  readonly #context: JobContext;
+  #expiredItems = 0;
+  #activePartitions = 0;
+  #lastRead: Promise<unknown> = Promise.resolve();
+
+  constructor(context: JobContext) {
+    this.#context = context;
+  }
+
+  /** Items that this node has deleted because they had expired. */
+  get expiredItems(): number {
+    return this.#expiredItems;
+  }
+
+  find(): readonly Task[] {
+    const { tables, local } = this.#context;
+    if (tables.expiring().length === 0) return [];
+    return Array.from(local.localPartitions(), ({ partition }) => partitionTask(partition));
+  }
+
+  /** Expires a few items of each table at a time, until nothing is left or the partition takes nothing. */
+  async run({ partition }: Task, attempt: Attempt): Promise<void> {
+    const waiting = this.#dueIn(partition);
+    this.#activePartitions++;
+    try {
+      for (let due = waiting.shift(); due !== undefined && !attempt.signal.aborted; due = waiting.shift()) {
+        const rest = await this.#expireSome(due, attempt);
+        if (rest !== undefined) waiting.push(rest);
+      }
+    } finally {
+      this.#activePartitions--;
+    }
+  }
+
+  #dueIn(partition: PartitionId): Due[] {
+    const { tables, local } = this.#context;
+    const replica = local.localPartition(partition);
+    const agreedMs = replica?.agreedMs();
+    if (replica === undefined || agreedMs === undefined) return [];
+    const second = Math.floor(agreedMs / 1_000);
+    return tables.expiring().map(({ id, attachments }) => {
+      const attachmentId = attachments!.expiry!.id;
+      const range = rangeOfExpiries(id, attachmentId, Math.max(0, second - AGE_MAX), second);
+      return { replica, attachmentId, range };
+    });
+  }
+
+  /** Resolves to what is left for this attempt. Throws CoveyError if the partition takes no commands. */
+  async #expireSome(due: Due, attempt: Attempt): Promise<Due | undefined> {
+    const { clock } = this.#context;
+    const { keys, isLast } = await this.#read(due);
+    if (keys.length === 0) return undefined;
+    const startMs = clock.monotonicMs();
+    const results = await forEachBounded(keys, keys.length, (key) => this.#expire(due, key, attempt));
+    await attempt.pause(clock.monotonicMs() - startMs);
+    if (isLast || results.includes("refused")) return undefined;
+    return { ...due, range: { gte: keyAfter(keys.at(-1)!), lt: due.range.lt } };
+  }
+
+  /** One partition after another: reads that begin together would hold up those of clients. */
+  #read({
+    replica,
+    range,
+  }: Due): Promise<{ readonly keys: readonly Uint8Array[]; readonly isLast: boolean }> {
+    const read = this.#lastRead.then(async () => {
+      const limit = Math.max(1, Math.floor(ITEM_CONCURRENCY / this.#activePartitions));
+      try {
+        const rows = await replica.view.scan({ ...range, limit });
+        return { keys: rows.map(({ key }) => key), isLast: rows.length < limit };
+      } catch (error) {
+        replica.readFailed(error);
+        return { keys: [], isLast: true };
+      }
+    });
+    this.#lastRead = read;
+    return read;
+  }
+
+  async #expire(
+    { replica, attachmentId }: Due,
+    key: Uint8Array,
+    attempt: Attempt,
+  ): Promise<"done" | "refused"> {
+    const { second, itemKey } = addressOfExpiryKey(key);
+    const command = encodeExpire({ kind: "expire", key: itemKey, attachmentId, second });
+    const { partitions, clock } = this.#context;
+    const deadlineMs = clock.monotonicMs() + COMMAND_TIMEOUT_MS;
+    const result = decodeWriteResult(await partitions.write(replica.partition, command, { deadlineMs }));
+    if (result.kind === "written") this.#expiredItems++;
+    if (result.kind !== "refused") return "done";
+    if (!EXPECTED_REFUSALS.has(result.code))
+      attempt.deferFailure(new CoveyError(result.code, result.message));
+    // The next poll finds an item again that a transaction holds; the others need not wait.
+    return result.code === "TransactionConflictException" ? "done" : "refused";
+  }
+}

@@ -1,0 +1,152 @@
+/**
+ * Feeds global indexes from the outboxes of the partitions that this node proposes for, and sees to it that somebody proposes
+ * where changes wait (X7). A partition whose outbox is empty costs nothing.
+ */
+import { compareBytes } from "../../../core/bytes.js";
+import type { PartitionId } from "../../../core/ids.js";
+import { partitionOfToken } from "../../../core/token.js";
+import type { LocalPartition } from "../../../replication/local-partitions.js";
+import type { Row } from "../../../replication/machine.js";
+import { REPEATABLE } from "../../../replication/partitions.js";
+import { encodeCommand } from "../../commands/write-command.js";
+import { OUTBOX_RANGE } from "../../records/attachment-key.js";
+import type { OutboxPressure } from "../../replica/outbox-bound.js";
+import { partitionTask, type Job, type JobContext, type JobHandle, type Task } from "../runner/job.js";
+import { SourceFeed, type FeedCounters } from "./source-feed.js";
+
+/** What may wait in one partition: for one target, and in all (X8). */
+const TARGET_BYTES_MAX = 4 * 1024 * 1024;
+const OUTBOX_BYTES_MAX = 64 * 1024 * 1024;
+
+export interface FeedDriverOptions extends JobContext {
+  /** Bytes of index rows in one command; a larger run is split. Default: BATCH_BYTES_MAX. */
+  readonly commandBytesMax?: number | undefined;
+}
+
+/** What waits in the outbox of a partition that this node feeds from. */
+export interface OutboxFigures {
+  readonly partition: PartitionId;
+  readonly bytes: number;
+  /** How long the slowest target has taken nothing. */
+  readonly ageMs: number;
+}
+
+/** Leaders feed as soon as they `notice` new rows. The polled tasks are checks of the outbox by followers. */
+export class FeedDriver implements Job, OutboxPressure {
+  readonly name = "index-feed";
+  readonly owner = "anyNode";
+  /** Rows stay in a working outbox for a second, so its first row changes between two polls. */
+  readonly pollMs = 1_500;
+  readonly jitter = false;
+  readonly concurrency = Infinity;
+  readonly retry = "nextPoll";
+  readonly counters: FeedCounters = { runs: 0, rows: 0 };
+  readonly #options: FeedDriverOptions;
+  /** By partition that this node proposes for. */
+  readonly #sources = new Map<PartitionId, SourceFeed>();
+  /** Partitions whose outbox may have rows: the first one as of the last poll, if there was one. */
+  readonly #waiting = new Map<PartitionId, Uint8Array | undefined>();
+  /** Undefined while the job is stopped. */
+  #runner: JobHandle<Task> | undefined;
+
+  constructor(options: FeedDriverOptions) {
+    this.#options = options;
+  }
+
+  listen(runner: JobHandle<Task>): () => void {
+    this.#runner = runner;
+    for (const { partition } of this.#options.local.localPartitions())
+      this.#waiting.set(partition, undefined);
+    void runner.poll();
+    // Nothing waits for runs in flight: the next leader sends them again.
+    return () => {
+      this.#runner = undefined;
+      for (const source of this.#sources.values()) source.stop();
+      this.#sources.clear();
+    };
+  }
+
+  /** Starts feeding from the partitions that this node has come to lead, and lists the others that may have rows. */
+  find(): readonly Task[] {
+    const followed: Task[] = [];
+    for (const partition of this.#waiting.keys()) {
+      const replica = this.#options.local.localPartition(partition);
+      if (replica?.isProposing === true) {
+        const source = this.#sources.get(partition);
+        if (source?.isIdle === true) this.#waiting.delete(partition);
+        else if (source === undefined || source.isStopped) this.#feed(replica);
+      } else {
+        this.#drop(partition);
+        followed.push(partitionTask(partition));
+      }
+    }
+    return followed;
+  }
+
+  /** Makes the partition elect a leader if its outbox has not moved since the last poll (X7). */
+  async run({ partition }: Task): Promise<void> {
+    const firstRow = this.#waiting.get(partition);
+    this.#waiting.delete(partition);
+    const replica = this.#options.local.localPartition(partition);
+    if (replica === undefined) return;
+    // Rows before the first one that was there are deleted, and cost time to pass.
+    const range = { gte: firstRow ?? OUTBOX_RANGE.gte, lt: OUTBOX_RANGE.lt, limit: 1 };
+    const [row] = await replica.view.scan(range).catch((error: unknown) => {
+      replica.readFailed(error);
+      return [];
+    });
+    if (row === undefined) return;
+    this.#waiting.set(partition, row.key);
+    const isStuck = firstRow !== undefined && compareBytes(row.key, firstRow) === 0;
+    if (isStuck) await this.#wake(partition);
+  }
+
+  /** A replica of this node has new rows in its outbox: `added`, if they are known. */
+  notice(partition: PartitionId, added?: readonly Row[]): void {
+    if (this.#runner === undefined) return;
+    if (!this.#waiting.has(partition)) this.#waiting.set(partition, undefined);
+    const replica = this.#options.local.localPartition(partition);
+    if (replica?.isProposing === true) this.#feed(replica, added);
+    // One that is left from an earlier time as proposer has not heard of these rows, and must not pass for idle.
+    else this.#drop(partition);
+  }
+
+  fullness(itemToken: number, rowToken: number): number {
+    const { partitionCount } = this.#options.partitions;
+    const feeder = this.#sources.get(partitionOfToken(itemToken, partitionCount))?.feeder;
+    if (feeder === undefined || feeder.waitingBytes === 0) return 0;
+    const forTarget = feeder.waitingBytesFor(partitionOfToken(rowToken, partitionCount));
+    return Math.max(forTarget / TARGET_BYTES_MAX, feeder.waitingBytes / OUTBOX_BYTES_MAX);
+  }
+
+  /** Of the partitions that this node feeds from and in which something waits. */
+  figures(): OutboxFigures[] {
+    const nowMs = this.#options.clock.monotonicMs();
+    return Array.from(this.#sources, ([partition, { feeder }]) => ({
+      partition,
+      bytes: feeder.waitingBytes,
+      ageMs: nowMs - (feeder.waitingSinceMs ?? nowMs),
+    })).filter(({ bytes }) => bytes > 0);
+  }
+
+  #feed(replica: LocalPartition, added?: readonly Row[]): void {
+    const { partition } = replica;
+    let source = this.#sources.get(partition);
+    if (source === undefined || source.replica !== replica || source.isStopped) {
+      source?.stop();
+      source = new SourceFeed({ ...this.#options, replica, counters: this.counters, runner: this.#runner! });
+      this.#sources.set(partition, source);
+    }
+    source.notice(added);
+  }
+
+  #drop(partition: PartitionId): void {
+    this.#sources.get(partition)?.stop();
+    this.#sources.delete(partition);
+  }
+
+  /** Sends the partition a write, for which it needs a proposer. */
+  async #wake(partition: PartitionId): Promise<void> {
+    await this.#options.partitions.write(partition, encodeCommand({ kind: "sweep", keys: [] }), REPEATABLE);
+  }
+}

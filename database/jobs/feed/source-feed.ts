@@ -1,0 +1,253 @@
+/**
+ * Feeds the outbox of one partition, for as long as this node proposes for it: reads the rows from the applied state, which
+ * has committed changes only (X3), sends runs to their targets, and deletes what they have applied.
+ */
+import { compareBytes } from "../../../core/bytes.js";
+import type { Clock } from "../../../core/clock.js";
+import { CoveyError } from "../../../core/errors.js";
+import type { PartitionId } from "../../../core/ids.js";
+import { comparePositions, decodePosition, POSITION_NONE, type Position } from "../../../core/position.js";
+import { partitionOfToken } from "../../../core/token.js";
+import type { LocalPartition } from "../../../replication/local-partitions.js";
+import type { Row } from "../../../replication/machine.js";
+import { BATCH_BYTES_MAX } from "../../../replication/message-limits.js";
+import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import type { FeedCommand } from "../../commands/feed-command.js";
+import { encodeCommand } from "../../commands/write-command.js";
+import {
+  indexOfGlobalIndexKey,
+  outboxPrefix,
+  positionBytesOfOutboxKey,
+  rowKeyOfOutboxKey,
+  tokenOfGlobalIndexKey,
+} from "../../records/attachment-key.js";
+import { tableIdOfItemKey } from "../../records/record-key.js";
+import { attachmentsOf } from "../../tables/attachments.js";
+import type { TableLookup } from "../../tables/table-catalog.js";
+import type { JobHandle, Task } from "../runner/job.js";
+import { Feeder, splitRun, type OutboxPage, type OutboxRow } from "./feeder.js";
+
+/** Between a run that failed and the next to the same target. */
+const RETRY_MS = 500;
+const SWEEP_INTERVAL_MS = 1_000;
+const KEYS_PER_SWEEP = 2_000;
+/** Rows are read by number; their sizes are known only afterwards. */
+const PAGE_BYTES = 1024 * 1024;
+const PAGE_ROWS_MIN = 4;
+const PAGE_ROWS_FIRST = 64;
+const PAGE_ROWS_MAX = 1_000;
+
+export interface FeedCounters {
+  runs: number;
+  rows: number;
+}
+
+export interface SourceFeedOptions {
+  readonly replica: LocalPartition;
+  readonly partitions: Partitions;
+  readonly tables: Pick<TableLookup, "byId">;
+  readonly clock: Clock;
+  readonly counters: FeedCounters;
+  readonly runner: Pick<JobHandle<Task>, "report">;
+  readonly commandBytesMax?: number | undefined;
+}
+
+export class SourceFeed {
+  readonly feeder: Feeder;
+  readonly replica: LocalPartition;
+  readonly #options: SourceFeedOptions;
+  readonly #cancels = new Set<() => void>();
+  #pageRows = PAGE_ROWS_FIRST;
+  #isReading = false;
+  #isSweeping = false;
+  /** For good. */
+  isStopped = false;
+
+  constructor(options: SourceFeedOptions) {
+    this.#options = options;
+    this.replica = options.replica;
+    this.feeder = new Feeder(options.replica.partition);
+  }
+
+  /** Nothing waits, and nothing is left to delete. */
+  get isIdle(): boolean {
+    return !this.isStopped && !this.#isReading && !this.#isSweeping && this.feeder.waitingBytes === 0;
+  }
+
+  /** The outbox has new rows: `added`, if they are known. */
+  notice(added: readonly Row[] | undefined): void {
+    const page = added && this.#pageOfAdded(added);
+    if (page !== undefined) return this.#take(page);
+    this.feeder.notice();
+    this.#read();
+  }
+
+  /** What is under way ends by itself, and nothing comes after it. */
+  stop(): void {
+    this.isStopped = true;
+    for (const cancel of this.#cancels) cancel();
+    this.#cancels.clear();
+  }
+
+  #read(): void {
+    if (this.#isReading || this.isStopped) return;
+    const after = this.feeder.nextRead();
+    if (after === undefined) return;
+    this.#isReading = true;
+    this.#readPage(after).then(
+      (page) => {
+        this.#isReading = false;
+        // A replica that is being replaced has lost rows: their absence says nothing.
+        if (!this.replica.isProposing) this.stop();
+        if (!this.isStopped) this.#take(page);
+      },
+      (error: unknown) => {
+        this.stop();
+        this.replica.readFailed(error);
+      },
+    );
+  }
+
+  #take(page: OutboxPage): void {
+    this.feeder.read(page);
+    // Their targets had taken some of them before.
+    if (this.feeder.deletable(1).length > 0) this.#sweepLater();
+    this.#send();
+    this.#read();
+  }
+
+  /**
+   * The page that `#readPage` would find, if it has just these rows. A scan of rows so new first has to wait until RocksDB has
+   * them (J5).
+   */
+  #pageOfAdded(added: readonly Row[]): OutboxPage | undefined {
+    const after = this.#isReading ? undefined : this.feeder.caughtUpTo;
+    const upTo = this.replica.position;
+    // Around an unsafe recovery, rows can be ahead of their replica's position (X11).
+    if (after?.era !== upTo.era) return undefined;
+    const rows = added
+      .toSorted((a, b) => compareBytes(a.key, b.key))
+      .filter(({ key }, i, all) => i === all.length - 1 || compareBytes(key, all[i + 1]!.key) !== 0)
+      // Copies: a small row that waits for its target must not keep a large log entry alive.
+      .map(({ key, value }) => outboxRow(new Uint8Array(key), new Uint8Array(value), this.#options));
+    const isInPage = ({ position }: OutboxRow): boolean =>
+      comparePositions(position, after) > 0 && comparePositions(position, upTo) <= 0;
+    if (!rows.every(isInPage)) return undefined;
+    return { after, upTo, rows, isLast: true, nowMs: this.#options.clock.monotonicMs() };
+  }
+
+  async #readPage(after: Position): Promise<OutboxPage> {
+    const { replica, clock } = this.#options;
+    // Everything up to here can be read; what comes later may be there in part.
+    const { position } = replica;
+    const gte = outboxPrefix(next(after)).key();
+    const lt = outboxPrefix(next(position)).key();
+    for (let limit = this.#pageRows; ; limit *= 2) {
+      const stored = await replica.view.scan({ gte, lt, limit });
+      const rows = stored.map(({ key, value }) => outboxRow(key, value, this.#options));
+      const nowMs = clock.monotonicMs();
+      if (rows.length < limit) {
+        const upTo = comparePositions(position, after) > 0 ? position : after;
+        return { after, upTo, rows, isLast: true, nowMs };
+      }
+      // The last entry may go on behind the page: it is left to the next one.
+      const last = rows.at(-1)!.position;
+      const whole = rows.filter((row) => comparePositions(row.position, last) < 0);
+      this.#pageRows = pageRows(rows);
+      if (whole.length > 0) return { after, upTo: whole.at(-1)!.position, rows: whole, isLast: false, nowMs };
+    }
+  }
+
+  #send(): void {
+    if (this.isStopped) return;
+    for (const { target, run } of this.feeder.takeRuns()) void this.#sendRun(target, run);
+  }
+
+  async #sendRun(target: PartitionId, run: FeedCommand): Promise<void> {
+    const { partitions, clock, counters, runner, commandBytesMax = BATCH_BYTES_MAX } = this.#options;
+    const taskId = `feed from partition ${this.replica.partition} to ${target}`;
+    try {
+      let applied = POSITION_NONE;
+      for (const command of splitRun(run, commandBytesMax))
+        applied = decodePosition(await partitions.write(target, encodeCommand(command), REPEATABLE));
+      this.feeder.acknowledged(target, applied, clock.monotonicMs());
+      runner.report(taskId);
+      counters.runs++;
+      counters.rows += run.changes.length;
+      this.#sweepLater();
+      this.#send();
+      this.#read();
+    } catch (error) {
+      if (!(error instanceof CoveyError)) throw error;
+      if (!this.isStopped) runner.report(taskId, error);
+      this.#later(RETRY_MS, () => {
+        this.feeder.failed(target);
+        this.#send();
+      });
+    }
+  }
+
+  #sweepLater(): void {
+    if (this.#isSweeping || this.isStopped) return;
+    this.#isSweeping = true;
+    this.#later(SWEEP_INTERVAL_MS, () => void this.#sweep());
+  }
+
+  async #sweep(): Promise<void> {
+    const { replica, partitions, runner } = this.#options;
+    try {
+      for (let isFull = true; isFull && !this.isStopped;) {
+        const keys = this.feeder.deletable(KEYS_PER_SWEEP);
+        if (keys.length > 0)
+          await partitions.write(replica.partition, encodeCommand({ kind: "sweep", keys }), REPEATABLE);
+        this.feeder.deleted(keys.length);
+        isFull = keys.length === KEYS_PER_SWEEP;
+      }
+    } catch (error) {
+      if (!(error instanceof CoveyError)) throw error;
+      if (!this.isStopped) runner.report(`sweep outbox of partition ${replica.partition}`, error);
+    }
+    this.#isSweeping = false;
+    if (this.feeder.deletable(1).length > 0) this.#sweepLater();
+  }
+
+  #later(delayMs: number, callback: () => void): void {
+    if (this.isStopped) return;
+    const cancel = this.#options.clock.after(delayMs, () => {
+      this.#cancels.delete(cancel);
+      callback();
+    });
+    this.#cancels.add(cancel);
+  }
+}
+
+function outboxRow(key: Uint8Array, value: Uint8Array, { partitions, tables }: SourceFeedOptions): OutboxRow {
+  const rowKey = rowKeyOfOutboxKey(key);
+  return {
+    target: partitionOfToken(tokenOfGlobalIndexKey(rowKey), partitions.partitionCount),
+    position: decodePosition(positionBytesOfOutboxKey(key)),
+    key: rowKey,
+    value: value.length === 0 ? undefined : value,
+    bytes: key.length + value.length,
+    canWait: isOfBackfillingIndex(rowKey, tables),
+  };
+}
+
+/** The catalog may be behind: that changes when a row is sent, never whether or in which order. */
+function isOfBackfillingIndex(rowKey: Uint8Array, tables: Pick<TableLookup, "byId">): boolean {
+  const table = tables.byId(tableIdOfItemKey(rowKey));
+  if (table === undefined) return false;
+  const indexId = indexOfGlobalIndexKey(rowKey);
+  return attachmentsOf(table).globalIndexes.some(({ id, state }) => id === indexId && state === "filling");
+}
+
+/** So many rows like these make a page. */
+function pageRows(rows: readonly OutboxRow[]): number {
+  const bytes = rows.reduce((sum, row) => sum + row.bytes, 0);
+  const count = Math.floor((PAGE_BYTES * rows.length) / bytes);
+  return Math.min(PAGE_ROWS_MAX, Math.max(PAGE_ROWS_MIN, count));
+}
+
+function next({ era, index }: Position): Position {
+  return { era, index: index + 1 };
+}

@@ -1,0 +1,69 @@
+/** Has the partitions of a table make the rows of a new attachment from the items that they have (X9). */
+import { ByteReader } from "../../../core/byte-writer.js";
+import { CoveyError } from "../../../core/errors.js";
+import type { PartitionId } from "../../../core/ids.js";
+import { POSITION_NONE, type Position } from "../../../core/position.js";
+import { RecordKind } from "../../../core/record-kind.js";
+import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import { decodeFillResult } from "../../commands/attachment-commands.js";
+import { encodeReadRequest } from "../../commands/read-request.js";
+import { encodeCommand } from "../../commands/write-command.js";
+import { decodeFillProgress } from "../../records/fill-record.js";
+import { rangeOfKind } from "../../records/record-key.js";
+import { BackfillPace } from "./backfill-pace.js";
+import { readKeys } from "../../tables/read-keys.js";
+
+export interface BackfillOptions {
+  readonly partitions: Partitions;
+  readonly tableId: number;
+  readonly attachmentId: number;
+  /** Whether the attachment is still to be backfilled. */
+  readonly isWanted: () => boolean;
+  readonly pause: (delayMs: number) => Promise<void>;
+}
+
+export class Backfill {
+  readonly #options: BackfillOptions;
+
+  constructor(options: BackfillOptions) {
+    this.#options = options;
+  }
+
+  /** Goes on where the partition is; resolves to the position of its last backfill entry. */
+  async run(partition: PartitionId): Promise<Position> {
+    const { partitions, tableId, attachmentId, isWanted, pause } = this.#options;
+    const state = encodeReadRequest({ kind: "attachment", tableId, attachmentId });
+    const record = new ByteReader(await partitions.read(partition, state, { consistency: "strong" })).bytes();
+    const progress = decodeFillProgress(record.length === 0 ? undefined : record);
+    if (progress.completeAt !== undefined) return progress.completeAt;
+    let after = progress.lastKey;
+    const pace = new BackfillPace(pause);
+    while (isWanted()) {
+      const { size } = pace;
+      const range = { ...rangeOfKind(RecordKind.item, tableId), after };
+      const keys = await readKeys(partitions, partition, range, size);
+      const isLast = keys.length < size;
+      const command = encodeCommand({
+        kind: "fill",
+        tableId,
+        attachmentId,
+        purpose: isLast ? "lastPage" : "page",
+        items: keys.map((key) => ({ key })),
+      });
+      const result = decodeFillResult(await partitions.write(partition, command, REPEATABLE));
+      switch (result.kind) {
+        case "filled":
+          if (isLast && result.count === keys.length) return result.position;
+          after = keys[result.count - 1];
+          pace.accepted(result.count);
+          break;
+        case "paused":
+          await pace.refused();
+          break;
+        case "notAdopted":
+          throw new CoveyError("ServiceUnavailable", `partition ${partition} has not adopted the attachment`);
+      }
+    }
+    return POSITION_NONE;
+  }
+}

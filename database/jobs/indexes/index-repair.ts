@@ -1,0 +1,119 @@
+/** Decides when the indexes of a table are repaired (table-repair.ts): after an unsafe recovery, and as a scrub every week. */
+import type { Epoch } from "../../../core/ids.js";
+import { attachmentsOf } from "../../tables/attachments.js";
+import type { TableDefinition } from "../../tables/table-definition.js";
+import {
+  tableTask,
+  type Attempt,
+  type Job,
+  type JobContext,
+  type JobHandle,
+  type TableTask,
+} from "../runner/job.js";
+import { RepairProgress } from "./repair-progress.js";
+import { indexesOf, TableRepair } from "./table-repair.js";
+
+const SCRUB_INTERVAL_MS = 7 * 24 * 60 * 60 * 1_000;
+
+export interface IndexRepairOptions extends JobContext {
+  /** The epoch of the last unsafe recovery of any partition; 0: there was none. */
+  readonly lastRecovery: () => Epoch;
+}
+
+export class IndexRepair implements Job<TableTask> {
+  readonly name = "index-repair";
+  readonly owner = "firstReplica";
+  readonly pollMs = 15_000;
+  readonly concurrency = 2;
+  readonly retry = "backoff";
+  readonly #options: IndexRepairOptions;
+  /** By table: of repairs that are under way or have failed. */
+  readonly #progress = new Map<number, RepairProgress>();
+  #runner: JobHandle<TableTask> | undefined;
+  #wrongRows = 0;
+
+  constructor(options: IndexRepairOptions) {
+    this.#options = options;
+  }
+
+  /** Rows of global indexes that scrubs on this node found missing or wrong, and repaired. */
+  get wrongRows(): number {
+    return this.#wrongRows;
+  }
+
+  listen(runner: JobHandle<TableTask>): () => void {
+    this.#runner = runner;
+    return () => (this.#runner = undefined);
+  }
+
+  /** Returns whether the table needs a repair after an unsafe recovery. If so, queues one on this node. */
+  repairIfNeeded(table: TableDefinition): boolean {
+    const isNeeded = this.#needsRepair(table);
+    if (isNeeded) this.#runner?.enqueue(tableTask(table, this.#options.partitions));
+    return isNeeded;
+  }
+
+  find(): readonly TableTask[] {
+    const { partitions, tables } = this.#options;
+    return tables
+      .all()
+      .filter((table) => this.#isOutstanding(table))
+      .map((table) => tableTask(table, partitions));
+  }
+
+  async run({ tableId }: TableTask, attempt: Attempt): Promise<void> {
+    // Another node may have been quicker.
+    const table = this.#options.tables.byId(tableId);
+    if (table !== undefined && this.#isOutstanding(table)) await this.repair(tableId, attempt);
+  }
+
+  /** Resolves when the table's indexes are what its items say. Rejects with CoveyError when it cannot be done now. */
+  async repair(tableId: number, attempt: Attempt): Promise<void> {
+    const { partitions, tables, clock, logger, lastRecovery } = this.#options;
+    const table = tables.byId(tableId);
+    if (table === undefined || table.deletedAtMs !== undefined) return;
+    const epoch = lastRecovery();
+    await new TableRepair({
+      partitions,
+      table,
+      progress: this.#progressOf(table, epoch, !this.#needsRepair(table)),
+      pause: attempt.pause,
+      onWrongRows: (index, rows) => {
+        this.#wrongRows += rows;
+        logger.error({ table: table.name, index: index.name, rows }, "rows of a global index were wrong");
+      },
+    }).run();
+    const isSame = (now: TableDefinition): boolean =>
+      attachmentsOf(now).revision === attachmentsOf(table).revision;
+    const changed = await tables.change(table.name, ({ table: now }) => {
+      if (now.id !== table.id || now.deletedAtMs !== undefined || !isSame(now)) return now;
+      const attachments = attachmentsOf(now);
+      const repaired = Math.max(epoch, attachments.repaired ?? 0);
+      return { ...now, attachments: { ...attachments, repaired, repairedAtMs: clock.wallMs() } };
+    });
+    // An index that this node had not heard of may have lost rows as well. What is done is not done again.
+    if (changed.table.id === tableId && !isSame(changed.table)) return await this.repair(tableId, attempt);
+    this.#progress.delete(tableId);
+  }
+
+  /** Whether what partitions have of the table's attachments may be wrong since a log has lost its end. */
+  #needsRepair(table: TableDefinition): boolean {
+    const { repaired = 0 } = attachmentsOf(table);
+    return table.attachments !== undefined && repaired < this.#options.lastRecovery();
+  }
+
+  #isOutstanding(table: TableDefinition): boolean {
+    if (table.deletedAtMs !== undefined) return false;
+    if (this.#needsRepair(table)) return true;
+    const { repairedAtMs = table.createdAtMs } = attachmentsOf(table);
+    return indexesOf(table).length > 0 && this.#options.clock.wallMs() - repairedAtMs > SCRUB_INTERVAL_MS;
+  }
+
+  #progressOf(table: TableDefinition, epoch: Epoch, isScrub: boolean): RepairProgress {
+    const cause = `${epoch} ${attachmentsOf(table).repairedAtMs}`;
+    let progress = this.#progress.get(table.id);
+    if (progress?.cause !== cause || progress.isScrub !== isScrub)
+      this.#progress.set(table.id, (progress = new RepairProgress(cause, isScrub)));
+    return progress;
+  }
+}

@@ -1,0 +1,194 @@
+/**
+ * Carries out what the catalog says of a table's attachments, step by step. Each step can be repeated, and any node can go on
+ * after another: the node that changed the table begins at once, others poll and take over what stands
+ * still.
+ *
+ *     1. Every partition adopts the newest list (X1).
+ *     2. Where every partition has dropped an attachment, its rows are swept, and then it is forgotten (X2).
+ *     3. Where every partition has adopted a new one, its rows are made from the items that are there. It is active
+ *        when all of them have arrived (X9, X10).
+ */
+import type { PartitionId } from "../../../core/ids.js";
+import { encodeReadRequest } from "../../commands/read-request.js";
+import { attachmentsOf, type Attachments, type Expiry, type GlobalIndex } from "../../tables/attachments.js";
+import type { TableDefinition } from "../../tables/table-definition.js";
+import {
+  tableTask,
+  type Attempt,
+  type Job,
+  type JobContext,
+  type JobHandle,
+  type TableTask,
+} from "../runner/job.js";
+import { Backfill } from "./backfill.js";
+import type { IndexRepair } from "./index-repair.js";
+import { adoptEverywhere, forEachPartition, sweepAttachments, untilArrived } from "./partition-steps.js";
+
+const PARTITION_CONCURRENCY = 8;
+/** How long a backfilled index waits for a repair of the table's indexes. */
+const REPAIR_POLL_MS = 1_000;
+
+/** An index whose rows this job backfills or sweeps. */
+type Kept = GlobalIndex | Expiry;
+
+export class SchemaChanger implements Job<TableTask> {
+  readonly name = "schema-change";
+  readonly owner = "firstReplica";
+  readonly pollMs = 15_000;
+  readonly concurrency = 16;
+  readonly retry = "backoff";
+  readonly #context: JobContext;
+  readonly #repair: Pick<IndexRepair, "repairIfNeeded">;
+  /** The progress of each table at the previous poll and at the current one, by table id. */
+  #progressBefore = new Map<number, string>();
+  #progressNow = new Map<number, string>();
+
+  constructor(context: JobContext, repair: Pick<IndexRepair, "repairIfNeeded">) {
+    this.#context = context;
+    this.#repair = repair;
+  }
+
+  listen(runner: JobHandle<TableTask>): () => void {
+    const { tables, partitions } = this.#context;
+    tables.onOwnChange = (table) => {
+      if (hasWork(table)) runner.runNow(tableTask(table, partitions));
+    };
+    return () => (tables.onOwnChange = undefined);
+  }
+
+  find(): readonly TableTask[] {
+    const { tables, partitions } = this.#context;
+    this.#progressBefore = this.#progressNow;
+    this.#progressNow = new Map();
+    return tables
+      .all()
+      .filter(hasWork)
+      .map((table) => tableTask(table, partitions));
+  }
+
+  /** Takes over only a table that has made no progress since the previous poll. */
+  async isDue({ tableId }: TableTask): Promise<boolean> {
+    const table = this.#context.tables.byId(tableId);
+    if (table === undefined) return false;
+    const progress = await this.#progressOf(table);
+    this.#progressNow.set(tableId, progress);
+    return progress === this.#progressBefore.get(tableId);
+  }
+
+  async run({ tableId }: TableTask, attempt: Attempt): Promise<void> {
+    for (;;) {
+      const table = this.#context.tables.byId(tableId);
+      if (table === undefined || !hasWork(table)) return;
+      await this.#step(table, attempt);
+    }
+  }
+
+  async #step(table: TableDefinition, attempt: Attempt): Promise<void> {
+    const attachments = attachmentsOf(table);
+    await adoptEverywhere(this.#context.partitions, table);
+    if (!isAdopted(attachments)) return await this.#change(table, withAdopted);
+    const closing = keptOf(attachments).find(({ state }) => state === "closing");
+    if (closing !== undefined) {
+      const { partitions } = this.#context;
+      const swept = { tableId: table.id, id: closing.id };
+      await this.#everywhere((partition) => sweepAttachments(partitions, partition, swept));
+      return await this.#change(table, (now) => without(now, closing.id));
+    }
+    const added = keptOf(attachments).find(({ state }) => state === "filling")!;
+    const isBackfilled = await this.#backfill(table, added, attempt);
+    if (isBackfilled) await this.#change(table, (now) => withActive(now, added.id));
+  }
+
+  /** Resolves to false if the index is no longer wanted. */
+  async #backfill(table: TableDefinition, { id }: Kept, { pause }: Attempt): Promise<boolean> {
+    const { partitions, tables } = this.#context;
+    const isWanted = (): boolean => {
+      const now = tables.byId(table.id);
+      return (
+        now !== undefined &&
+        keptOf(attachmentsOf(now)).some((one) => one.id === id && one.state === "filling")
+      );
+    };
+    const backfill = new Backfill({ partitions, tableId: table.id, attachmentId: id, isWanted, pause });
+    const doneAt = await this.#everywhere((partition) => backfill.run(partition));
+    if (!isWanted()) return false;
+    await this.#everywhere((partition) => untilArrived(partitions, partition, doneAt[partition]!, pause));
+    while (isWanted() && this.#repair.repairIfNeeded(tables.byId(table.id)!)) await pause(REPAIR_POLL_MS);
+    return isWanted();
+  }
+
+  /** Changes the attachments if nobody else has since `seen`; partitions feed the same ones afterwards. */
+  async #change(seen: TableDefinition, change: (attachments: Attachments) => Attachments): Promise<void> {
+    await this.#context.tables.change(seen.name, ({ table }) => {
+      const isSame = table.id === seen.id && attachmentsOf(table).revision === attachmentsOf(seen).revision;
+      return isSame && table.deletedAtMs === undefined
+        ? { ...table, attachments: change(attachmentsOf(table)) }
+        : table;
+    });
+  }
+
+  async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<R[]> {
+    return await forEachPartition(this.#context.partitions, PARTITION_CONCURRENCY, work);
+  }
+
+  async #progressOf(table: TableDefinition): Promise<string> {
+    const { partitions } = this.#context;
+    const attachments = attachmentsOf(table);
+    const states = await this.#everywhere(async (partition) => {
+      const texts: string[] = [];
+      for (const { id } of keptOf(attachments).filter(({ state }) => state !== "active")) {
+        const request = encodeReadRequest({ kind: "attachment", tableId: table.id, attachmentId: id });
+        const state = await partitions.read(partition, request, { consistency: "eventual" });
+        texts.push(Buffer.from(state).toString("base64"));
+      }
+      return texts;
+    });
+    return JSON.stringify([table.revision, states]);
+  }
+}
+
+function hasWork(table: TableDefinition): boolean {
+  const attachments = attachmentsOf(table);
+  if (table.deletedAtMs !== undefined) return false;
+  return !isAdopted(attachments) || keptOf(attachments).some(({ state }) => state !== "active");
+}
+
+function keptOf({ globalIndexes, expiry }: Attachments): readonly Kept[] {
+  return expiry === undefined ? globalIndexes : [...globalIndexes, expiry];
+}
+
+/** Partitions adopt the attachments of a new table with their first items. */
+function isAdopted({ revision, adopted = 1 }: Attachments): boolean {
+  return revision <= adopted;
+}
+
+function withAdopted(attachments: Attachments): Attachments {
+  return {
+    ...attachments,
+    adopted: attachments.revision,
+    globalIndexes: attachments.globalIndexes.map((index) =>
+      index.state === "filling" ? { ...index, backfilling: true } : index,
+    ),
+  };
+}
+
+function withActive(attachments: Attachments, id: number): Attachments {
+  const { expiry } = attachments;
+  return {
+    ...attachments,
+    globalIndexes: attachments.globalIndexes.map((index) => {
+      if (index.id !== id) return index;
+      return { ...index, state: "active", backfilling: false };
+    }),
+    ...(expiry?.id === id && { expiry: { ...expiry, state: "active" } }),
+  };
+}
+
+function without(attachments: Attachments, id: number): Attachments {
+  const { expiry, ...others } = attachments;
+  return {
+    ...others,
+    globalIndexes: attachments.globalIndexes.filter((index) => index.id !== id),
+    ...(expiry !== undefined && expiry.id !== id && { expiry }),
+  };
+}

@@ -1,0 +1,253 @@
+/**
+ * Repairs global indexes (X12). After an unsafe recovery a partition's log has lost entries: indexes may have rows of items that
+ * are gone, and may lack rows that nobody keeps any more. The same steps are also a scrub, every week.
+ *
+ *     1. Partitions whose list of attachments went back adopt it again, and forget what the table has no more.
+ *     2. Fence: whatever the sources have fed up to now has arrived, and later copies of it are ignored.
+ *     3. Every item whose row is missing or wrong is backfilled.
+ *     4. Every row that its item does not have is sent to the item's partition, whose log decides.
+ *     5. All of that has arrived.
+ *
+ * Both sides are read first, so a correct index costs no writes.
+ */
+import { CoveyError } from "../../../core/errors.js";
+import type { PartitionId } from "../../../core/ids.js";
+import type { Position } from "../../../core/position.js";
+import { RecordKind } from "../../../core/record-kind.js";
+import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
+import { decodeFillResult, type FilledItem } from "../../commands/attachment-commands.js";
+import { encodeCommand } from "../../commands/write-command.js";
+import { addressOfExpiryKey, rangeOfAttachment } from "../../records/attachment-key.js";
+import { rangeOfKind, type KeyRange } from "../../records/record-key.js";
+import {
+  attachmentsOf,
+  FIRST_ATTACHMENT,
+  numbersOf,
+  openAttachments,
+  type Expiry,
+  type GlobalIndex,
+} from "../../tables/attachments.js";
+import { readKeys } from "../../tables/read-keys.js";
+import type { TableDefinition } from "../../tables/table-definition.js";
+import { BackfillPace } from "./backfill-pace.js";
+import { IndexCheck, isUnchanged, type Difference } from "./index-check.js";
+import { adoptEverywhere, forEachPartition, sweepAttachments, untilArrived } from "./partition-steps.js";
+import type { RepairProgress } from "./repair-progress.js";
+
+const PARTITION_CONCURRENCY = 4;
+/** The items of a page are read at once, and each may have 400 KB. */
+const KEYS_PER_PAGE = 25;
+/** After each page, so that clients' requests come first. */
+const PAGE_PAUSE_MS = 5;
+const SCRUB_PAGE_PAUSE_MS = 50;
+/** A change may be on its way to the index: a difference is checked again after this long. */
+const RECHECK_MS = 1_000;
+
+export interface TableRepairOptions {
+  readonly partitions: Partitions;
+  readonly table: TableDefinition;
+  /** Shared with earlier attempts, whose finished steps are skipped. */
+  readonly progress: RepairProgress;
+  readonly pause: (delayMs: number) => Promise<void>;
+  /** A scrub found this many rows missing or wrong, although no log had lost entries. It repairs them. */
+  readonly onWrongRows: (index: GlobalIndex, count: number) => void;
+}
+
+export class TableRepair {
+  readonly #options: TableRepairOptions;
+
+  constructor(options: TableRepairOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves when the indexes match the items. Rejects with CoveyError if a step fails. */
+  async run(): Promise<void> {
+    const { partitions, table, progress } = this.#options;
+    await adoptEverywhere(partitions, table);
+    if (!progress.isScrub) await this.#restore();
+    for (const index of indexesOf(table)) {
+      // Nothing is wrong with what is not there yet.
+      if (progress.isScrub && index.state === "filling") continue;
+      await this.#fence(index);
+      await this.#forward(index);
+      await this.#backward(index);
+    }
+    for (const [source, position] of progress.sent) await this.#untilArrived(source, position);
+  }
+
+  /**
+   * With the end of its log, a partition may have lost that it had swept an attachment, or that it feeds one: then it has rows
+   * that nobody knows any more, and its expiry index is not that of its items.
+   */
+  async #restore(): Promise<void> {
+    const { partitions, table } = this.#options;
+    const attachments = attachmentsOf(table);
+    const open = openAttachments(attachments);
+    const { expiry } = open;
+    // A sweep by a schema change may have been before the recovery, even of what the table still has as closing.
+    const fed = [...numbersOf(open)].sort((a, b) => a - b);
+    await this.#everywhere(async (partition) => {
+      let id = FIRST_ATTACHMENT;
+      for (const next of [...fed, attachments.lastId + 1]) {
+        if (id < next)
+          await sweepAttachments(partitions, partition, { tableId: table.id, id, lastId: next - 1 });
+        id = next + 1;
+      }
+      if (expiry === undefined) return;
+      const rows = rangeOfAttachment(RecordKind.expiry, table.id, expiry.id);
+      await this.#inPages("expiries", partition, rows, async (keys) => {
+        const items = keys.map((seen) => ({ key: addressOfExpiryKey(seen).itemKey, seen }));
+        await this.#backfill(partition, expiry, items);
+      });
+      await this.#inPages("expiring", partition, rangeOfKind(RecordKind.item, table.id), async (keys) => {
+        await this.#backfill(
+          partition,
+          expiry,
+          keys.map((key) => ({ key })),
+        );
+      });
+    });
+  }
+
+  /** What a source has put into its outbox before this is at its targets, and they ignore it from now on (X5). */
+  async #fence(index: GlobalIndex): Promise<void> {
+    const { partitions, progress } = this.#options;
+    const step = progress.step(`fence ${index.id}`, 0);
+    if (step.isDone === true) return;
+    const positions = await this.#everywhere(async (source) => {
+      const position = await this.#backfill(source, index, []);
+      await this.#untilArrived(source, position);
+      return { source, position };
+    });
+    const command = encodeCommand({ kind: "fence", positions });
+    await this.#everywhere((target) => partitions.write(target, command, REPEATABLE));
+    step.isDone = true;
+  }
+
+  async #forward(index: GlobalIndex): Promise<void> {
+    const { partitions, table } = this.#options;
+    const check = new IndexCheck(partitions, table, index);
+    const items = rangeOfKind(RecordKind.item, table.id);
+    await this.#everywhere((source) =>
+      this.#inPages(`forward ${index.id}`, source, items, async (keys) => {
+        const wrong = await this.#twice(
+          keys,
+          (some) => check.itemsWithWrongRow(some),
+          index,
+          () => source,
+        );
+        await this.#send(
+          source,
+          index,
+          wrong.map((key) => ({ key })),
+        );
+      }),
+    );
+  }
+
+  async #backward(index: GlobalIndex): Promise<void> {
+    const { partitions, table } = this.#options;
+    const check = new IndexCheck(partitions, table, index);
+    const rows = rangeOfAttachment(RecordKind.globalIndex, table.id, index.id);
+    await this.#everywhere((target) =>
+      this.#inPages(`backward ${index.id}`, target, rows, async (keys) => {
+        const wrong = await this.#twice(
+          keys,
+          (some) => check.rowsWithoutItem(some),
+          index,
+          (key) => check.itemOf(key).source,
+        );
+        for (const seen of wrong) {
+          const { source, key } = check.itemOf(seen);
+          await this.#send(source, index, [{ key, seen }]);
+        }
+      }),
+    );
+  }
+
+  /**
+   * Those of `keys` that `find` finds now and a little later. A scrub counts faults: what has not changed in between, although
+   * all that its source had to feed at the first check has arrived. `sourceOf` gives the partition of a key's item.
+   */
+  async #twice(
+    keys: readonly Uint8Array[],
+    find: (keys: readonly Uint8Array[]) => Promise<readonly Difference[]>,
+    index: GlobalIndex,
+    sourceOf: (key: Uint8Array) => PartitionId,
+  ): Promise<readonly Uint8Array[]> {
+    const { progress, pause, onWrongRows } = this.#options;
+    const first = new Map((await find(keys)).map((difference) => [difference.key, difference]));
+    if (first.size === 0) return [];
+    await pause(RECHECK_MS);
+    const found = [...first.keys()];
+    if (progress.isScrub) {
+      for (const source of new Set(found.map(sourceOf)))
+        await this.#untilArrived(source, await this.#backfill(source, index, []));
+    }
+    const second = await find(found);
+    const faults = second.filter((difference) => isUnchanged(first.get(difference.key), difference)).length;
+    if (progress.isScrub && faults > 0) onWrongRows(index, faults);
+    return second.map(({ key }) => key);
+  }
+
+  /** Goes on after the last page of that step that was done. */
+  async #inPages(
+    name: string,
+    partition: PartitionId,
+    range: KeyRange,
+    work: (keys: readonly Uint8Array[]) => Promise<void>,
+  ): Promise<void> {
+    const { partitions, progress, pause } = this.#options;
+    const step = progress.step(name, partition);
+    while (step.isDone !== true) {
+      const from = { ...range, after: step.after };
+      const keys = await readKeys(partitions, partition, from, KEYS_PER_PAGE);
+      await work(keys);
+      step.after = keys.at(-1);
+      step.isDone = keys.length < KEYS_PER_PAGE;
+      if (!step.isDone) await pause(progress.isScrub ? SCRUB_PAGE_PAUSE_MS : PAGE_PAUSE_MS);
+    }
+  }
+
+  async #send(source: PartitionId, index: GlobalIndex, items: readonly FilledItem[]): Promise<void> {
+    if (items.length === 0) return;
+    this.#options.progress.noteSent(source, await this.#backfill(source, index, items));
+  }
+
+  /** Resolves to the position of the last entry that it took. */
+  async #backfill(
+    source: PartitionId,
+    { id: attachmentId }: GlobalIndex | Expiry,
+    items: readonly FilledItem[],
+  ): Promise<Position> {
+    const { partitions, table, pause } = this.#options;
+    const tableId = table.id;
+    const pace = new BackfillPace(pause);
+    for (let left = items; ;) {
+      const page = left.slice(0, pace.size);
+      const command = encodeCommand({ kind: "fill", tableId, attachmentId, purpose: "repair", items: page });
+      const result = decodeFillResult(await partitions.write(source, command, REPEATABLE));
+      if (result.kind === "notAdopted")
+        throw new CoveyError("ServiceUnavailable", `partition ${source} does not feed the index`);
+      if (result.kind === "paused") {
+        await pace.refused();
+        continue;
+      }
+      pace.accepted(result.count);
+      left = left.slice(result.count);
+      if (left.length === 0) return result.position;
+    }
+  }
+
+  async #untilArrived(source: PartitionId, position: Position): Promise<void> {
+    await untilArrived(this.#options.partitions, source, position, this.#options.pause);
+  }
+
+  async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<R[]> {
+    return await forEachPartition(this.#options.partitions, PARTITION_CONCURRENCY, work);
+  }
+}
+
+export function indexesOf(table: TableDefinition): readonly GlobalIndex[] {
+  return openAttachments(attachmentsOf(table)).globalIndexes;
+}

@@ -1,0 +1,80 @@
+/** All background jobs of a node. README.md says how to add one. */
+import { Expirer } from "./expirer.js";
+import { FeedDriver, type FeedDriverOptions } from "./feed/feed-driver.js";
+import { IndexRepair, type IndexRepairOptions } from "./indexes/index-repair.js";
+import { SchemaChanger } from "./indexes/schema-changer.js";
+import { KeyRotation, type KeyRotationOptions } from "./key-rotation.js";
+import type { Job, JobContext, Task } from "./runner/job.js";
+import { JobRunner } from "./runner/job-runner.js";
+import { TaskRunner, type JobStats } from "./runner/task-runner.js";
+import { StreamRemover } from "./stream-remover.js";
+import { StreamTrimmer } from "./stream-trimmer.js";
+import { TableSweeper } from "./table-sweeper.js";
+import { TransactionRecovery, type TransactionRecoveryOptions } from "./transaction-recovery.js";
+import { TransactionSweeper } from "./transaction-sweeper.js";
+
+export type JobsOptions = JobContext &
+  FeedDriverOptions &
+  IndexRepairOptions &
+  KeyRotationOptions &
+  TransactionRecoveryOptions;
+
+export class Jobs {
+  readonly feed: FeedDriver;
+  readonly expirer: Expirer;
+  readonly indexRepair: IndexRepair;
+  readonly tableSweeper: TableSweeper;
+  readonly keyRotation: KeyRotation;
+  readonly #context: JobContext;
+  readonly #runners = new Map<Job, JobRunner>();
+  /** For jobs that run only when an operator asks. */
+  readonly #onDemand: TaskRunner[] = [];
+
+  constructor(options: JobsOptions) {
+    this.#context = options;
+    this.feed = this.#add(new FeedDriver(options));
+    this.expirer = this.#add(new Expirer(options));
+    this.indexRepair = this.#add(new IndexRepair(options));
+    this.#add(new SchemaChanger(options, this.indexRepair));
+    this.tableSweeper = this.#add(new TableSweeper(options));
+    this.#add(new StreamTrimmer(options));
+    this.#add(new StreamRemover(options));
+    this.#add(new TransactionRecovery(options));
+    this.#add(new TransactionSweeper(options));
+    this.keyRotation = new KeyRotation(options, this.#addOnDemand("key-rotation"));
+  }
+
+  start(): void {
+    for (const runner of this.#all()) runner.start();
+  }
+
+  /** Cancels all tasks, and resolves when the scheduled ones have ended. */
+  async stop(): Promise<void> {
+    for (const runner of this.#onDemand) runner.stop();
+    await Promise.all(Array.from(this.#runners.values(), (runner) => runner.stop()));
+  }
+
+  stats(): readonly JobStats[] {
+    return this.#all().map(({ stats }) => stats);
+  }
+
+  /** `job` is one of this object's fields. */
+  runnerOf<T extends Task>(job: Job<T>): JobRunner<T> {
+    return this.#runners.get(job) as JobRunner<T>;
+  }
+
+  #add<J extends Job>(job: J): J {
+    this.#runners.set(job, new JobRunner(job, this.#context));
+    return job;
+  }
+
+  #addOnDemand(name: string): TaskRunner {
+    const runner = new TaskRunner(name, this.#context);
+    this.#onDemand.push(runner);
+    return runner;
+  }
+
+  #all(): readonly (JobRunner | TaskRunner)[] {
+    return [...this.#runners.values(), ...this.#onDemand];
+  }
+}

@@ -1,0 +1,182 @@
+/** What operators do with the keys of tables: rotate them, reseal rows (E5), and wrap them with a new secret (K2). */
+import type { TableKeyring } from "../../access/sealing/table-keyring.js";
+import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../../access/secret/cluster-secrets.js";
+import { compareBytes } from "../../core/bytes.js";
+import { CoveyError, validationError } from "../../core/errors.js";
+import type { PartitionId } from "../../core/ids.js";
+import { RecordKind } from "../../core/record-kind.js";
+import { REPEATABLE } from "../../replication/partitions.js";
+import { decodeResealResult } from "../commands/reseal-command.js";
+import { encodeCommand } from "../commands/write-command.js";
+import { rangeOfKind } from "../records/record-key.js";
+import { readKeys } from "../tables/read-keys.js";
+import type { TableDefinition } from "../tables/table-definition.js";
+import type { Attempt, JobContext } from "./runner/job.js";
+import type { TaskRunner } from "./runner/task-runner.js";
+
+/** All are part of the table's record. */
+const KEYS_MAX = 256;
+const SPREAD_POLL_MS = 100;
+const SPREAD_POLLS_MAX = 100;
+/** The rows of a page are read at once, and each may have 400 KB. */
+const KEYS_PER_PAGE = 32;
+/** In the order of their keys. */
+const RESEALED_KINDS = [RecordKind.item, RecordKind.localIndex, RecordKind.globalIndex];
+
+export interface KeyRotationOptions extends Pick<JobContext, "tables" | "partitions" | "clock"> {
+  readonly secrets: ClusterSecrets | undefined;
+  /** 32 random bytes. */
+  readonly newKey: () => Uint8Array;
+  /** Names the members, reachable or not, that are not known to have this version of the system group. */
+  readonly membersBehind: (version: number) => readonly string[];
+}
+
+export interface KeyState {
+  /** Of the key that seals. */
+  readonly keyId: number;
+  /** How many other keys the table keeps. */
+  readonly otherKeys: number;
+}
+
+export interface ResealCursor {
+  readonly partition: PartitionId;
+  /** The key of the last row that is done. */
+  readonly after?: Uint8Array | undefined;
+}
+
+export interface ResealStep extends KeyState {
+  readonly resealed: number;
+  readonly unreadable: number;
+  /** Undefined: the table is done. */
+  readonly next: ResealCursor | undefined;
+}
+
+/** All methods throw CoveyError, and may be repeated. */
+export class KeyRotation implements WrappedKeys {
+  readonly #options: KeyRotationOptions;
+  readonly #runner: TaskRunner;
+
+  constructor(options: KeyRotationOptions, runner: TaskRunner) {
+    this.#options = options;
+    this.#runner = runner;
+  }
+
+  /** Deleting a table needs no keys. */
+  wrappedKeys(): Uint8Array[] {
+    const tables = this.#options.tables.all().filter(({ deletedAtMs }) => deletedAtMs === undefined);
+    return tables.flatMap(({ keyring }) => keyring?.wrappedKeys() ?? []);
+  }
+
+  async rewrap(): Promise<number> {
+    return await this.#runner.run("rewrap keys", () => this.#rewrap());
+  }
+
+  /** Adds a key, which seals once every member has it: then no unsafe recovery can lose the key and keep its rows (E7). */
+  async rotate(name: string): Promise<KeyState> {
+    return await this.#runner.run(`rotate key of table ${name}`, (attempt) => this.#rotate(name, attempt));
+  }
+
+  /** Reseals items and index rows for about `durationMs`, one page at least. Without a cursor it starts at the beginning. */
+  async reseal(name: string, from: ResealCursor | undefined, durationMs: number): Promise<ResealStep> {
+    return await this.#runner.run(`reseal table ${name}`, () => this.#reseal(name, from, durationMs));
+  }
+
+  async #rewrap(): Promise<number> {
+    const { tables, secrets } = this.#options;
+    await tables.refresh();
+    let count = 0;
+    const staleIn = (keyring: TableKeyring | undefined): number =>
+      keyring?.wrappedKeys().filter((key) => sealerOf(key) !== secrets?.first.fingerprint).length ?? 0;
+    for (const table of tables.all().filter(({ keyring }) => staleIn(keyring) > 0)) {
+      let stale = 0;
+      await tables.changeKeys(table, (keyring) => {
+        stale = staleIn(keyring);
+        return stale === 0 ? keyring : keyring.rewrapped();
+      });
+      count += stale;
+    }
+    return count;
+  }
+
+  async #rotate(name: string, attempt: Attempt): Promise<KeyState> {
+    const { tables, newKey } = this.#options;
+    await tables.refresh();
+    const table = this.#sealedTable(name);
+    await tables.changeKeys(table, (keyring, revision) => {
+      // An earlier rotation has not finished.
+      if (keyring.ids.at(-1)! > keyring.currentId) return keyring;
+      if (keyring.ids.length < KEYS_MAX) return keyring.withKey(revision, newKey());
+      throw new CoveyError("LimitExceededException", `a table can have at most ${KEYS_MAX} keys`);
+    });
+    const id = this.#sealedTable(name).keyring.ids.at(-1)!;
+    await this.#untilEverywhere(tables.described(name).version, attempt);
+    await tables.changeKeys(table, (keyring) => {
+      if (!keyring.ids.includes(id))
+        throw new CoveyError(
+          "ServiceUnavailable",
+          "an unsafe recovery has undone the rotation: rotate the key again",
+        );
+      return keyring.currentId < id ? keyring.withCurrent(id) : keyring;
+    });
+    return stateOf(this.#sealedTable(name).keyring);
+  }
+
+  async #reseal(name: string, from: ResealCursor | undefined, durationMs: number): Promise<ResealStep> {
+    const { tables, partitions, clock } = this.#options;
+    await tables.refresh();
+    const { id: tableId, keyring } = this.#sealedTable(name);
+    const step = { ...stateOf(keyring), resealed: 0, unreadable: 0 };
+    const endMs = clock.monotonicMs() + durationMs;
+    for (let next = from ?? { partition: 0 }; next.partition < partitions.partitionCount;) {
+      const { partition } = next;
+      const keys = await this.#nextKeys(tableId, next);
+      if (keys.length === 0) {
+        next = { partition: partition + 1 };
+      } else {
+        const command = encodeCommand({ kind: "reseal", tableId, keyId: step.keyId, keys });
+        const result = decodeResealResult(await partitions.write(partition, command, REPEATABLE));
+        step.resealed += result.resealed;
+        step.unreadable += result.unreadable;
+        next = { partition, after: keys[result.count - 1] };
+      }
+      if (clock.monotonicMs() >= endMs) return { ...step, next };
+    }
+    return { ...step, next: undefined };
+  }
+
+  /** Only rows of the table, whatever the cursor says. */
+  async #nextKeys(tableId: number, { partition, after }: ResealCursor): Promise<readonly Uint8Array[]> {
+    const isPast = (key: Uint8Array): boolean => after !== undefined && compareBytes(after, key) >= 0;
+    for (const kind of RESEALED_KINDS) {
+      const { gte, lt } = rangeOfKind(kind, tableId);
+      if (isPast(lt)) continue;
+      const range = { gte, lt, after: isPast(gte) ? after : undefined };
+      const keys = await readKeys(this.#options.partitions, partition, range, KEYS_PER_PAGE);
+      if (keys.length > 0) return keys;
+    }
+    return [];
+  }
+
+  async #untilEverywhere(version: number, { pause }: Attempt): Promise<void> {
+    const { membersBehind } = this.#options;
+    for (let polls = 0; membersBehind(version).length > 0; polls++) {
+      if (polls === SPREAD_POLLS_MAX)
+        throw new CoveyError(
+          "ServiceUnavailable",
+          `the new key has not reached ${membersBehind(version).join(", ")}, so it is not used yet: try again when every member is up`,
+        );
+      await pause(SPREAD_POLL_MS);
+    }
+  }
+
+  #sealedTable(name: string): TableDefinition & { readonly keyring: TableKeyring } {
+    const table = this.#options.tables.usable(name);
+    if (table.keyring === undefined)
+      throw validationError(`table ${name} is not encrypted: copy its items to a new table`);
+    return { ...table, keyring: table.keyring };
+  }
+}
+
+function stateOf({ currentId, ids }: TableKeyring): KeyState {
+  return { keyId: currentId, otherKeys: ids.length - 1 };
+}

@@ -1,0 +1,149 @@
+/** Runs the attempts of one job: cancels them when the node stops, counts them, and logs their failures. */
+import { setMaxListeners } from "node:events";
+import { CoveyError } from "../../../core/errors.js";
+import { pause } from "../../../core/pause.js";
+import type { Attempt, JobContext } from "./job.js";
+
+/** Each job logs at most one failure in this time. */
+const LOG_INTERVAL_MS = 60_000;
+/** An attempt that lasts this long is assumed to make progress, so its task no longer counts as failing. */
+const PROGRESS_MS = 60_000;
+
+export interface JobStats {
+  readonly name: string;
+  /** Attempts that have ended, including failures. */
+  readonly runs: number;
+  readonly failures: number;
+  /** In milliseconds since the epoch; 0 before the first success. */
+  readonly lastSuccessMs: number;
+  /** The longest time for which one task has failed at every attempt; 0 if no task is failing. */
+  readonly failingMs: number;
+}
+
+/** Consecutive failures of one task, on the monotonic clock. */
+interface Streak {
+  readonly count: number;
+  readonly firstMs: number;
+  readonly lastMs: number;
+}
+
+export class TaskRunner {
+  readonly #name: string;
+  readonly #context: Pick<JobContext, "clock" | "logger">;
+  /** By task id. */
+  readonly #streaks = new Map<string, Streak>();
+  #controller = new AbortController();
+  #runs = 0;
+  #failures = 0;
+  #lastSuccessMs = 0;
+  #loggedAtMs = -Infinity;
+  #suppressed = 0;
+
+  constructor(name: string, context: Pick<JobContext, "clock" | "logger">) {
+    this.#name = name;
+    this.#context = context;
+    this.#controller.abort();
+  }
+
+  /** Aborted before `start` and after `stop`. */
+  get signal(): AbortSignal {
+    return this.#controller.signal;
+  }
+
+  get stats(): JobStats {
+    let failingMs = 0;
+    for (const { firstMs, lastMs } of this.#streaks.values())
+      failingMs = Math.max(failingMs, lastMs - firstMs);
+    return {
+      name: this.#name,
+      runs: this.#runs,
+      failures: this.#failures,
+      lastSuccessMs: this.#lastSuccessMs,
+      failingMs,
+    };
+  }
+
+  start(): void {
+    if (!this.signal.aborted) return;
+    this.#controller = new AbortController();
+    // Every pausing task listens to it.
+    setMaxListeners(0, this.signal);
+  }
+
+  stop(): void {
+    this.#controller.abort();
+  }
+
+  /** Runs `work` once for a caller who handles its errors. A failure while the node is stopping is not counted. */
+  async run<R>(taskId: string, work: (attempt: Attempt) => Promise<R>): Promise<R> {
+    const { signal } = this;
+    let deferred: CoveyError | undefined;
+    try {
+      const result = await work({
+        signal,
+        pause: async (delayMs) => {
+          await pause(this.#context.clock, delayMs, signal);
+          if (signal.aborted) throw new CoveyError("ServiceUnavailable", "this node is stopping");
+        },
+        deferFailure: (error) => {
+          if (!(error instanceof CoveyError)) throw error;
+          deferred ??= error;
+        },
+      });
+      if (deferred !== undefined) throw deferred;
+      this.report(taskId);
+      return result;
+    } catch (error) {
+      if (!signal.aborted) this.report(taskId, error);
+      throw error;
+    }
+  }
+
+  /** Like `run`, but resolves to the number of times in a row that the task has failed with a CoveyError: 0 after a success. */
+  async attempt(taskId: string, work: (attempt: Attempt) => Promise<void>): Promise<number> {
+    const { clock } = this.#context;
+    const streaks = this.#streaks;
+    const cancelReset = streaks.has(taskId)
+      ? clock.after(PROGRESS_MS, () => streaks.delete(taskId))
+      : undefined;
+    try {
+      await this.run(taskId, work);
+      streaks.delete(taskId);
+      return 0;
+    } catch (error) {
+      if (!(error instanceof CoveyError)) throw error;
+      const nowMs = clock.monotonicMs();
+      const { count = 0, firstMs = nowMs } = streaks.get(taskId) ?? {};
+      streaks.set(taskId, { count: count + 1, firstMs, lastMs: nowMs });
+      return count + 1;
+    } finally {
+      cancelReset?.();
+    }
+  }
+
+  /** Forgets the failures of tasks that no longer need to run on this node. */
+  forgetFailures(isOutstanding: (taskId: string) => boolean): void {
+    for (const taskId of this.#streaks.keys()) if (!isOutstanding(taskId)) this.#streaks.delete(taskId);
+  }
+
+  /** Counts a run, and logs its error. Throws an error that is not a CoveyError. */
+  report(taskId: string, error?: unknown): void {
+    const { clock, logger } = this.#context;
+    this.#runs++;
+    if (error === undefined) {
+      this.#lastSuccessMs = clock.wallMs();
+      return;
+    }
+    this.#failures++;
+    if (!(error instanceof CoveyError)) throw error;
+    const nowMs = clock.monotonicMs();
+    if (nowMs - this.#loggedAtMs < LOG_INTERVAL_MS) {
+      this.#suppressed++;
+      return;
+    }
+    const { code, message: reason } = error;
+    logger.warn({ job: this.#name, task: taskId, code, reason, suppressed: this.#suppressed }, "job failed");
+    this.#loggedAtMs = nowMs;
+    this.#suppressed = 0;
+  }
+}

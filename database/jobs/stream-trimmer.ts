@@ -1,0 +1,85 @@
+/**
+ * Deletes stream records that are older than 24 hours. This node's clock only decides when to ask; the partition decides
+ * whether they are old enough (see replica/retain-write.ts).
+ */
+import type { LocalPartition } from "../../replication/local-partitions.js";
+import { encodeRetain } from "../commands/retain-command.js";
+import { pointAfter } from "../records/stream-record.js";
+import { STREAM_RETENTION_MS } from "../replica/retain-write.js";
+import { findRecordAt, type TimedRecord } from "../replica/stream-read.js";
+import { attachmentsOf } from "../tables/attachments.js";
+import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
+
+/** A follower trims records that the leader has kept this much too long. */
+const TAKE_OVER_MS = 60 * 60_000;
+
+interface OldRecords {
+  readonly tableId: number;
+  readonly streamId: number;
+  readonly newest: TimedRecord;
+}
+
+export class StreamTrimmer implements Job {
+  readonly name = "stream-trim";
+  readonly owner = "leader";
+  /** A poll reads one row for each stream and partition. */
+  readonly pollMs = 10 * 60_000;
+  readonly concurrency = 1;
+  readonly retry = "nextPoll";
+  readonly #context: JobContext;
+
+  constructor(context: JobContext) {
+    this.#context = context;
+  }
+
+  async find(signal: AbortSignal): Promise<readonly Task[]> {
+    const { local, tables } = this.#context;
+    if (tables.withStreams().length === 0) return [];
+    const tasks: Task[] = [];
+    for (const replica of local.localPartitions()) {
+      if (signal.aborted) break;
+      const overdue = replica.isProposing
+        ? []
+        : await this.#olderThan(STREAM_RETENTION_MS + TAKE_OVER_MS, replica);
+      tasks.push({ ...partitionTask(replica.partition), isOverdue: overdue.length > 0 });
+    }
+    return tasks;
+  }
+
+  async run({ partition }: Task, { signal, deferFailure }: Attempt): Promise<void> {
+    const { partitions, local } = this.#context;
+    const replica = local.localPartition(partition);
+    if (replica === undefined) return;
+    for (const { tableId, streamId, newest } of await this.#olderThan(STREAM_RETENTION_MS, replica)) {
+      if (signal.aborted) return;
+      const command = encodeRetain({
+        kind: "retain",
+        tableId,
+        streamId,
+        // A consumer that has read the newest deleted record misses nothing.
+        upTo: pointAfter(newest.point),
+        newestMs: newest.timeMs,
+        isWhole: false,
+      });
+      await partitions.write(partition, command, {}).catch(deferFailure);
+    }
+  }
+
+  /** The streams that have records older than `ageMs`; none if the replica cannot be read. */
+  async #olderThan(ageMs: number, replica: LocalPartition): Promise<readonly OldRecords[]> {
+    const { tables, clock } = this.#context;
+    const found: OldRecords[] = [];
+    try {
+      for (const table of tables.withStreams()) {
+        for (const { id: streamId } of attachmentsOf(table).streams) {
+          const { before } = await findRecordAt(replica.view, table.id, streamId, clock.wallMs() - ageMs);
+          if (before !== undefined) found.push({ tableId: table.id, streamId, newest: before });
+        }
+      }
+      return found;
+    } catch (error) {
+      replica.readFailed(error);
+      return [];
+    }
+  }
+}

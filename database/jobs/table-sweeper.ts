@@ -1,0 +1,55 @@
+/**
+ * Finishes what DeleteTable began: deletes the rows of a table in every partition, closes it there for good, and forgets
+ * its definition. Every step may be repeated, and by any node, so a sweep that a crash interrupted is simply begun again:
+ * each node polls for tables that have been deleted for longer than a sweep by the node that was
+ * asked should take.
+ *
+ * Order matters: partitions are closed first, so that no late write can add a row behind the sweep. The name is freed
+ * last, so that every partition refuses the old table before a new one exists (F1).
+ */
+import { forEachBounded } from "../../core/for-each-bounded.js";
+import { rangesOfTable } from "../records/attachment-key.js";
+import { sweepRange } from "../tables/range-sweep.js";
+import { tableTask, type Job, type JobContext, type TableTask } from "./runner/job.js";
+import { TableCloser } from "./table-closer.js";
+
+const PARTITION_CONCURRENCY = 8;
+/** A sweep is taken over from the node that began it after this long. */
+const TAKE_OVER_MS = 30_000;
+
+export class TableSweeper implements Job<TableTask> {
+  readonly name = "table-sweep";
+  readonly owner = "anyNode";
+  readonly pollMs = 15_000;
+  /** Unlimited, because tables that are swept together share the log entries that close them. */
+  readonly concurrency = Infinity;
+  readonly retry = "backoff";
+  readonly #context: JobContext;
+  readonly #closer: TableCloser;
+
+  constructor(context: JobContext) {
+    this.#context = context;
+    this.#closer = new TableCloser(context.partitions);
+  }
+
+  find(): readonly TableTask[] {
+    const { partitions, tables, clock } = this.#context;
+    return tables
+      .deleted()
+      .filter(({ deletedAtMs }) => clock.wallMs() - deletedAtMs! > TAKE_OVER_MS)
+      .map((table) => tableTask(table, partitions));
+  }
+
+  async run({ tableId }: TableTask): Promise<void> {
+    const { partitions, tables } = this.#context;
+    const table = tables.byId(tableId);
+    // Another node may have finished it. After an unsafe recovery, the deletion may also have been lost.
+    if (table?.deletedAtMs === undefined) return;
+    const withRows = await this.#closer.close(table.id);
+    const ranges = rangesOfTable(table.id, table.attachments !== undefined);
+    await forEachBounded(withRows, PARTITION_CONCURRENCY, async (partition) => {
+      for (const range of ranges) await sweepRange(partitions, partition, range);
+    });
+    await tables.forget(table);
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * Frees the items of coordinators that are slow or gone: a prepare is settled and finished if it is still there after a
+ * second, or if its coordinator cannot be reached (T8).
+ *
+ * The partition's proposer does this. The other replicas do it a little later, because the coordinator may have been the
+ * proposer, too, and a partition gets a new one only when it gets a request.
+ */
+import type { NodeId } from "../../core/ids.js";
+import { decodeLock, type Lock } from "../records/transaction-record.js";
+import { Participants } from "../transactions/participants.js";
+import type { Job, JobContext, Task } from "./runner/job.js";
+
+/** A prepare is abandoned when this many polls in a row have found it, depending on its coordinator. */
+const POLLS = { reachable: 3, unreachable: 1 };
+
+export interface TransactionRecoveryOptions extends JobContext {
+  readonly isReachable: (nodeId: NodeId) => boolean;
+}
+
+interface PrepareTask extends Task {
+  readonly lock: Lock;
+}
+
+export class TransactionRecovery implements Job<PrepareTask> {
+  readonly name = "transaction-recovery";
+  readonly owner = "leader";
+  readonly pollMs = 500;
+  readonly jitter = false;
+  /** Unlimited, so that a decider without a majority does not keep the items of other transactions locked. */
+  readonly concurrency = Infinity;
+  readonly retry = "nextPoll";
+  readonly #options: TransactionRecoveryOptions;
+  readonly #participants: Participants;
+  /** How many polls have found each prepare, by task id. */
+  #polls: ReadonlyMap<string, number> = new Map();
+
+  constructor(options: TransactionRecoveryOptions) {
+    this.#options = options;
+    this.#participants = new Participants(options.partitions);
+  }
+
+  find(): readonly PrepareTask[] {
+    const { local, isReachable } = this.#options;
+    const polls = new Map<string, number>();
+    const abandoned: PrepareTask[] = [];
+    for (const replica of local.localPartitions())
+      for (const lock of replica.locks().map(decodeLock)) {
+        const { partition } = replica;
+        const id = `prepare ${lock.index} of partition ${partition}`;
+        const count = (this.#polls.get(id) ?? 0) + 1;
+        polls.set(id, count);
+        const limit = isReachable(lock.attempt.nodeId) ? POLLS.reachable : POLLS.unreachable;
+        if (count >= limit) abandoned.push({ id, partition, lock, isOverdue: count > limit });
+      }
+    this.#polls = polls;
+    return abandoned;
+  }
+
+  async run({ partition, lock: { decider, token, attempt } }: PrepareTask): Promise<void> {
+    const participants = this.#participants;
+    const left = { token, attempt };
+    const settled = await participants.settle(decider, left, {});
+    if (partition !== decider) await participants.finishFound(partition, left, settled, {});
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * Deletes the decisions, refusals and claims that no client may ask for any more (T10), in the partitions that this node
+ * proposes for.
+ */
+import { batchesOf } from "../../core/batches.js";
+import { forEachBounded } from "../../core/for-each-bounded.js";
+import type { PartitionId } from "../../core/ids.js";
+import type { LocalPartition } from "../../replication/local-partitions.js";
+import { BATCH_BYTES_MAX } from "../../replication/message-limits.js";
+import type { TransactionRow } from "../commands/transaction-command.js";
+import { keyAfter, type KeyRange } from "../records/record-key.js";
+import {
+  decodeDated,
+  decodeRecord,
+  FORGOTTEN_ROWS,
+  tokenOfRecordKey,
+} from "../records/transaction-record.js";
+import { Participants } from "../transactions/participants.js";
+import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
+
+/** Clients may use a token again for ten minutes, and a request may be under way for a while. */
+const TOKEN_MS = 15 * 60_000;
+/** A row may hold all new items of a transaction. */
+const ROWS_PER_READ = 16;
+/** Each entry is one round of the log, and the sweep must keep up with many clients. */
+const ROWS_PER_ENTRY = 256;
+/** Each asks up to 99 partitions. */
+const DECISION_CONCURRENCY = 64;
+
+export class TransactionSweeper implements Job {
+  readonly name = "transaction-sweep";
+  readonly owner = "leader";
+  readonly pollMs = 5 * 60_000;
+  readonly jitter = false;
+  readonly concurrency = 1;
+  readonly retry = "nextPoll";
+  readonly #local: JobContext["local"];
+  readonly #participants: Participants;
+
+  constructor({ partitions, local }: Pick<JobContext, "partitions" | "local">) {
+    this.#local = local;
+    this.#participants = new Participants(partitions);
+  }
+
+  find(): readonly Task[] {
+    return Array.from(this.#local.localPartitions(), ({ partition }) => partitionTask(partition));
+  }
+
+  async run({ partition }: Task, attempt: Attempt): Promise<void> {
+    const replica = this.#local.localPartition(partition);
+    const agreedMs = replica?.agreedMs();
+    if (replica === undefined || agreedMs === undefined) return;
+    const isOld = ({ timeMs }: { readonly timeMs: number }): boolean => timeMs < agreedMs - TOKEN_MS;
+    const isOldDecision = (value: Uint8Array): boolean => {
+      const record = decodeRecord(value);
+      return record.kind === "committed" && isOld(record);
+    };
+    for await (const rows of this.#scan(replica, FORGOTTEN_ROWS.record, isOldDecision, attempt))
+      await this.forgetDecisions(partition, rows, attempt);
+    for (const range of [FORGOTTEN_ROWS.refusal, FORGOTTEN_ROWS.claim])
+      for await (const rows of this.#scan(replica, range, (value) => isOld(decodeDated(value)), attempt))
+        await this.#forget(partition, rows);
+  }
+
+  /** Deletes the decisions among these records, each after all its parts have finished (T10). Throws CoveyError. */
+  async forgetDecisions(
+    partition: PartitionId,
+    rows: readonly TransactionRow[],
+    { signal, deferFailure }: Attempt,
+  ): Promise<void> {
+    const finished: TransactionRow[] = [];
+    await forEachBounded(rows, DECISION_CONCURRENCY, async (row) => {
+      const record = decodeRecord(row.value);
+      if (record.kind === "prepared" || signal.aborted) return;
+      const { attempt, places } = record;
+      const token = tokenOfRecordKey(row.key);
+      try {
+        if (attempt !== undefined)
+          await this.#participants.finishAll(partition, { token, attempt }, places, {});
+        finished.push(row);
+      } catch (error) {
+        // A decision that cannot be finished now does not delay the others.
+        deferFailure(error);
+      }
+    });
+    await this.#forget(partition, finished);
+  }
+
+  /** The wanted rows of a range, in batches for one entry each. */
+  async *#scan(
+    replica: LocalPartition,
+    { gte, lt }: KeyRange,
+    isWanted: (value: Uint8Array) => boolean,
+    { signal }: Attempt,
+  ): AsyncGenerator<readonly TransactionRow[]> {
+    const found: TransactionRow[] = [];
+    for (let from = gte; !signal.aborted;) {
+      let rows: readonly TransactionRow[];
+      try {
+        rows = await replica.view.scan({ gte: from, lt, limit: ROWS_PER_READ });
+      } catch (error) {
+        return replica.readFailed(error);
+      }
+      found.push(...rows.filter(({ value }) => isWanted(value)));
+      const isLast = rows.length < ROWS_PER_READ;
+      if (isLast || found.length >= ROWS_PER_ENTRY) yield found.splice(0);
+      if (isLast) return;
+      from = keyAfter(rows.at(-1)!.key);
+    }
+  }
+
+  async #forget(partition: PartitionId, all: readonly TransactionRow[]): Promise<void> {
+    for (const rows of batchesOf(all, ({ key, value }) => key.length + value.length, BATCH_BYTES_MAX))
+      await this.#participants.tell(partition, { kind: "transaction", step: "forget", token: "", rows }, {});
+  }
+}

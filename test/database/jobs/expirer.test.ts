@@ -1,0 +1,221 @@
+/** The expirer over the partitions of one node, round by round. */
+import { beforeEach, describe, expect, it } from "vitest";
+import { CoveyError, quorumUnavailable } from "../../../core/errors.js";
+import { RecordKind } from "../../../core/record-kind.js";
+import type { ExpireCommand } from "../../../database/commands/expire-command.js";
+import { decodeCommand } from "../../../database/commands/write-command.js";
+import { encodeWriteResult } from "../../../database/commands/write-result.js";
+import { tableIdOfItemKey } from "../../../database/records/record-key.js";
+import { Expirer } from "../../../database/jobs/expirer.js";
+import type { JobContext } from "../../../database/jobs/runner/job.js";
+import { JobRunner } from "../../../database/jobs/runner/job-runner.js";
+import type { Partitions } from "../../../replication/partitions.js";
+import { attachmentsOf, withAttachments, FIRST_ATTACHMENT } from "../../../database/tables/attachments.js";
+import { SingleNode } from "../../support/single-node.js";
+import { createTable } from "../../support/tables.js";
+
+const TableName = "Sessions";
+const YEAR = 365 * 24 * 60 * 60;
+const PARTITIONS = 2;
+
+type Writer = Pick<Partitions, "write">;
+
+describe("the expirer", () => {
+  let node: SingleNode;
+  let nowSecond: number;
+  let reads: number;
+
+  const expirer = (options: Partial<Omit<JobContext, "partitions">> & { partitions?: Writer } = {}) => {
+    const { partitions } = node;
+    const replicas = partitions.localPartitions().map((replica) => {
+      const { view } = replica;
+      const scan: typeof view.scan = (range) => {
+        reads++;
+        return view.scan(range);
+      };
+      return { ...replica, view: { ...view, scan } };
+    });
+    const context = {
+      ...node.jobContext,
+      local: { localPartitions: () => replicas, localPartition: (partition) => replicas[partition] },
+      clock: {
+        ...node.clock,
+        monotonicMs: () => 0,
+        wallMs: () => 0,
+        after: restAtOnce,
+        every: never,
+      } as never,
+      ...options,
+    } as JobContext;
+    const job = new Expirer(context);
+    const runner = new JobRunner(job, context);
+    runner.start();
+    return Object.assign(runner, { job });
+  };
+  const never = () => () => undefined;
+  const restAtOnce = (_delayMs: number, callback: () => void) => {
+    setImmediate(callback);
+    return () => undefined;
+  };
+  const put = (id: number, ttl: object) =>
+    node.run("PutItem", { TableName, Item: { pk: { S: `${id}` }, ttl } });
+  const left = async () =>
+    (await node.run("Scan", { TableName })).Items.map(({ pk }: { pk: { S: string } }) => Number(pk.S)).sort(
+      (a: number, b: number) => a - b,
+    );
+
+  const expiringTable = async (name: string) => {
+    await createTable(node, name, "pk:S");
+    await node.tables.change(name, ({ table }) =>
+      withAttachments(table, {
+        ...attachmentsOf(table),
+        lastId: FIRST_ATTACHMENT,
+        expiry: { id: FIRST_ATTACHMENT, attribute: "ttl", state: "active" },
+      }),
+    );
+  };
+
+  beforeEach(async () => {
+    reads = 0;
+    node = new SingleNode({ partitionCount: PARTITIONS });
+    nowSecond = node.clock.nowMs / 1_000;
+    await expiringTable(TableName);
+  });
+
+  it("deletes what is due and nothing else", async () => {
+    await put(1, { N: String(nowSecond) });
+    await put(2, { N: String(nowSecond + 1) });
+    await put(3, { N: String(nowSecond - 5 * YEAR + 1) });
+    await put(4, { N: String(nowSecond - 5 * YEAR - 1) });
+    await put(5, { S: String(nowSecond - 1) });
+    await put(6, { N: "-1" });
+    const one = expirer();
+    await one.poll();
+    expect(await left()).toEqual([2, 4, 5, 6]);
+    expect(one.job.expiredItems).toBe(2);
+  });
+
+  it("deletes in one round whatever number of items is due", async () => {
+    for (let id = 0; id < 300; id++) await put(id, { N: String(nowSecond - id) });
+    await expirer().poll();
+    expect(await left()).toEqual([]);
+  });
+
+  it("leaves a partition that refuses commands until the next round", async () => {
+    for (let id = 0; id < 300; id++) await put(id, { N: String(nowSecond - 1) });
+    let refused = 0;
+    node.partitions.intercept = (kind, partition) => {
+      if (kind !== "write" || partition !== 0) return;
+      refused++;
+      throw new CoveyError("ThrottlingException", "busy");
+    };
+    const one = expirer();
+    await one.poll();
+    // Its half of what may be under way.
+    expect(refused).toBe(32);
+    node.partitions.intercept = undefined;
+    expect((await left()).length).toBe(300 - one.job.expiredItems);
+    await one.poll();
+    expect(await left()).toEqual([]);
+  });
+
+  it("goes on with other tables where one of them is refused, as when its indexes are behind", async () => {
+    await expiringTable("Others");
+    const tableId = node.tables.usable(TableName).id;
+    const Item = (id: number) => ({ pk: { S: `${id}` }, ttl: { N: String(nowSecond) } });
+    for (const name of [TableName, "Others"])
+      for (let id = 0; id < 100; id++) await node.run("PutItem", { TableName: name, Item: Item(id) });
+    const refused = { kind: "refused", code: "ThrottlingException", message: "behind" } as const;
+    const partitions: Writer = {
+      write: async (partition, command, options) => {
+        const { key } = decodeCommand(command) as ExpireCommand;
+        if (tableIdOfItemKey(key) === tableId) return encodeWriteResult(refused);
+        return await node.partitions.write(partition, command, options);
+      },
+    };
+    await expirer({ partitions }).poll();
+    expect((await node.run("Scan", { TableName: "Others" })).Count).toBe(0);
+    expect(await left()).toHaveLength(100);
+    expect(node.logged).toMatchObject([{ job: "expiry", code: "ThrottlingException", reason: "behind" }]);
+  });
+
+  const itemsIn = async (partition: number) =>
+    (await node.partitions.rows(partition)).filter(({ key }) => key[0] === RecordKind.item).length;
+
+  it("does not hold up other partitions for one that has no majority, and sends that one little", async () => {
+    for (const name of ["More", "Others"]) await expiringTable(name);
+    for (const name of [TableName, "More", "Others"])
+      for (let id = 0; id < 100; id++) {
+        const Item = { pk: { S: `${id}` }, ttl: { N: String(nowSecond) } };
+        await node.run("PutItem", { TableName: name, Item });
+      }
+    const stuck = await itemsIn(0);
+    const waiting: (() => void)[] = [];
+    const partitions: Writer = {
+      write: async (partition, command, options) => {
+        if (partition !== 0) return await node.partitions.write(partition, command, options);
+        await new Promise<void>((resolve) => waiting.push(resolve));
+        throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+      },
+    };
+    const one = expirer({ partitions });
+    const round = one.poll();
+    await expect.poll(() => itemsIn(1)).toBe(0);
+    // Nor do the next rounds wait for it, or send it more.
+    for (const id of [1_000, 1_001, 1_002]) await put(id, { N: String(nowSecond) });
+    expect(await itemsIn(1)).toBeGreaterThan(0);
+    await expect.poll(() => one.poll().then(() => itemsIn(1))).toBe(0);
+    expect(await itemsIn(0)).toBeGreaterThanOrEqual(stuck);
+    for (const end of waiting) end();
+    await round;
+    expect(waiting.length).toBe(32);
+    await expirer().poll();
+    expect(await itemsIn(0)).toBe(0);
+  });
+
+  it("has few commands under way at once, and rests for as long as they took", async () => {
+    for (let id = 0; id < 300; id++) await put(id, { N: String(nowSecond) });
+    let nowMs = 0;
+    let underWay = 0;
+    let most = 0;
+    const rests: number[] = [];
+    const partitions: Writer = {
+      write: async (partition, command, options) => {
+        most = Math.max(most, ++underWay);
+        await new Promise(setImmediate);
+        nowMs++;
+        underWay--;
+        return node.partitions.write(partition, command, options);
+      },
+    };
+    const after = (delayMs: number, callback: () => void) => {
+      rests.push(delayMs);
+      return restAtOnce(delayMs, callback);
+    };
+    const clock = { ...node.clock, monotonicMs: () => nowMs, wallMs: () => 0, after, every: never } as never;
+    const count = await itemsIn(1);
+    await expirer({ partitions, clock, isFirstReplica: (partition) => partition === 1 }).poll();
+    expect(rests.reduce((sum, restMs) => sum + restMs, 0)).toBe(count);
+    await expirer({ partitions, clock }).poll();
+    expect(await left()).toEqual([]);
+    expect(most).toBe(64);
+  });
+
+  it("reads nothing while no table has expiry, and where another replica is responsible", async () => {
+    await expirer({ isFirstReplica: () => false }).poll();
+    await expirer({ tables: { expiring: () => [] } as never }).poll();
+    expect(reads).toBe(0);
+  });
+
+  it("begins a round every 10 s until it is stopped", async () => {
+    await put(1, { N: String(nowSecond - 1) });
+    const one = expirer({ clock: node.clock });
+    node.clock.advance(9_999);
+    expect(reads).toBe(0);
+    node.clock.advance(1);
+    await expect.poll(() => one.job.expiredItems).toBe(1);
+    await one.stop();
+    node.clock.advance(60_000);
+    expect(reads).toBe(PARTITIONS);
+  });
+});

@@ -1,0 +1,195 @@
+/** Global indexes are fed without being asked: soon, in spite of targets that are away, and whoever proposes. */
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { quorumUnavailable } from "../../../../core/errors.js";
+import { RecordKind } from "../../../../core/record-kind.js";
+import { partitionOfToken, tokenOf } from "../../../../core/token.js";
+import { tokenOfGlobalIndexKey } from "../../../../database/records/attachment-key.js";
+import { FIRST_ATTACHMENT } from "../../../../database/tables/attachments.js";
+import { SingleNode } from "../../../support/single-node.js";
+import { createTable } from "../../../support/tables.js";
+
+const PARTITIONS = 8;
+
+describe("the feed of global indexes", () => {
+  let node: SingleNode;
+  const rowsOf = async (kind: number) => {
+    const all = await Promise.all(Array.from({ length: PARTITIONS }, (_, id) => node.partitions.rows(id)));
+    return all.flat().filter(({ key }) => key[0] === kind);
+  };
+  const put = (id: string, color: string, text = "") =>
+    node.run("PutItem", {
+      TableName: "Things",
+      Item: { pk: { S: id }, color: { S: color }, text: { S: text } },
+    });
+  const refuse = (isAway: (partition: number) => boolean): void => {
+    node.partitions.intercept = (kind, partition) => {
+      if (kind === "write" && isAway(partition))
+        throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+    };
+  };
+
+  beforeEach(async () => {
+    node = new SingleNode({ partitionCount: PARTITIONS });
+    await createTable(node, "Things", "pk:S");
+    await node.tables.change("Things", ({ table }) => ({
+      ...table,
+      attachments: {
+        revision: 2,
+        lastId: FIRST_ATTACHMENT,
+        globalIndexes: [
+          {
+            id: FIRST_ATTACHMENT,
+            name: "byColor",
+            state: "active",
+            partition: [{ name: "color", type: "S" }],
+            sort: [],
+            projection: "ALL",
+            included: [],
+            throughput: { readUnits: 0, writeUnits: 0 },
+          },
+        ],
+        streams: [],
+      },
+    }));
+    node.feedRunner.start();
+  });
+  afterEach(() => node.feedRunner.stop());
+
+  it("shows writes without a timer, and deletes what was applied a second later", async () => {
+    for (let i = 0; i < 20; i++) await put(`id${i}`, `color${i}`);
+    await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(20);
+    expect(node.feeding.counters.rows).toBe(20);
+    expect(await rowsOf(RecordKind.outbox)).toHaveLength(20);
+    node.clock.advance(1_000);
+    await expect.poll(() => rowsOf(RecordKind.outbox)).toEqual([]);
+    expect(node.feeding.figures()).toEqual([]);
+  });
+
+  it("does not scan the outbox for rows that were just applied", async () => {
+    await put("id", "first");
+    await expect.poll(() => node.feeding.counters.rows).toBe(1);
+    const source = partitionOfToken(tokenOf(Buffer.from("id")), PARTITIONS);
+    const scan = vi.spyOn(node.partitions.localPartition(source)!.view, "scan");
+    for (let i = 0; i < 10; i++) await put("id", `color${i}`);
+    await expect.poll(() => node.feeding.counters.rows).toBe(21);
+    expect(scan).not.toHaveBeenCalled();
+    expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(1);
+  });
+
+  it("goes on while a target is away, refuses what would wait for it once 4 MiB do, and catches up", async () => {
+    let awayIds = 0;
+    const text = "x".repeat(390_000);
+    await put("first", "red");
+    await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(1);
+    const red = partitionOfToken(
+      tokenOfGlobalIndexKey((await rowsOf(RecordKind.globalIndex))[0]!.key),
+      PARTITIONS,
+    );
+    // Its own items could not be written either.
+    const ids: string[] = [];
+    for (let i = 0; ids.length < 40; i++) {
+      await put(`id${i}`, "green");
+      if (partitionOfToken(tokenOf(Buffer.from(`id${i}`)), PARTITIONS) !== red) ids.push(`id${i}`);
+    }
+    refuse((partition) => partition === red);
+    let refusal: { code: string; details: unknown } | undefined;
+    while (refusal === undefined && awayIds < 1_000) {
+      const id = ids[awayIds++ % ids.length]!;
+      await put(id, "red", text + awayIds).catch((error: unknown) => {
+        refusal = error as typeof refusal;
+      });
+      // The driver reads in the background.
+      await new Promise(setImmediate);
+    }
+    expect(refusal).toMatchObject({
+      code: "ThrottlingException",
+      details: {
+        throttlingReasons: [
+          {
+            reason: "IndexWriteKeyRangeThroughputExceeded",
+            resource: "arn:aws:dynamodb:us-east-1:000000000000:table/Things/index/byColor",
+          },
+        ],
+      },
+    });
+    expect(Math.max(...node.feeding.figures().map(({ bytes }) => bytes))).toBeGreaterThan(4 * 1024 ** 2);
+    const blue = ids.find((id) => !id.endsWith(ids[(awayIds - 1) % ids.length]!))!;
+    await put(blue, "blue");
+
+    refuse(() => false);
+    for (let i = 0; i < 20; i++) {
+      node.clock.advance(1_000);
+      await new Promise((resolve) => setTimeout(resolve, 10));
+    }
+    await expect.poll(() => node.feeding.figures()).toEqual([]);
+    await put(ids[0]!, "red", "again");
+  });
+
+  it("deletes what a target had taken from another proposer, however late it is read", async () => {
+    const count = 400;
+    for (let i = 0; i < count; i++) await put(`id${i}`, "red", "x".repeat(10_000));
+    await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(count);
+    await node.feedRunner.stop();
+    const scans = node.partitions.localPartitions().map(({ view }) => {
+      const scan = view.scan.bind(view);
+      // Whatever is read after the first rows were acknowledged comes when those are deleted already.
+      return vi.spyOn(view, "scan").mockImplementation(async (range) => {
+        const rows = await scan(range);
+        if (node.feeding.counters.runs > runs) await late;
+        return rows;
+      });
+    });
+    const { runs } = node.feeding.counters;
+    let release = (): void => undefined;
+    const late = new Promise<void>((resolve) => (release = resolve));
+    node.feedRunner.start();
+    await expect.poll(async () => (await rowsOf(RecordKind.outbox)).length).toBe(count);
+    await expect.poll(() => node.feeding.counters.runs).toBeGreaterThan(runs);
+    node.clock.advance(1_000);
+    await expect.poll(async () => (await rowsOf(RecordKind.outbox)).length).toBeLessThan(count);
+    release();
+    await expect.poll(() => node.feeding.figures()).toEqual([]);
+    for (let i = 0; i < 5; i++) {
+      node.clock.advance(1_000);
+      await new Promise((resolve) => setTimeout(resolve, 10));
+    }
+    for (const scan of scans) scan.mockRestore();
+    expect(await rowsOf(RecordKind.outbox)).toHaveLength(0);
+  });
+
+  it("makes somebody propose for a partition whose changes wait", async () => {
+    node.partitions.isProposing = false;
+    await put("a", "red");
+    const writes: number[] = [];
+    node.partitions.intercept = (kind, partition) => {
+      if (kind === "write") writes.push(partition);
+    };
+    for (let i = 0; i < 3 && writes.length === 0; i++) {
+      await new Promise((resolve) => setTimeout(resolve, 20));
+      node.clock.advance(1_500);
+    }
+    await expect.poll(() => writes).toHaveLength(1);
+    expect(await rowsOf(RecordKind.globalIndex)).toEqual([]);
+    node.partitions.isProposing = true;
+    node.clock.advance(1_500);
+    await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(1);
+  });
+
+  it("believes nothing that it read while its replica was being replaced, and reads again afterwards", async () => {
+    // As after a transfer, the new rows are not named.
+    node.partitions.onOutbox = (partition) => node.feeding.notice(partition);
+    const scans = node.partitions.localPartitions().map(({ view }) =>
+      vi.spyOn(view, "scan").mockImplementation(async () => {
+        node.partitions.isProposing = false;
+        return [];
+      }),
+    );
+    await put("a", "red");
+    await expect.poll(() => node.partitions.isProposing).toBe(false);
+    await new Promise(setImmediate);
+    for (const scan of scans) scan.mockRestore();
+    node.partitions.isProposing = true;
+    node.clock.advance(1_500);
+    await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(1);
+  });
+});

@@ -1,0 +1,268 @@
+/** What a partition feeds to whom, and when: runs, acknowledgements, and what is read again after a target was away. */
+import { beforeEach, describe, expect, it } from "vitest";
+import { comparePositions, POSITION_NONE, type Position } from "../../../../core/position.js";
+import type { FeedCommand } from "../../../../database/commands/feed-command.js";
+import { Feeder, type OutboxRow } from "../../../../database/jobs/feed/feeder.js";
+import { outboxKey } from "../../../../database/records/attachment-key.js";
+
+const at = (index: number, era = 0): Position => ({ era, index });
+
+/** An outbox, and a feeder that reads it whenever it wants to. */
+class Source {
+  feeder = new Feeder(7);
+  rows: OutboxRow[] = [];
+  readCount = 0;
+  #position = POSITION_NONE;
+
+  change(position: Position, target: number, bytes = 100, canWait = false): void {
+    const key = Uint8Array.of(target, position.index % 256, this.rows.length % 256);
+    this.rows.push({ position, target, key, value: undefined, bytes, canWait });
+    this.#position = position;
+    this.feeder.notice();
+  }
+
+  /** `limit`: rows in a page, which may break off inside an entry's rows only where one entry is longer. */
+  read(limit = 10_000): void {
+    for (let after = this.feeder.nextRead(); after !== undefined; after = this.feeder.nextRead()) {
+      if (++this.readCount > 10_000) throw new Error("it never stops reading");
+      const from = after;
+      const left = this.rows.filter(({ position }) => comparePositions(position, from) > 0);
+      const end = left[limit - 1]?.position;
+      const rows =
+        end === undefined ? left : left.filter(({ position }) => comparePositions(position, end) <= 0);
+      const isLast = rows.length === left.length;
+      const upTo = isLast ? this.#position : end!;
+      this.feeder.read({ after, upTo, rows, isLast, nowMs: 0 });
+    }
+  }
+
+  runs(): Map<number, FeedCommand> {
+    this.read();
+    return new Map(this.feeder.takeRuns().map(({ target, run }) => [target, run]));
+  }
+
+  /** Deletes what may be deleted. */
+  sweep(): void {
+    const keys = this.feeder.deletable(1_000_000).map((key) => Buffer.from(key).toString("hex"));
+    const isGone = ({ position, key }: OutboxRow): boolean =>
+      keys.includes(Buffer.from(outboxKey(position, key)).toString("hex"));
+    expect(this.rows.filter(isGone)).toHaveLength(keys.length);
+    this.rows = this.rows.filter((row) => !isGone(row));
+    this.feeder.deleted(keys.length);
+  }
+}
+
+describe("a feeder", () => {
+  let source: Source;
+  const indexesOf = (run: FeedCommand | undefined) => run?.changes.map(({ position }) => position.index);
+
+  beforeEach(() => {
+    source = new Source();
+  });
+
+  it("sends each target its changes, oldest first, and says up to where there are no others", () => {
+    source.change(at(1), 3);
+    source.change(at(2), 4);
+    source.change(at(3), 3);
+    source.change(at(4), 4);
+    const runs = source.runs();
+    expect(indexesOf(runs.get(3))).toEqual([1, 3]);
+    expect(indexesOf(runs.get(4))).toEqual([2, 4]);
+    expect([...runs.values()].map(({ source: from, upTo }) => [from, upTo])).toEqual([
+      [7, at(4)],
+      [7, at(4)],
+    ]);
+  });
+
+  it("has one run in flight to a target, and gathers what comes meanwhile", () => {
+    source.change(at(1), 3);
+    expect(source.runs().size).toBe(1);
+    source.change(at(2), 3);
+    source.change(at(3), 3);
+    expect(source.runs().size).toBe(0);
+    source.feeder.acknowledged(3, at(1), 0);
+    expect(indexesOf(source.runs().get(3))).toEqual([2, 3]);
+  });
+
+  it("sends a run that failed again, with whatever has come since", () => {
+    source.change(at(1), 3);
+    source.runs();
+    source.change(at(2), 3);
+    source.feeder.failed(3);
+    expect(indexesOf(source.runs().get(3))).toEqual([1, 2]);
+  });
+
+  it("lets rows be deleted once their target has applied them, and no sooner", () => {
+    source.change(at(1), 3);
+    source.change(at(2), 4);
+    source.runs();
+    expect(source.feeder.deletable(10)).toEqual([]);
+    source.feeder.acknowledged(4, at(2), 0);
+    expect(source.feeder.deletable(10)).toHaveLength(1);
+    source.sweep();
+    expect(source.rows.map(({ target }) => target)).toEqual([3]);
+    expect(source.feeder.deletable(10)).toEqual([]);
+    expect(source.feeder.waitingBytes).toBe(100);
+  });
+
+  it("never splits an entry, however long it is", () => {
+    for (let i = 0; i < 499; i++) source.change(at(1 + i), 3);
+    for (let i = 0; i < 700; i++) source.change(at(500), 3);
+    source.change(at(501), 3);
+    const first = source.runs().get(3)!;
+    expect(first.changes).toHaveLength(499 + 700);
+    expect(first.upTo).toEqual(at(500));
+    source.feeder.acknowledged(3, first.upTo, 0);
+    expect(indexesOf(source.runs().get(3))).toEqual([501]);
+  });
+
+  it("ends a run at 256 KB", () => {
+    for (let i = 1; i <= 5; i++) source.change(at(i), 3, 100_000);
+    const run = source.runs().get(3)!;
+    expect(indexesOf(run)).toEqual([1, 2, 3]);
+    expect(run.upTo).toEqual(at(3));
+  });
+
+  it("goes on for others while a target is away, and then reads again what it passed over", () => {
+    const away = 3;
+    const sent = new Map<number, number[]>([
+      [3, []],
+      [4, []],
+    ]);
+    const feed = (): void => {
+      for (const [target, run] of source.runs()) {
+        if (target === away && isAway) continue;
+        sent.get(target)!.push(...indexesOf(run)!);
+        source.feeder.acknowledged(target, run.upTo, 0);
+      }
+    };
+    let isAway = true;
+    for (let i = 1; i <= 2_000; i++) {
+      source.change(at(i), 3 + (i % 2), 10_000);
+      feed();
+    }
+    const odd = Array.from({ length: 1_000 }, (_, i) => 2 * i + 1);
+    expect(sent.get(4)).toEqual(odd);
+    expect(source.feeder.waitingBytesFor(3)).toBe(10_000_000);
+    isAway = false;
+    source.feeder.failed(away);
+    for (let i = 0; i < 100 && source.feeder.waitingBytes > 0; i++) feed();
+    expect(sent.get(3)).toEqual(odd.map((i) => i + 1));
+    source.sweep();
+    expect(source.rows).toEqual([]);
+  });
+
+  it("does not slow down for others, however much waits for targets that are away", () => {
+    const away = [10, 11, 12, 13, 14, 15];
+    let index = 0;
+    for (let i = 0; i < 30; i++) for (const target of away) source.change(at(++index), target, 10_000);
+    source.runs();
+    const sendTo3 = (): number => {
+      for (let i = 0; i < 200; i++) source.change(at(++index), 3, 1_000);
+      const run = source.runs().get(3)!;
+      source.feeder.acknowledged(3, run.upTo, 0);
+      return run.changes.length;
+    };
+    // Nobody knows yet that they are away.
+    expect(sendTo3()).toBeGreaterThan(15);
+    for (const target of away) source.feeder.failed(target);
+    for (let i = 0; i < 10 && source.feeder.waitingBytesFor(3) > 0; i++)
+      source.feeder.acknowledged(3, source.runs().get(3)!.upTo, 0);
+    expect(sendTo3()).toBe(200);
+
+    const taken = new Map(away.map((target) => [target, 0]));
+    for (const target of away) source.feeder.failed(target);
+    for (let i = 0; i < 100 && source.feeder.waitingBytes > 0; i++)
+      for (const [target, run] of source.runs()) {
+        taken.set(target, taken.get(target)! + run.changes.length);
+        source.feeder.acknowledged(target, run.upTo, 0);
+      }
+    expect([...taken.values()]).toEqual(away.map(() => 30));
+  });
+
+  describe("with rows that can wait", () => {
+    const targets = () => [...source.runs().keys()];
+
+    beforeEach(() => {
+      for (const target of [3, 4, 5]) source.change(at(1), target, 100, true);
+      expect(targets()).toEqual([3]);
+    });
+
+    it("gives the next turn to the target that has waited longest", () => {
+      for (const target of [3, 4, 5]) source.change(at(2), target, 100, true);
+      expect(targets()).toEqual([]);
+      source.feeder.acknowledged(3, at(1), 0);
+      expect(indexesOf(source.runs().get(4))).toEqual([1, 2]);
+    });
+
+    it("sends a row that cannot wait at once, behind those before it", () => {
+      source.change(at(2), 5);
+      expect(indexesOf(source.runs().get(5))).toEqual([1, 2]);
+      source.feeder.acknowledged(5, at(2), 0);
+      source.change(at(3), 5, 100, true);
+      expect(targets()).toEqual([]);
+    });
+
+    it("does not wait again for a target that has failed", () => {
+      source.feeder.failed(3);
+      expect(targets()).toEqual([4, 3]);
+      source.feeder.acknowledged(4, at(1), 0);
+      expect(targets()).toEqual([5]);
+    });
+
+    it("gathers no more than 512 KiB", () => {
+      for (const target of [4, 5, 6]) source.change(at(2), target, 200_000, true);
+      expect(targets()).toEqual([4]);
+    });
+
+    it("does not keep a full run waiting", () => {
+      for (const index of [2, 3]) source.change(at(index), 5, 300_000, true);
+      expect(targets()).toEqual([5]);
+    });
+  });
+
+  it("sends everything in order, whatever pages it reads and whoever fails", () => {
+    let seed = 1;
+    const next = (bound: number): number => {
+      seed = (seed * 48_271) % 2_147_483_647;
+      return seed % bound;
+    };
+    for (let round = 0; round < 20; round++) {
+      source = new Source();
+      const applied = new Map<number, { position: Position; rows: number }>();
+      const flights: { target: number; run: FeedCommand }[] = [];
+      let index = 0;
+      const expected = new Map<number, number>();
+      for (let step = 0; step < 400 || source.feeder.waitingBytes > 0; step++) {
+        if (step > 20_000) throw new Error("it does not end");
+        if (step < 400) {
+          index++;
+          for (let count = next(4); count > 0; count--) {
+            const target = next(5);
+            source.change(at(index), target, 1 + next(90_000), next(4) < round % 5);
+            expected.set(target, (expected.get(target) ?? 0) + 1);
+          }
+        }
+        source.read(1 + next(6));
+        flights.push(...source.feeder.takeRuns());
+        expect(new Set(flights.map(({ target }) => target)).size).toBe(flights.length);
+        // Target 0 is away for long.
+        const answered = flights.splice(next(flights.length + 1), 1)[0];
+        if (answered === undefined) continue;
+        const { target, run } = answered;
+        if (next(4) === 0 || (target === 0 && step < 400)) {
+          source.feeder.failed(target);
+          continue;
+        }
+        const before = applied.get(target) ?? { position: POSITION_NONE, rows: 0 };
+        const fresh = run.changes.filter(({ position }) => comparePositions(position, before.position) > 0);
+        applied.set(target, { position: run.upTo, rows: before.rows + fresh.length });
+        source.feeder.acknowledged(target, run.upTo, 0);
+        if (next(5) === 0) source.sweep();
+      }
+      expect(
+        new Map([...applied].map(([target, { rows }]) => [target, rows]).sort() as [number, number][]),
+      ).toEqual(new Map([...expected].sort()));
+    }
+  });
+});

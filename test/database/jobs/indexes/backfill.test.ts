@@ -1,0 +1,85 @@
+/** A partition loads every item that a fill names, and client writes wait for that. */
+import { beforeEach, describe, expect, it } from "vitest";
+import { Backfill } from "../../../../database/jobs/indexes/backfill.js";
+import { decodeCommand } from "../../../../database/commands/write-command.js";
+import { attachmentsOf } from "../../../../database/tables/attachments.js";
+import { SingleNode } from "../../../support/single-node.js";
+import { createTable } from "../../../support/tables.js";
+
+const ITEMS = 30;
+const ATTRIBUTES = [
+  { AttributeName: "pk", AttributeType: "S" },
+  { AttributeName: "color", AttributeType: "S" },
+];
+
+describe("filling an index from large items", () => {
+  let node: SingleNode;
+  let isFull = false;
+  /** How many items each fill has named. */
+  let named: number[];
+  const pauses: number[] = [];
+
+  /** Fills the table's only partition, and gives up at the tenth pause. */
+  async function fill(projection: string): Promise<void> {
+    await node.run("UpdateTable", {
+      TableName: "Things",
+      AttributeDefinitions: ATTRIBUTES,
+      GlobalSecondaryIndexUpdates: [
+        {
+          Create: {
+            IndexName: "byColor",
+            KeySchema: [{ AttributeName: "color", KeyType: "HASH" }],
+            Projection: { ProjectionType: projection },
+          },
+        },
+      ],
+    });
+    await node.adoptAttachments("Things");
+    const table = node.tables.usable("Things");
+    const { partitions } = node;
+    const write = partitions.write.bind(partitions);
+    partitions.write = async (partition, bytes, options) => {
+      const command = decodeCommand(bytes);
+      if (command.kind === "fill") named.push(command.items.length);
+      return await write(partition, bytes, options);
+    };
+    await new Backfill({
+      partitions,
+      tableId: table.id,
+      attachmentId: attachmentsOf(table).globalIndexes[0]!.id,
+      isWanted: () => pauses.length < 10,
+      pause: (delayMs) => {
+        pauses.push(delayMs);
+        return Promise.resolve();
+      },
+    }).run(0);
+  }
+
+  beforeEach(async () => {
+    named = [];
+    pauses.length = 0;
+    isFull = false;
+    node = new SingleNode({ partitionCount: 1 });
+    node.feeding.fullness = () => (isFull ? 1 : 0);
+    await createTable(node, "Things", "pk:S");
+    const text = { S: "x".repeat(300_000) };
+    for (let i = 0; i < ITEMS; i++)
+      await node.run("PutItem", {
+        TableName: "Things",
+        Item: { pk: { S: `id${i}` }, color: { S: "red" }, text },
+      });
+  });
+
+  it.each(["ALL", "KEYS_ONLY"])("loads few items more than once, with %s", async (projection) => {
+    await fill(projection);
+    expect(named.reduce((sum, count) => sum + count)).toBeLessThanOrEqual(2 * ITEMS + 4);
+    expect(Math.max(...named)).toBeLessThanOrEqual(4);
+  });
+
+  it("asks with one item, and less and less often, while the outbox is full", async () => {
+    isFull = true;
+    await fill("ALL");
+    expect(named.slice(1)).toEqual(Array(9).fill(1));
+    expect(pauses.at(-1)).toBe(5_000);
+  });
+});

@@ -1,0 +1,211 @@
+/**
+ * An index comes and goes while its table is written: when it is ACTIVE it shows every item, and when it is gone nothing is
+ * left of it.
+ */
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { quorumUnavailable } from "../../../../core/errors.js";
+import { RecordKind } from "../../../../core/record-kind.js";
+import { partitionOfToken, tokenOf } from "../../../../core/token.js";
+import { SchemaChanger } from "../../../../database/jobs/indexes/schema-changer.js";
+import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
+import { decodeCommand } from "../../../../database/commands/write-command.js";
+import { jsonOfRow } from "../../../../database/sealing/sealed-item.js";
+import { attachmentsOf, withAttachments } from "../../../../database/tables/attachments.js";
+import { SingleNode } from "../../../support/single-node.js";
+import { createTable } from "../../../support/tables.js";
+
+const PARTITIONS = 8;
+
+describe("the schema changer", () => {
+  let node: SingleNode;
+  let time: ReturnType<typeof setInterval>;
+  const rowsOf = async (kind: number) => {
+    const all = await Promise.all(Array.from({ length: PARTITIONS }, (_, id) => node.partitions.rows(id)));
+    return all.flat().filter(({ key }) => key[0] === kind);
+  };
+  const put = (id: number, color: string, more: object = {}) =>
+    node.run("PutItem", {
+      TableName: "Things",
+      Item: { pk: { S: `id${id}` }, color: { S: color }, ...more },
+    });
+  const update = (change: object) =>
+    node.run("UpdateTable", {
+      TableName: "Things",
+      AttributeDefinitions: [
+        { AttributeName: "pk", AttributeType: "S" },
+        { AttributeName: "color", AttributeType: "S" },
+      ],
+      GlobalSecondaryIndexUpdates: [change],
+    });
+  const createIndex = () =>
+    update({
+      Create: {
+        IndexName: "byColor",
+        KeySchema: [{ AttributeName: "color", KeyType: "HASH" }],
+        Projection: { ProjectionType: "ALL" },
+      },
+    });
+  const indexState = () => attachmentsOf(node.tables.usable("Things")).globalIndexes[0]?.state;
+  const shown = async (kind: number) =>
+    (await rowsOf(kind))
+      .map(({ key, value }) => Buffer.from(jsonOfRow(node.tables, key, value)).toString())
+      .sort();
+
+  beforeEach(async () => {
+    node = new SingleNode({ partitionCount: PARTITIONS });
+    await createTable(node, "Things", "pk:S");
+    node.database.start();
+    time = setInterval(() => node.clock.advance(100), 1);
+  });
+  afterEach(async () => {
+    await node.database.stop();
+    clearInterval(time);
+  });
+
+  it("fills a new index from the items that are there, while others are written", async () => {
+    for (let i = 0; i < 1_500; i++) await put(i, `color${i % 50}`);
+    await createIndex();
+    for (let i = 0; i < 500; i++) {
+      await put(i * 4, "changed");
+      if (i % 3 === 0)
+        await node.run("DeleteItem", { TableName: "Things", Key: { pk: { S: `id${i * 4 + 1}` } } });
+    }
+    await expect.poll(indexState).toBe("active");
+    await expect.poll(() => rowsOf(RecordKind.outbox)).toEqual([]);
+    expect(await shown(RecordKind.globalIndex)).toEqual(await shown(RecordKind.item));
+  });
+
+  it("spends few log entries on the rows of a fill, and holds back none once the index is active", async () => {
+    const ids = Array.from({ length: 12_000 }, (_, id) => id).filter(
+      (id) => partitionOfToken(tokenOf(Buffer.from(`id${id}`)), PARTITIONS) === 0,
+    );
+    for (const id of ids) await put(id, `color${id}`);
+    await createIndex();
+    await expect.poll(indexState).toBe("active");
+    const { rows, runs } = node.feeding.counters;
+    expect(rows).toBe(ids.length);
+    // A page of 100 items has 12 rows for each target.
+    expect(rows / runs).toBeGreaterThan(25);
+
+    const targets = new Set<number>();
+    const write = node.partitions.write.bind(node.partitions);
+    node.partitions.write = (partition, bytes, options) => {
+      if (decodeCommand(bytes).kind !== "feed") return write(partition, bytes, options);
+      targets.add(partition);
+      return new Promise(() => undefined);
+    };
+    for (const id of ids.slice(0, 50)) await put(id, `other${id}`);
+    await expect.poll(() => targets.size).toBe(PARTITIONS);
+  });
+
+  it("does not fill a partition twice at once when it tries again after a failure", async () => {
+    let slowFills = 0;
+    let isTroubled = true;
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    const write = node.partitions.write.bind(node.partitions);
+    node.partitions.write = async (partition, bytes, options) => {
+      if (isTroubled && decodeCommand(bytes).kind === "fill") {
+        if (partition === 3)
+          throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+        if (partition === 0) slowFills++;
+        await released;
+      }
+      return await write(partition, bytes, options);
+    };
+    await createIndex();
+    await expect.poll(() => slowFills).toBeGreaterThan(0);
+    const { nowMs } = node.clock;
+    await expect.poll(() => node.clock.nowMs).toBeGreaterThan(nowMs + 5_000);
+    isTroubled = false;
+    release();
+    await expect.poll(indexState).toBe("active");
+    expect(slowFills).toBe(1);
+  });
+
+  it("leaves out items that cannot be in the index", async () => {
+    await put(1, "red");
+    await node.run("PutItem", { TableName: "Things", Item: { pk: { S: "number" }, color: { N: "1" } } });
+    await node.run("PutItem", { TableName: "Things", Item: { pk: { S: "none" } } });
+    await createIndex();
+    await expect.poll(indexState).toBe("active");
+    expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(1);
+  });
+
+  it("sweeps a deleted index, and forgets it then", async () => {
+    for (let i = 0; i < 100; i++) await put(i, "red");
+    await createIndex();
+    await expect.poll(indexState).toBe("active");
+    await update({ Delete: { IndexName: "byColor" } });
+    await expect.poll(indexState).toBeUndefined();
+    expect(await rowsOf(RecordKind.globalIndex)).toEqual([]);
+    await put(1, "blue");
+    expect(await rowsOf(RecordKind.outbox)).toEqual([]);
+    await createIndex();
+    await expect.poll(indexState).toBe("active");
+    expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(100);
+  });
+
+  it("logs that a partition is out of reach, and continues when it is back", async () => {
+    for (let i = 0; i < 300; i++) await put(i, `color${i}`);
+    let isAway = true;
+    let failures = 0;
+    node.partitions.intercept = (_, partition) => {
+      if (partition !== 3 || !isAway) return;
+      failures++;
+      throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
+    };
+    await createIndex();
+    await expect.poll(() => failures).toBeGreaterThan(3);
+    expect(indexState()).toBe("filling");
+    expect(node.logged).toContainEqual(
+      expect.objectContaining({
+        message: "job failed",
+        job: "schema-change",
+        task: expect.stringContaining("Things"),
+        reason: expect.stringContaining("partition 3 has lost its majority"),
+      }),
+    );
+    isAway = false;
+    await expect.poll(indexState).toBe("active");
+    expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(300);
+  });
+
+  it("makes and deletes the rows of an expiry index without an outbox", async () => {
+    for (let i = 0; i < 250; i++) await put(i, "red", { ttl: { N: `${1_900_000_000 + i}` } });
+    await node.tables.change("Things", ({ table }) =>
+      withAttachments(table, {
+        ...attachmentsOf(table),
+        lastId: 16,
+        expiry: { id: 16, attribute: "ttl", state: "filling" },
+      }),
+    );
+    const expiry = () => attachmentsOf(node.tables.usable("Things")).expiry;
+    await expect.poll(() => expiry()?.state).toBe("active");
+    expect(await rowsOf(RecordKind.expiry)).toHaveLength(250);
+    await node.tables.change("Things", ({ table }) =>
+      withAttachments(table, { ...attachmentsOf(table), expiry: { ...expiry()!, state: "closing" } }),
+    );
+    await expect.poll(expiry).toBeUndefined();
+    expect(await rowsOf(RecordKind.expiry)).toEqual([]);
+  });
+
+  it("takes over what another node has left behind", async () => {
+    await node.database.stop();
+    node.feedRunner.start();
+    for (let i = 0; i < 100; i++) await put(i, "red");
+    await createIndex();
+    const { clock } = node;
+    let isFirstReplica = false;
+    const context = { ...node.jobContext, isFirstReplica: () => isFirstReplica };
+    const other = new JobRunner(new SchemaChanger(context, { repairIfNeeded: () => false }), context);
+    other.start();
+    const { nowMs } = clock;
+    await expect.poll(() => clock.nowMs).toBeGreaterThan(nowMs + 100_000);
+    expect(indexState()).toBe("filling");
+    isFirstReplica = true;
+    await expect.poll(indexState).toBe("active");
+    await other.stop();
+    expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(100);
+  });
+});
