@@ -14,6 +14,8 @@ const SIMULATIONS = [
 const INTEGRATION = [
   "test/{storage,node,client,cli,sinks,deploy,proto,harness}/**/*.test.ts",
   "test/structure.test.ts",
+  // These send requests through a whole node.
+  "test/database/operations/**/*.test.ts",
   // These compare thousands of responses with dynalite's.
   "test/database/**/{compatibility,differential,dynalite-agreement}.test.ts",
   // These send messages of the largest size.
