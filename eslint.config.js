@@ -83,6 +83,17 @@ export default tseslint.config(
     rules: { "no-restricted-syntax": ["error", ...noWorld, ...noWaiting] },
   },
   {
+    files: ["test/**/*.ts"],
+    // These spread ports and retries across processes, which must not share a seed.
+    ignores: ["test/support/free-placement.ts", "test/chaos/load/clients.ts"],
+    rules: {
+      "no-restricted-properties": [
+        "error",
+        { object: "Math", property: "random", message: "Use a SeededRandom with the SEED of test/harness." },
+      ],
+    },
+  },
+  {
     files: [
       "bench/**/*.ts",
       "examples/**/*.ts",

@@ -2,9 +2,8 @@
 import { writeFileSync } from "node:fs";
 import type { Reporter, TestModule } from "vitest/node";
 
-const ADVICE = `To run them, install the missing programs. On Debian or Ubuntu, .ci/install installs all of them.
-Tests that need root also need Linux:
-  sudo env "PATH=$PATH:/usr/sbin" sh -c '.ci/install && npm test'`;
+const ADVICE = `To run them, install the missing programs. On Debian or Ubuntu: sudo env "PATH=$PATH" .ci/install
+To include those that need root, use a separate clone, because root will own its files: sudo env "PATH=$PATH" .ci/run`;
 
 export class SkipReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {

@@ -22,7 +22,7 @@ import {
   Substitutions,
 } from "../../../database/expressions/expressions.js";
 import { arbitraryItem } from "../../core/items/arbitrary-values.js";
-import { runsFor } from "../../support/fuzz-runs.js";
+import { runsFor } from "../../harness/fuzz-runs.js";
 
 const words = fc.constantFrom(
   ...'a b c.d e[0] #n :s :n :l :ss AND OR NOT BETWEEN IN and ( ) [ ] . , = <> < <= > >= + - size( contains( begins_with( SET REMOVE ADD DELETE set 0 99999999999 abort _ ! " é 😀 # :'.split(

@@ -8,7 +8,7 @@ import { connect } from "node:net";
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { runsFor } from "../../support/fuzz-runs.js";
+import { runsFor } from "../../harness/fuzz-runs.js";
 import { SingleNode } from "../../support/single-node.js";
 import { tableRequest } from "../../support/tables.js";
 import { Endpoint, LIMITS, SIGNED, WAYS, type Reply } from "./endpoint.js";

@@ -3,7 +3,7 @@ import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { CoveyError } from "../../../../core/errors.js";
-import { runsFor } from "../../../support/fuzz-runs.js";
+import { runsFor } from "../../../harness/fuzz-runs.js";
 import { Endpoint, type Call } from "../endpoint.js";
 import { RawClient, rawRequest, turns } from "../raw-client.js";
 

@@ -8,7 +8,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { HEAD_BYTES_MAX, INCOMPLETE, OTHER, readHead } from "../../../../node/http/fast-path/request-head.js";
 import { readRequestHeaders } from "../../../../node/http/request-headers.js";
-import { runsFor } from "../../../support/fuzz-runs.js";
+import { runsFor } from "../../../harness/fuzz-runs.js";
 
 const REQUEST_LINE = "POST / HTTP/1.1";
 const JAVASCRIPT = [

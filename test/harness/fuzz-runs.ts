@@ -1,5 +1,5 @@
 import type fc from "fast-check";
-import { IS_LONG } from "../harness/mode.js";
+import { IS_LONG } from "./mode.js";
 
 /**
  * How long a fuzzer runs. In `npm test` it tries `runs` cases, so that a slow machine tests as much as a fast one. In
