@@ -71,7 +71,7 @@ export default defineConfig({
           include: END_TO_END,
           globalSetup: ["test/end-to-end/build.ts"],
           // Every new node would write and sync 128 MiB.
-          env: { COVEY_BALLAST_BYTES: "0" },
+          env: { COVEY_BALLAST_SIZE: "0" },
           maxWorkers: 2,
           sequence: { groupOrder: 1 },
         },

@@ -5,7 +5,7 @@ import { printPage } from "./admin/page.js";
 import { addAutoscaleCommand } from "./autoscale/command.js";
 import { withConnectionOptions } from "./connection.js";
 import { drain, undrain, type DrainOptions } from "./drain.js";
-import { parseDuration } from "./duration.js";
+import { durationOption } from "./duration.js";
 import { addIdentityCommands } from "./identities/commands.js";
 import { addKeysCommands } from "./keys.js";
 import { changeMembers, type ChangeOptions } from "./member-change.js";
@@ -26,8 +26,10 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
   addSecretCommands(program, surroundings, report);
 
   add("drain", "prepare a node to stop: other nodes take over as proposers, and it reports not ready")
-    .option("--timeout <duration>", "how long to wait for the handover", parseDuration, 60_000)
-    .option("--linger <duration>", "wait at least this long, for load balancers to notice", parseDuration, 0)
+    .addOption(durationOption("--timeout", "how long to wait for the handover", { defaultMs: 60_000 }))
+    .addOption(
+      durationOption("--linger", "wait at least this long, for load balancers to notice", { defaultMs: 0 }),
+    )
     .action((options: DrainOptions) => report(drain(options, surroundings)));
 
   add("status", "show the members of the cluster, its partitions and the moves in progress")
@@ -42,7 +44,7 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
   const addChange = (usage: string, description: string): Command =>
     add(usage, `${description}; shows the plan first, and waits until all partitions have moved`)
       .option("--yes", "commit the plan without asking")
-      .option("--timeout <duration>", "how long to wait for the moves", parseDuration, DAY_MS);
+      .addOption(durationOption("--timeout", "how long to wait for the moves", { defaultMs: DAY_MS }));
   const changeNode =
     (change: "decommission" | "recommission") =>
     (node: string, options: ChangeOptions): Promise<void> =>

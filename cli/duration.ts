@@ -1,13 +1,23 @@
 /** Durations as people type them: "500ms", "60s", "5m", "1h". */
-import { InvalidArgumentError } from "commander";
+import { InvalidArgumentError, Option } from "commander";
+import { DURATION, formatQuantity, parseQuantity } from "../node/config/quantities.js";
 
-const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
+/** A timer of Node.js that is set to more than 24.8 days fires at once. */
+const DURATION_MS_MAX = 24 * 86_400_000;
 
-/** In milliseconds. Throws InvalidArgumentError, which commander prints. */
-export function parseDuration(text: string): number {
-  const [, number, unit] = /^(\d{1,9}(?:\.\d{1,3})?)(ms|s|m|h)$/.exec(text) ?? [];
-  if (number === undefined) throw new InvalidArgumentError('It must be a duration such as "60s" or "5m".');
-  return Math.round(Number(number) * UNITS_MS[unit!]!);
+/** The option `<flag> <duration>`, whose value is in milliseconds. commander refuses a bad value with the option's name. */
+export function durationOption(
+  flag: string,
+  description: string,
+  { defaultMs, minMs = 0 }: { readonly defaultMs?: number; readonly minMs?: number } = {},
+): Option {
+  const option = new Option(`${flag} <duration>`, description).argParser((text) => {
+    const ms = parseQuantity(DURATION, text);
+    if (ms !== undefined && ms >= minMs && ms <= DURATION_MS_MAX) return ms;
+    const range = [minMs, DURATION_MS_MAX].map((limit) => formatQuantity(DURATION, limit)).join(" to ");
+    throw new InvalidArgumentError(`It must be a duration from ${range}, ${DURATION.syntax}.`);
+  });
+  return defaultMs === undefined ? option : option.default(defaultMs, formatQuantity(DURATION, defaultMs));
 }
 
 /** For people, with one unit. */

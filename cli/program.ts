@@ -7,7 +7,7 @@ import { SystemClock } from "../core/system.js";
 import { defaultOf, descriptionOf, flagOf, variableOf } from "../node/config/names.js";
 import { configurationReference } from "../node/config/reference.js";
 import { FILE_VARIABLE, resolveConfig } from "../node/config/resolve.js";
-import { settingNames, settings, type SettingName } from "../node/config/settings.js";
+import { settingGroups, settings, type SettingName } from "../node/config/settings.js";
 import { createLogger } from "../node/logging.js";
 import { EXIT_CANNOT_START, runNodeProcess, type StartNode } from "../node/node-process.js";
 import { StartError } from "../core/start-error.js";
@@ -20,7 +20,7 @@ export function createProgram(startNode: StartNode): Command {
   const program = new Command("covey")
     .description("A masterless key-value cluster that speaks the DynamoDB API")
     .configureOutput({ outputError: (message, write) => write(oneLine(message)) });
-  program.addCommand(startCommand(startNode).copyInheritedSettings(program));
+  addStartCommand(program, startNode);
   program
     .command("settings")
     .description("print all settings with their defaults and costs as Markdown")
@@ -64,8 +64,19 @@ function localAddress(listener: "admin" | "http", environment: NodeJS.ProcessEnv
   return `${host === "0.0.0.0" || host === "::" ? "127.0.0.1" : host}:${port}`;
 }
 
-function startCommand(startNode: StartNode): Command {
-  const command = new Command("start").description("run a node");
+function addStartCommand(program: Command, startNode: StartNode): void {
+  const command = program.command("start").description("run a node");
+  /** Which setting commander keeps under which key. */
+  const keys = new Map<string, SettingName>();
+  for (const [title, names] of Object.entries(settingGroups)) {
+    command.optionsGroup(`${title}:`);
+    for (const name of names) {
+      const option = new Option(`--${flagOf(name)} <${descriptionOf(name).placeholder}>`, helpOf(name));
+      keys.set(option.attributeName(), name);
+      command.addOption(option);
+    }
+  }
+  command.optionsGroup("Other options:").addHelpOption(new Option("-h, --help", "display help for command"));
   command.addOption(new Option("--config <file>", `JSON file of settings (${FILE_VARIABLE})`));
   command.addOption(
     new Option(
@@ -73,13 +84,10 @@ function startCommand(startNode: StartNode): Command {
       "stop when standard input closes, so that the node does not outlive its launcher",
     ),
   );
-  /** Which setting commander keeps under which key. */
-  const keys = new Map<string, SettingName>();
-  for (const name of settingNames) {
-    const option = new Option(`--${flagOf(name)} <${descriptionOf(name).placeholder}>`, helpOf(name));
-    keys.set(option.attributeName(), name);
-    command.addOption(option);
-  }
+  command.addHelpText(
+    "after",
+    "\nSizes look like 128MiB, and durations like 10s. `covey settings` explains each setting.",
+  );
   command.action((options: Record<string, string | boolean | undefined>) => {
     const flags: Partial<Record<SettingName, string>> = {};
     for (const [key, name] of keys) {
@@ -88,7 +96,6 @@ function startCommand(startNode: StartNode): Command {
     }
     return start(startNode, flags, options.config as string | undefined, options.stopWithParent === true);
   });
-  return command;
 }
 
 async function start(
@@ -120,8 +127,9 @@ async function start(
 }
 
 function helpOf(name: SettingName): string {
-  const standard = defaultOf(name)?.replaceAll("`", "");
-  return `${descriptionOf(name).summary} (${variableOf(name)}${standard === undefined ? "; required" : `; default: ${standard}`})`;
+  const standard = defaultOf(name);
+  const need = standard === undefined ? "required" : `default: ${standard}`;
+  return `${descriptionOf(name).summary} (${variableOf(name)}; ${need})`.replaceAll("`", "");
 }
 
 /** commander puts its suggestion on a second line. */

@@ -9,6 +9,7 @@ import {
   type ConnectionOptions,
   type FollowedOptions,
 } from "./connection.js";
+import { durationOption } from "./duration.js";
 import { CommandError } from "./surroundings.js";
 import type { Clock } from "../core/clock.js";
 import { StartError } from "../core/start-error.js";
@@ -32,6 +33,7 @@ import { serveSinkMetrics, SinkReport } from "./sink-report.js";
 import { makeDirectories } from "../storage/directory/make-directories.js";
 
 const BUCKET_SCHEME = "s3://";
+const MINUTE_MS = 60_000;
 
 interface SinkOptions extends ConnectionOptions {
   readonly table: string;
@@ -52,11 +54,12 @@ export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv 
 
   subcommand(sink, "webhook <url>", "POST changes to a URL as DynamoDB trigger events")
     .option("--batch <records>", "records per request", count, 100)
-    .option(
-      "--give-up-after <minutes>",
-      "give up on a change after the receiver has failed on it for this long while accepting others",
-      count,
-      15,
+    .addOption(
+      durationOption(
+        "--give-up-after",
+        "give up on a change after the receiver has failed on it for this long while accepting others",
+        { defaultMs: 15 * MINUTE_MS, minMs: MINUTE_MS },
+      ),
     )
     .addHelpText(
       "after",
@@ -64,7 +67,8 @@ export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv 
     )
     .action((url: string, options: SinkOptions & { batch: number; giveUpAfter: number }) => {
       const secret = environment["COVEY_SINK_SECRET"];
-      const { batch: recordsMax, giveUpAfter: giveUpAfterMinutes } = options;
+      const recordsMax = options.batch;
+      const giveUpAfterMinutes = Math.ceil(options.giveUpAfter / MINUTE_MS);
       const more = { url, secret, authorization, recordsMax, giveUpAfterMinutes };
       return run("webhook", options, (source, clock) => new Webhook({ ...source, ...more, clock }));
     });
@@ -78,11 +82,16 @@ export function addSinkCommand(program: Command, environment: NodeJS.ProcessEnv 
     });
 
   subcommand(sink, "files <folder>", "write gzipped JSON lines to a folder, or to s3://bucket/prefix")
-    .option("--wait <seconds>", "how long to collect changes before writing a file", count, 60)
+    .addOption(
+      durationOption("--wait", "how long to collect changes before writing a file", {
+        defaultMs: MINUTE_MS,
+        minMs: 1_000,
+      }),
+    )
     .option("--s3-endpoint <url>", "endpoint of an S3-compatible store other than Amazon's")
     .addHelpText("after", "\nThe bucket's credentials and region come from the usual AWS_* variables.")
     .action((folder: string, options: SinkOptions & { wait: number; s3Endpoint?: string }) => {
-      const waitMs = options.wait * 1_000;
+      const waitMs = options.wait;
       const createStore = () => storeOf(folder, options.s3Endpoint, environment);
       return run("files", options, async (source) => {
         return new JsonLines({ ...source, store: await createStore(), waitMs });

@@ -4,7 +4,7 @@ import { hostname } from "node:os";
 import { type Command, InvalidArgumentError } from "commander";
 import { AnyNode } from "../admin/any-node.js";
 import { Connection, withConnectionOptions, type ConnectionOptions } from "../connection.js";
-import { parseDuration } from "../duration.js";
+import { durationOption } from "../duration.js";
 import { CommandError, type Surroundings } from "../surroundings.js";
 import { Autoscaler } from "./autoscaler.js";
 import { ApiClient } from "./kubernetes/api-client.js";
@@ -53,14 +53,13 @@ export function addAutoscaleCommand(
       percentage,
       70,
     )
-    .option("--up-after <duration>", "time over which CPU use is averaged", parseDuration, 60_000)
-    .option(
-      "--down-after <duration>",
-      "how long load must stay low before a node is removed",
-      parseDuration,
-      900_000,
+    .addOption(durationOption("--up-after", "time over which CPU use is averaged", { defaultMs: 60_000 }))
+    .addOption(
+      durationOption("--down-after", "how long load must stay low before a node is removed", {
+        defaultMs: 900_000,
+      }),
     )
-    .option("--interval <duration>", "time between checks of the cluster", parseDuration, 10_000)
+    .addOption(durationOption("--interval", "time between checks of the cluster", { defaultMs: 10_000 }))
     .option("--api-server <url>", "Kubernetes API server, such as kubectl proxy; default: the in-cluster one")
     .option("--dry-run", "log what would be done, and change nothing")
     .action((options: AutoscaleOptions) => run(autoscale(options, surroundings)));

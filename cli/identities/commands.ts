@@ -1,7 +1,7 @@
 /** `covey user` and `covey role`. They use the IAM and STS API on a node's DynamoDB endpoint, as the AWS CLI does (U5). */
 import type { Command } from "commander";
 import { Connection, withConnectionOptions, type ConnectionOptions } from "../connection.js";
-import { parseDuration } from "../duration.js";
+import { durationOption } from "../duration.js";
 import { CommandError, type Surroundings } from "../surroundings.js";
 import { credentialLines, list, readDocument, type Kind } from "./holders.js";
 import { IamClient, textOf } from "./iam-client.js";
@@ -88,12 +88,12 @@ function addRoleCommands(add: Add, surroundings: Surroundings): void {
   add("create <name>", "create a role without permissions", createRole)
     .option("--trust <users...>", "users who may assume it")
     .option("--trust-policy <file>", "its trust policy, instead of --trust")
-    .option("--max-duration <duration>", "longest session, from 1h (default) to 12h", parseDuration);
+    .addOption(durationOption("--max-duration", "longest session, from 1h (default) to 12h"));
   add("show <name>", "show its trust policy and policies", showRole);
   addCommonCommands(add, "Role", deleteRole, surroundings);
   add("assume <name-or-arn>", "print temporary credentials", assumeRole)
     .option("--session-name <name>", "names the session in the audit log", "covey")
-    .option("--duration <duration>", "how long they are valid, at least 15m (default: 1h)", parseDuration)
+    .addOption(durationOption("--duration", "how long they are valid, at least 15m (default: 1h)"))
     .option("--policy <file>", "a session policy, which narrows the role's permissions")
     .option("--external-id <id>", "the external id that the trust policy requires");
   add(
@@ -101,11 +101,10 @@ function addRoleCommands(add: Add, surroundings: Surroundings): void {
     "deny everything to the sessions issued so far",
     (iam, name: string, { margin }: { margin: number }) =>
       revokeSessions(iam, name, surroundings.clock.wallMs() + margin),
-  ).option(
-    "--margin <duration>",
-    "also revoke sessions issued up to this much later, to allow for clock skew",
-    parseDuration,
-    REVOCATION_MARGIN_MS,
+  ).addOption(
+    durationOption("--margin", "also revoke sessions issued up to this much later, to allow for clock skew", {
+      defaultMs: REVOCATION_MARGIN_MS,
+    }),
   );
 }
 

@@ -8,9 +8,19 @@ export function descriptionOf(name: SettingName): SettingDescription {
   return descriptions.get(settings.shape[name])!;
 }
 
+/**
+ * The name in files, messages and documents. Values carry their own units there, so `requestTimeoutMs` becomes
+ * `requestTimeout` and `cacheBytes` becomes `cacheSize`.
+ */
+export function publicNameOf(name: SettingName): string {
+  return name.replace(/Ms$/, "").replace(/Bytes(?!PerSecond)/, "Size");
+}
+
 /** Without the dashes in front. */
 export function flagOf(name: SettingName): string {
-  return descriptionOf(name).flag ?? name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  return (
+    descriptionOf(name).flag ?? publicNameOf(name).replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
+  );
 }
 
 export function variableOf(name: SettingName): string {

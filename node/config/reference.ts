@@ -1,6 +1,6 @@
 /** The reference of all settings as Markdown: what `covey settings` prints and docs/configuration.md holds. */
-import { defaultOf, descriptionOf, flagOf, variableOf } from "./names.js";
-import { settingNames, type SettingName } from "./settings.js";
+import { defaultOf, descriptionOf, flagOf, publicNameOf, variableOf } from "./names.js";
+import { settingGroups, type SettingName } from "./settings.js";
 
 const HEAD = `# Configuration
 
@@ -11,20 +11,30 @@ the JSON file named by \`--config\` or \`COVEY_CONFIG\`, the default. If a value
 one line names the setting, the value and its source.
 
 \`\`\`json
-{ "dataDirectory": "/var/lib/covey", "seeds": ["10.0.0.1:7946", "10.0.0.2:7946"], "expect": 3 }
+{ "dataDirectory": "/var/lib/covey", "seeds": ["10.0.0.1:7946", "10.0.0.2:7946"], "expect": 3, "requestTimeout": "5s" }
 \`\`\`
+
+Most clusters need only the [essential settings](#essential-settings). Sizes look like \`128MiB\`, \`1.5GiB\` or \`500MB\`; a
+plain number means bytes. Durations look like \`500ms\`, \`10s\`, \`5m\`, \`3h\` or \`7d\`, and only \`0\` needs no unit.
 
 In Kubernetes set \`enableServiceLinks: false\` for the pods: a service called \`covey-http\` would otherwise set
 \`COVEY_HTTP_PORT\`.
 `;
 
 export function configurationReference(): string {
-  return [HEAD, ...settingNames.map(section)].join("\n");
+  const groups = Object.entries(settingGroups);
+  const contents = groups.map(([title, names]) => `| ${title} | ${names.map(link).join(", ")} |\n`).join("");
+  const sections = groups.flatMap(([title, names]) => [`## ${title}\n`, ...names.map(section)]);
+  return [HEAD, `| topic | settings |\n| --- | --- |\n${contents}`, ...sections].join("\n");
+}
+
+function link(name: SettingName): string {
+  return `[\`${publicNameOf(name)}\`](#${publicNameOf(name).toLowerCase()})`;
 }
 
 function section(name: SettingName): string {
   const { summary, expected, cost } = descriptionOf(name);
-  return `## ${name}
+  return `### ${publicNameOf(name)}
 
 ${summary}.${cost === undefined ? "" : ` ${cost}`}
 

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { quoted } from "../../core/errors.js";
 import { StartError } from "../../core/start-error.js";
-import { descriptionOf, ENVIRONMENT_PREFIX, flagOf, variableOf } from "./names.js";
+import { descriptionOf, ENVIRONMENT_PREFIX, flagOf, publicNameOf, variableOf } from "./names.js";
 import { brokenRules } from "./rules.js";
 import {
   settingNames,
@@ -46,6 +46,7 @@ interface Sourced {
 export function resolveConfig(sources: ConfigSources): ResolvedConfig {
   const path = sources.file ?? sources.environment[FILE_VARIABLE];
   const fileValues = path === undefined ? {} : readConfigFile(path);
+  refuseUnitsInNames(sources.environment);
   const given = new Map<SettingName, Sourced>();
   for (const name of settingNames) {
     const sourced = firstOf(name, sources, fileValues, path);
@@ -66,7 +67,7 @@ function firstOf(
   // Compose files and pods set a variable to "" when they have no value for it.
   if (variable !== undefined && variable !== "")
     return { value: fromText(name, variable), source: variableOf(name) };
-  const value = fileValues[name];
+  const value = fileValues[publicNameOf(name)];
   return value === undefined ? undefined : { value, source: path! };
 }
 
@@ -101,9 +102,9 @@ function validated(given: ReadonlyMap<SettingName, Sourced>): NodeConfig {
 }
 
 function describeProblem(name: SettingName, sourced: Sourced | undefined): string {
-  if (!sourced) return `${name} is required: set --${flagOf(name)} or ${variableOf(name)}`;
+  if (!sourced) return `${publicNameOf(name)} is required: set --${flagOf(name)} or ${variableOf(name)}`;
   const { value, source } = sourced;
-  return `${name} = ${quoted(value)} (from ${source}) must be ${descriptionOf(name).expected}`;
+  return `${publicNameOf(name)} = ${quoted(value)} (from ${source}) must be ${descriptionOf(name).expected}`;
 }
 
 function readConfigFile(path: string): Readonly<Record<string, unknown>> {
@@ -116,9 +117,20 @@ function readConfigFile(path: string): Readonly<Record<string, unknown>> {
   if (typeof values !== "object" || values === null || Array.isArray(values)) {
     throw problem([`${path} must contain a JSON object of settings`]);
   }
-  const unknown = Object.keys(values).filter((name) => !settingNames.includes(name as SettingName));
+  const known = settingNames.map(publicNameOf);
+  const unknown = Object.keys(values).filter((name) => !known.includes(name));
   if (unknown.length > 0) throw problem(unknown.map((name) => `${name} (from ${path}) is not a setting`));
   return values as Record<string, unknown>;
+}
+
+/** Whoever sets `COVEY_REQUEST_TIMEOUT_MS` means a real setting, and a warning in the log is easy to miss. */
+function refuseUnitsInNames(environment: ConfigSources["environment"]): void {
+  const problems = settingNames.flatMap((name) => {
+    const wrong = ENVIRONMENT_PREFIX + name.replace(/[A-Z]/g, "_$&").toUpperCase();
+    if (publicNameOf(name) === name || (environment[wrong] ?? "") === "") return [];
+    return `${wrong} is not a setting: set ${variableOf(name)} to ${descriptionOf(name).expected}`;
+  });
+  if (problems.length > 0) throw problem(problems);
 }
 
 function unknownVariables(environment: ConfigSources["environment"]): string[] {

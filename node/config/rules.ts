@@ -1,5 +1,6 @@
 /** What must hold between settings that are each right by themselves. */
 import { exposedHost } from "./exposure.js";
+import { DURATION, formatQuantity, SIZE } from "./quantities.js";
 import type { NodeConfig } from "./settings.js";
 
 /** Hosts that listen everywhere and so name no place to be reached at. */
@@ -16,12 +17,12 @@ export function brokenRules(config: NodeConfig): string[] {
   }
   if (config.httpHeadersTimeoutMs > config.httpReceiveTimeoutMs) {
     problems.push(
-      `httpHeadersTimeoutMs = ${config.httpHeadersTimeoutMs} must not exceed httpReceiveTimeoutMs = ${config.httpReceiveTimeoutMs}`,
+      `httpHeadersTimeout = ${formatQuantity(DURATION, config.httpHeadersTimeoutMs)} must not exceed httpReceiveTimeout = ${formatQuantity(DURATION, config.httpReceiveTimeoutMs)}`,
     );
   }
   if (config.requestBytesMax > config.memoryBytesMax / REQUESTS_HELD_MIN) {
     problems.push(
-      `memoryBytesMax = ${config.memoryBytesMax} must be at least ${REQUESTS_HELD_MIN} times requestBytesMax = ${config.requestBytesMax}`,
+      `memorySizeMax = ${formatQuantity(SIZE, config.memoryBytesMax)} must be at least ${REQUESTS_HELD_MIN} times requestSizeMax = ${formatQuantity(SIZE, config.requestBytesMax)}`,
     );
   }
   if ((config.tlsCertFile === undefined) !== (config.tlsKeyFile === undefined))

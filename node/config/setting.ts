@@ -3,17 +3,18 @@
  * and docs/configuration.md say. One registry holds both together, so that no setting can go without words.
  */
 import { z } from "zod";
+import { DURATION, parseQuantity, SIZE, type Quantity } from "./quantities.js";
 
 export interface SettingDescription {
   /** How the text of a flag or a variable is read before the schema sees it. */
   readonly kind: "text" | "integer" | "switch" | "list";
-  /** What it is, with its unit. Begins with a capital and ends without a full stop. */
+  /** What it is. Begins with a capital and ends without a full stop. */
   readonly summary: string;
   /** What a right value looks like; completes "must be …". */
   readonly expected: string;
   /** What moving it up or down, or choosing the other value, costs. Whole sentences. */
   readonly cost?: string;
-  /** The default in words, where it follows from other settings. */
+  /** The default as it is shown, if it has a unit or follows from other settings. */
   readonly defaultText?: string;
   /** The flag's name without dashes, where it is not the setting's name in kebab case. */
   readonly flag?: string;
@@ -24,11 +25,18 @@ export interface SettingDescription {
 export const descriptions = z.registry<SettingDescription>();
 
 /** What the makers below cannot know. */
-type Words = Pick<SettingDescription, "summary" | "cost" | "defaultText" | "flag">;
+type Words = Pick<SettingDescription, "summary" | "cost" | "defaultText" | "flag"> & {
+  readonly placeholder?: string;
+};
 
 interface NumberWords extends Words {
   /** The lowest and the highest value. */
   readonly range: readonly [min: number, max: number];
+}
+
+interface QuantityWords extends Words {
+  /** The lowest and the highest value, with units. */
+  readonly range: readonly [min: string, max: string];
 }
 
 /** Call it on the finished schema, defaults and all: each of zod's methods makes a new schema without description. */
@@ -40,12 +48,11 @@ export function setting<T extends z.ZodType>(schema: T, description: SettingDesc
 function integer<T extends z.ZodType>(
   { range: [min, max], ...words }: NumberWords,
   finish: (schema: z.ZodInt) => T,
-  unit = "number",
 ): T {
   return setting(finish(z.int().min(min).max(max)), {
     kind: "integer",
-    expected: `a whole number from ${min} to ${max}${unit === "number" ? "" : `, in ${unit}`}`,
-    placeholder: unit,
+    expected: `a whole number from ${min} to ${max}`,
+    placeholder: "number",
     ...words,
   });
 }
@@ -54,12 +61,28 @@ export function port(standard: number, words: Words) {
   return count(standard, { range: [0, 65_535], ...words });
 }
 
-export function milliseconds(standard: number, words: NumberWords) {
-  return integer(words, (schema) => schema.default(standard), "milliseconds");
+/** Its value is in milliseconds, so its name ends in `Ms`. */
+export function duration(standard: string, words: QuantityWords) {
+  return quantity(DURATION, standard, words);
 }
 
-export function bytes(standard: number, words: NumberWords) {
-  return integer(words, (schema) => schema.default(standard), "bytes");
+/** Its value is in bytes, so its name has `Bytes`. */
+export function size(standard: string, words: QuantityWords) {
+  return quantity(SIZE, standard, words);
+}
+
+function quantity(kind: Quantity, standard: string, { range: [min, max], ...words }: QuantityWords) {
+  const schema = z
+    .union([z.string(), z.number()])
+    .transform((value) => parseQuantity(kind, String(value)))
+    .pipe(z.int().min(parseQuantity(kind, min)!).max(parseQuantity(kind, max)!));
+  return setting(schema.prefault(standard), {
+    kind: "text",
+    expected: `a ${kind.name} from ${min} to ${max}, ${kind.syntax}`,
+    placeholder: kind.name,
+    defaultText: `\`${standard}\``,
+    ...words,
+  });
 }
 
 export function count(standard: number, words: NumberWords) {

@@ -9,21 +9,16 @@ import { isOrigin } from "../page-guard.js";
 import { exposedHost } from "./exposure.js";
 import { securitySettings } from "./security-settings.js";
 import {
-  bytes,
   choice,
   count,
+  duration,
   host,
-  milliseconds,
   optionalCount,
   optionalHost,
   port,
   setting,
+  size,
 } from "./setting.js";
-
-const KIBIBYTE = 1024;
-const MEBIBYTE = 1024 * KIBIBYTE;
-const GIBIBYTE = 1024 * MEBIBYTE;
-const HOUR_MS = 3_600_000;
 
 /** A name that appears in logs, metrics and gossip. */
 const NAME = /^[A-Za-z0-9]([A-Za-z0-9._-]{0,62})$/;
@@ -45,7 +40,7 @@ const address = z.string().refine((value) => {
   return match !== null && Number(match[2]) <= 65_535;
 });
 
-export const settings = z.strictObject({
+const cluster = {
   dataDirectory: setting(z.string().min(1), {
     kind: "text",
     flag: "data",
@@ -129,12 +124,13 @@ export const settings = z.strictObject({
     summary: "Whether a node with an empty disk replaces the dead member of the same name automatically",
     cost: "`automatic`: its partitions are copied as soon as it starts, unless more than a third of the members are dead. `manual`: it waits for an operator.",
   }),
-
   whenRemoved: choice(["exit", "wait"], "exit", {
     summary: "What the node does when it has been decommissioned",
     cost: "`wait`: it waits to be stopped, and can join again at its next start, with an empty data directory. Use it where every process that exits is restarted, as in Kubernetes.",
   }),
+};
 
+const network = {
   advertiseHost: optionalHost({
     summary: "Host at which other nodes and clients reach this node",
     defaultText: "`gossipHost`, which must then be a single address, not `0.0.0.0` or `::`",
@@ -152,7 +148,6 @@ export const settings = z.strictObject({
   httpPort: port(8000, { summary: "Port of the DynamoDB endpoint" }),
   adminHost: host("127.0.0.1", { summary: "Host on which the admin port listens" }),
   adminPort: port(8080, { summary: "Port of the admin pages: health, metrics, status and topology" }),
-
   allowedHosts: setting(z.array(z.string().regex(HOST_PATTERN)).max(ALLOWED_MAX).readonly().default([]), {
     kind: "list",
     placeholder: "host,…",
@@ -169,86 +164,92 @@ export const settings = z.strictObject({
     defaultText: "none: web pages have no access",
     cost: "Unless `auth` is `verify`, these pages can read and write all data, and with `*` every page that someone opens in a browser can. The admin port never accepts requests from web pages.",
   }),
+};
 
+const storage = {
   durability: choice(["fsync", "os"], "fsync", {
     summary: "Failures that an acknowledged write survives",
     cost: "`fsync`: a power failure of all replicas at once. `os`: a crash of the process, but a power failure can lose the last seconds of writes on this node; writes use less CPU and do not wait for the disk. After a power failure the node has no vote until its replicas are rebuilt from other nodes; if all nodes lost power, run `covey accept-loss` on each.",
   }),
-  ballastBytes: bytes(128 * MEBIBYTE, {
-    range: [0, 64 * GIBIBYTE],
+  ballastBytes: size("128MiB", {
+    range: ["0", "64GiB"],
     summary: "Size of a ballast file that is deleted to free space when the disk is full; 0: no file",
     cost: "A node stops when its disk is full, and needs free space to start again: less than the default may not be enough. The file is created only if twice its size is free.",
   }),
-  diskStallMs: milliseconds(3_000, {
-    range: [100, 600_000],
+  diskStallMs: duration("3s", {
+    range: ["100ms", "10m"],
     summary:
       "Time without a response from the disk after which the node is not ready and other nodes take over as proposers",
     cost: "A lower value reacts sooner to a disk that hangs, but if a busy disk can take longer, proposers change needlessly.",
   }),
-  diskHangMs: milliseconds(60_000, {
-    range: [0, 3_600_000],
+  diskHangMs: duration("1m", {
+    range: ["0", "1h"],
     summary:
       "Time without a response from the disk after which `/livez` fails so that the node is restarted; 0: never",
     cost: "A lower value restarts sooner, but restarts make a slow disk slower because they read the log again.",
   }),
-  scrubIntervalMs: milliseconds(6 * HOUR_MS, {
-    range: [0, 365 * 24 * HOUR_MS],
+  scrubIntervalMs: duration("6h", {
+    range: ["0", "365d"],
     summary:
       "Interval at which the replicas of each partition are compared to find silent corruption; 0: never",
     cost: "A shorter interval finds corruption sooner but reads all data more often.",
   }),
-  scrubBytesPerSecond: bytes(16 * MEBIBYTE, {
-    range: [KIBIBYTE, 64 * GIBIBYTE],
+  scrubBytesPerSecond: size("16MiB", {
+    range: ["1KiB", "64GiB"],
     summary: "Rate limit for reading this node's disk to compare replicas",
     cost: "A higher value takes more disk and CPU time from clients; with a lower value a comparison may not finish before the next is due.",
   }),
+};
 
-  quorumReadAfterMs: milliseconds(500, {
-    range: [0, 300_000],
+const replication = {
+  quorumReadAfterMs: duration("500ms", {
+    range: ["0", "5m"],
     summary:
       "Time that a strong read waits for the proposer before it asks all replicas; 0: it never asks them",
     cost: "A shorter time hides a frozen node better, but adds load when nodes are overloaded.",
   }),
-  hintWindowMs: milliseconds(3 * 3_600_000, {
-    range: [1_000, 30 * 24 * 3_600_000],
+  hintWindowMs: duration("3h", {
+    range: ["1s", "30d"],
     summary: "Time for which log entries are kept as hints for an unavailable replica",
     cost: "A replica that is unavailable for longer needs a copy of the whole partition. A longer time costs disk space on the other replicas.",
   }),
-  hintBytesMax: bytes(64 * MEBIBYTE, {
-    range: [64 * KIBIBYTE, 64 * GIBIBYTE],
+  hintBytesMax: size("64MiB", {
+    range: ["64KiB", "64GiB"],
     summary: "Limit per partition for log entries kept for unavailable replicas",
     cost: "Beyond it, the replica needs a copy of the whole partition. On disk, a node needs up to this value times the number of its partitions.",
   }),
-  standInAfterMs: milliseconds(60_000, {
-    range: [1_000, 30 * 24 * 3_600_000],
+  standInAfterMs: duration("1m", {
+    range: ["1s", "30d"],
     summary: "Time after which the next node on the ring also keeps hints for an unavailable node",
     cost: "A shorter time restores the number of copies of recent writes sooner, but copies more when a node only restarts.",
   }),
-  catchUpBytesPerSecond: bytes(64 * MEBIBYTE, {
-    range: [MEBIBYTE, 64 * GIBIBYTE],
+  catchUpBytesPerSecond: size("64MiB", {
+    range: ["1MiB", "64GiB"],
     summary:
       "Rate limit for data sent to the replicas of a node that is catching up, both missed entries and copies of partitions",
     cost: "A higher value brings a node up to date sooner but slows down requests in the meantime.",
   }),
+};
 
-  requestTimeoutMs: milliseconds(10_000, {
-    range: [100, 300_000],
+const requests = {
+  requestTimeoutMs: duration("10s", {
+    range: ["100ms", "5m"],
     summary: "Time limit for a request",
     cost: "A lower value frees resources sooner when a majority is unreachable, but leaves the outcome of more writes unknown.",
   }),
-  requestBytesMax: bytes(16 * MEBIBYTE, {
-    range: [KIBIBYTE, 64 * MEBIBYTE],
+  requestBytesMax: size("16MiB", {
+    range: ["1KiB", "64MiB"],
     summary: "Maximum size of a request body, before and after decompression",
     cost: "The default is DynamoDB's own limit; with a lower value large batches may be refused.",
   }),
-  memoryBytesMax: bytes(512 * MEBIBYTE, {
-    range: [10 * KIBIBYTE, 64 * GIBIBYTE],
+  memoryBytesMax: size("512MiB", {
+    range: ["10KiB", "64GiB"],
     summary:
       "Memory limit for requests, responses, messages and queues of clients and peers, each with its share",
-    cost: "Requests beyond the limit are throttled. A parsed request takes several times its size, so give the node three times this much memory plus `cacheBytes` plus 500 MiB.",
+    cost: "Requests beyond the limit are throttled. A parsed request takes several times its size, so give the node three times this much memory plus `cacheSize` plus 500 MiB.",
   }),
-  cacheBytes: bytes(128 * MEBIBYTE, {
-    range: [0, 4 * GIBIBYTE],
+  cacheBytes: size("128MiB", {
+    range: ["0", "4GiB"],
     summary: "Memory for recently used items and index rows; 0 turns the cache off",
     cost: "Reads and writes of rows that do not fit must read the store. An encrypted row takes twice its size.",
   }),
@@ -257,6 +258,9 @@ export const settings = z.strictObject({
     summary: "Maximum number of concurrent requests to the DynamoDB endpoint",
     cost: "Requests beyond the limit are throttled. A higher value absorbs longer bursts but increases the latency of all requests.",
   }),
+};
+
+const connections = {
   httpConnectionsMax: count(10_000, {
     range: [1, 1_000_000],
     summary: "Maximum number of open connections to the DynamoDB endpoint",
@@ -267,45 +271,89 @@ export const settings = z.strictObject({
     summary: "Maximum number of open connections to the gRPC port, including those of other nodes",
     cost: "Unauthenticated connections are closed first. One eighth is reserved for other nodes: when the rest is in use, each new connection closes the oldest one without a call, or is refused if there is none. A client needs one connection, another node at most two.",
   }),
-  httpHeadersTimeoutMs: milliseconds(10_000, {
-    range: [100, 300_000],
+  httpHeadersTimeoutMs: duration("10s", {
+    range: ["100ms", "5m"],
     summary: "Time limit for receiving the headers of a request",
   }),
-  httpReceiveTimeoutMs: milliseconds(30_000, {
-    range: [100, 3_600_000],
+  httpReceiveTimeoutMs: duration("30s", {
+    range: ["100ms", "1h"],
     summary: "Time limit for receiving a whole request, over HTTP and gRPC",
     cost: "A lower value disconnects slow attackers sooner, but also clients on slow networks.",
   }),
-  httpSendTimeoutMs: milliseconds(30_000, {
-    range: [100, 3_600_000],
+  httpSendTimeoutMs: duration("30s", {
+    range: ["100ms", "1h"],
     summary: "Time limit for a client to receive a response, over HTTP and gRPC",
     cost: "A lower value frees the memory of unread responses sooner, but also disconnects clients on slow networks.",
   }),
-  httpKeepAliveTimeoutMs: milliseconds(60_000, {
-    range: [1_000, 3_600_000],
+  httpKeepAliveTimeoutMs: duration("1m", {
+    range: ["1s", "1h"],
     summary: "Time after which an idle connection is closed",
     cost: "It should be longer than the idle timeout of any load balancer in front of the node, or clients see connection resets.",
   }),
-  httpGzipBytesMin: bytes(4 * KIBIBYTE, {
-    range: [0, 16 * MEBIBYTE],
+  httpGzipBytesMin: size("4KiB", {
+    range: ["0", "16MiB"],
     summary: "Minimum size of responses that are compressed for clients that accept it; 0: never compress",
     cost: "A lower value saves network traffic but costs CPU, about 10 µs per kilobyte.",
   }),
+};
 
-  ...securitySettings,
-
+const lifecycle = {
   logLevel: choice(["trace", "debug", "info", "warn", "error", "fatal", "silent"], "info", {
-    summary: "Lowest level of the lines logged; the log is written to standard output as JSON",
+    placeholder: "level",
+    summary:
+      "Lowest level of the lines logged, from `trace` to `fatal`; the log is written to standard output as JSON",
   }),
-  shutdownGraceMs: milliseconds(10_000, {
-    range: [0, 600_000],
+  shutdownGraceMs: duration("10s", {
+    range: ["0", "10m"],
     summary: "Time that a stopping node waits for requests in flight",
     cost: "The supervisor of the process should wait longer than this before it kills the node.",
   }),
+};
+
+export const settings = z.strictObject({
+  ...cluster,
+  ...network,
+  ...securitySettings,
+  ...storage,
+  ...replication,
+  ...requests,
+  ...connections,
+  ...lifecycle,
 });
 
+/** The name of a setting in `NodeConfig`. names.ts derives the names that operators use. */
 export type SettingName = keyof typeof settings.shape;
 export const settingNames = Object.keys(settings.shape) as SettingName[];
+
+/** Enough to run a cluster on several machines. */
+const ESSENTIAL: readonly SettingName[] = [
+  "dataDirectory",
+  "seeds",
+  "expect",
+  "zone",
+  "clusterSecretFile",
+  "advertiseHost",
+  "gossipHost",
+  "grpcHost",
+  "httpHost",
+];
+
+/** Every setting once, by the heading under which the help and the reference show it. */
+export const settingGroups: Readonly<Record<string, readonly SettingName[]>> = {
+  "Essential settings": ESSENTIAL,
+  "Cluster and membership": othersOf(cluster),
+  Network: othersOf(network),
+  Security: othersOf(securitySettings),
+  Storage: othersOf(storage),
+  Replication: othersOf(replication),
+  "Requests and memory": othersOf(requests),
+  Connections: othersOf(connections),
+  "Logging and shutdown": othersOf(lifecycle),
+};
+
+function othersOf(topic: Partial<typeof settings.shape>): SettingName[] {
+  return settingNames.filter((name) => name in topic && !ESSENTIAL.includes(name));
+}
 
 const REPLICATION_FACTOR = 3;
 const PARTITIONS = 128;

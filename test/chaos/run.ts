@@ -67,9 +67,9 @@ const PARTITIONS = 16;
 const SPARES = 2;
 const SETTINGS = {
   COVEY_JOIN_POLICY: "manual",
-  COVEY_BALLAST_BYTES: "16777216",
+  COVEY_BALLAST_SIZE: "16MiB",
   // Replicas are compared all the time.
-  COVEY_SCRUB_INTERVAL_MS: "15000",
+  COVEY_SCRUB_INTERVAL: "15s",
 };
 /** Between two faults at least so many operations succeed. */
 const CALM_OPERATIONS = 150;

@@ -1,5 +1,7 @@
 import { expect, it } from "vitest";
-import { formatDuration, parseDuration } from "../../cli/duration.js";
+import { durationOption, formatDuration } from "../../cli/duration.js";
+
+const parseDuration = (text: string) => durationOption("--wait", "").parseArg!(text, undefined);
 
 it.each([
   ["500ms", 500],
@@ -8,7 +10,7 @@ it.each([
   ["2h", 7_200_000],
 ])("reads %s", (text, ms) => expect(parseDuration(text)).toBe(ms));
 
-it.each(["", "60", "s", "-5s", "5 s", "1d", "1e3s"])("refuses %j", (text) => {
+it.each(["", "60", "s", "-5s", "5 s", "25d", "1e3s"])("refuses %j", (text) => {
   expect(() => parseDuration(text)).toThrow("It must be a duration");
 });
 

@@ -2,7 +2,7 @@ import { CommanderError } from "commander";
 import { describe, expect, it } from "vitest";
 import { createProgram } from "../../cli/program.js";
 import { flagOf, variableOf } from "../../node/config/names.js";
-import { settingNames } from "../../node/config/settings.js";
+import { settingGroups, settingNames } from "../../node/config/settings.js";
 
 /** What the program prints when it ends before it runs anything. */
 async function output(...flags: string[]): Promise<{ printed: string; exitCode: number }> {
@@ -33,6 +33,16 @@ describe("covey start", () => {
     }
   });
 
+  it("groups its help by topic, with the essential settings first and defaults in units", async () => {
+    const { printed } = await output("start", "--help");
+    const headings = printed.match(/^[A-Z][a-z ]+(?=:$)/gm);
+    expect(headings).toEqual([...Object.keys(settingGroups), "Other options"]);
+    const words = printed.replace(/\s+/g, " ");
+    expect(words).toContain("Essential settings: --data <directory>");
+    expect(words).toMatch(/--request-timeout <duration> [^(]*\(COVEY_REQUEST_TIMEOUT; default: 10s\)/);
+    expect(words).toMatch(/--cache-size <size> [^(]*\(COVEY_CACHE_SIZE; default: 128MiB\)/);
+  });
+
   it.each([
     [["start", "--htpp-port", "1"], "covey: unknown option '--htpp-port' (Did you mean --http-port?)\n"],
     [["start", "--http-port"], "covey: option '--http-port <number>' argument missing\n"],
@@ -58,7 +68,11 @@ describe("covey sink", () => {
     [["sink", "webhook", "http://a.example"], "covey: required option '--table <name>' not specified\n"],
     [
       ["sink", "files", "out", "--table", "t", "--wait", "0"],
-      /^covey: .*It must be a whole number above 0\.\n$/,
+      /^covey: option '--wait <duration>' .*It must be a duration from 1s to 24d, with a unit: .*\n$/,
+    ],
+    [
+      ["sink", "webhook", "http://a.example", "--table", "t", "--give-up-after", "15"],
+      /^covey: .*with a unit: .*\n$/,
     ],
     [
       ["sink", "search", "http://a.example", "--table", "t"],

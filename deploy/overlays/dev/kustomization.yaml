@@ -9,5 +9,5 @@ configMapGenerator:
   - name: covey-settings
     behavior: merge
     literals:
-      - COVEY_MEMORY_BYTES_MAX=167772160
-      - COVEY_CACHE_BYTES=33554432
+      - COVEY_MEMORY_SIZE_MAX=160MiB
+      - COVEY_CACHE_SIZE=32MiB

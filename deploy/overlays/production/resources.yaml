@@ -1,5 +1,5 @@
-# Requests equal limits, so that the pod is the last to be evicted. A node needs three times COVEY_MEMORY_BYTES_MAX (512 MiB by
-# default) plus COVEY_CACHE_BYTES (128 MiB) plus 500 MiB; the rest serves as a cache for the disk.
+# Requests equal limits, so that the pod is the last to be evicted. A node needs three times COVEY_MEMORY_SIZE_MAX (512 MiB by
+# default) plus COVEY_CACHE_SIZE (128 MiB) plus 500 MiB; the rest serves as a cache for the disk.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

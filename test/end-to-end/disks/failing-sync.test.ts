@@ -24,7 +24,7 @@ describe("with syncs", needs("gcc"), () => {
   });
   afterAll(() => shim.remove());
   const nodes = useNodes({
-    environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_BYTES: "0" },
+    environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_SIZE: "0" },
     wrapper: (i) => shim.wrapper(i),
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));

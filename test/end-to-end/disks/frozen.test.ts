@@ -29,9 +29,9 @@ describe("a frozen disk", needs("loop disks"), () => {
   const nodes = useNodes({
     environment: {
       COVEY_PARTITIONS: "8",
-      COVEY_BALLAST_BYTES: "0",
-      COVEY_DISK_STALL_MS: "1000",
-      COVEY_DISK_HANG_MS: "3000",
+      COVEY_BALLAST_SIZE: "0",
+      COVEY_DISK_STALL: "1s",
+      COVEY_DISK_HANG: "3s",
     },
     disk: (i) => disks()[i]!.path,
   });

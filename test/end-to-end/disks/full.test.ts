@@ -23,7 +23,7 @@ const BALLAST_BYTES = 16 * 1024 * 1024;
 describe("a full disk", needs("loop disks"), () => {
   const disks = useLoopDisks({ mebibytes: 128 });
   const nodes = useNodes({
-    environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_BYTES: String(BALLAST_BYTES) },
+    environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_SIZE: String(BALLAST_BYTES) },
     disk: (i) => disks()[i]!.path,
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));

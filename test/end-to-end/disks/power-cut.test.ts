@@ -22,7 +22,7 @@ const ROUNDS = IS_LONG ? 5 : 1;
 describe("a power cut", needs("loop disks"), () => {
   const disks = useLoopDisks();
   const nodes = useNodes({
-    environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_BYTES: "0" },
+    environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_SIZE: "0" },
     disk: (i) => disks()[i]!.path,
   });
   const acknowledged: string[] = [];

@@ -22,8 +22,8 @@ describe("a flipped bit", () => {
   const nodes = useNodes({
     environment: {
       COVEY_PARTITIONS: "8",
-      COVEY_BALLAST_BYTES: "0",
-      COVEY_SCRUB_INTERVAL_MS: "1000",
+      COVEY_BALLAST_SIZE: "0",
+      COVEY_SCRUB_INTERVAL: "1s",
       // Items are found in the files by their text.
       COVEY_ENCRYPT_AT_REST: "false",
     },

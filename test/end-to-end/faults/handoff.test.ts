@@ -26,7 +26,7 @@ const FILLING = "x".repeat(8_000);
 const AWAY_SECONDS = 60;
 
 describe("a replica that was away for a little", () => {
-  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1", COVEY_HINT_BYTES_MAX: "1048576" } });
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1", COVEY_HINT_SIZE_MAX: "1MiB" } });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
   it("gets the entries that it missed, and no copy", async () => {
@@ -45,7 +45,7 @@ describe("a replica that was away for a little", () => {
 });
 
 describe("a replica that was away for longer than its hints are kept", () => {
-  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1", COVEY_HINT_WINDOW_MS: "2000" } });
+  const nodes = useNodes({ environment: { COVEY_PARTITIONS: "1", COVEY_HINT_WINDOW: "2s" } });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
   it("gets a copy", async () => {
@@ -56,7 +56,7 @@ describe("a replica that was away for longer than its hints are kept", () => {
 describe("a node of four that is away", () => {
   const nodes = useNodes({
     count: 4,
-    environment: { COVEY_PARTITIONS: "8", COVEY_REPLICATION_FACTOR: "3", COVEY_STAND_IN_AFTER_MS: "1000" },
+    environment: { COVEY_PARTITIONS: "8", COVEY_REPLICATION_FACTOR: "3", COVEY_STAND_IN_AFTER: "1s" },
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
@@ -106,7 +106,7 @@ describe.runIf(IS_LONG)(`a replica that was away for ${AWAY_SECONDS} seconds of 
   });
 
   describe("with hints for half of it", () => {
-    const nodes = useNodes({ environment: { COVEY_HINT_WINDOW_MS: String(AWAY_SECONDS * 500) } });
+    const nodes = useNodes({ environment: { COVEY_HINT_WINDOW: `${AWAY_SECONDS * 500}ms` } });
     beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
     it("catches up by transfer", async () => {

@@ -22,8 +22,8 @@ import { useNodes } from "../support/use-nodes.js";
 const TABLE = "messages";
 const ENVIRONMENT = {
   COVEY_PARTITIONS: "8",
-  COVEY_BALLAST_BYTES: "0",
-  COVEY_REQUEST_TIMEOUT_MS: "2000",
+  COVEY_BALLAST_SIZE: "0",
+  COVEY_REQUEST_TIMEOUT: "2s",
 };
 /** The node that misses the writes, the one that keeps them, and the one that loses them. */
 const [BEHIND, SOUND, VICTIM] = [0, 1, 2] as const;

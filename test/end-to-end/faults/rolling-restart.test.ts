@@ -18,7 +18,7 @@ const WRITES_BETWEEN = 200;
 const REQUEST_MS_MAX = 60_000;
 
 const nodes = useNodes({
-  environment: { COVEY_PARTITIONS: "32", COVEY_REQUEST_TIMEOUT_MS: String(REQUEST_MS_MAX) },
+  environment: { COVEY_PARTITIONS: "32", COVEY_REQUEST_TIMEOUT: `${REQUEST_MS_MAX}ms` },
 });
 
 it("shows writers nothing but closed connections, and loses nothing", async () => {

@@ -54,7 +54,7 @@ let cluster: MiniCluster;
 let writer: Writer | undefined;
 
 beforeAll(async () => {
-  const settings = { COVEY_PARTITIONS: "16", COVEY_BALLAST_BYTES: "0" };
+  const settings = { COVEY_PARTITIONS: "16", COVEY_BALLAST_SIZE: "0" };
   const quick = { staleNamesMs: 10_000, minReadySeconds: 0, settings };
   // The default, because the manifests leave the number to the autoscaler.
   api = await KubernetesApi.start({ name: "covey", namespace: "covey", replicas: 1 });

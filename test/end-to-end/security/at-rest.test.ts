@@ -20,7 +20,7 @@ const NUMBER = "7391826450918273645";
 const VISIBLE = "visible-Wm4pR9marker";
 const ITEMS = 24;
 const ALL = [0, 1, 2];
-const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_BYTES: "0" } });
+const nodes = useNodes({ environment: { COVEY_PARTITIONS: "8", COVEY_BALLAST_SIZE: "0" } });
 let clients: DynamoDB[];
 
 const keyOf = (i: number) => ({ pk: { S: `${HIDDEN}${i}` }, sk: { S: VISIBLE } });

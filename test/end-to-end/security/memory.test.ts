@@ -25,10 +25,10 @@ const SAMPLE_MS = 20;
 const nodes = useNodes({
   count: 1,
   environment: {
-    COVEY_MEMORY_BYTES_MAX: String(BOUND_MEBIBYTES * MEBIBYTE),
-    COVEY_HTTP_RECEIVE_TIMEOUT_MS: String(TIMEOUT_MS),
-    COVEY_HTTP_HEADERS_TIMEOUT_MS: String(TIMEOUT_MS),
-    COVEY_HTTP_SEND_TIMEOUT_MS: String(TIMEOUT_MS),
+    COVEY_MEMORY_SIZE_MAX: String(BOUND_MEBIBYTES * MEBIBYTE),
+    COVEY_HTTP_RECEIVE_TIMEOUT: `${TIMEOUT_MS}ms`,
+    COVEY_HTTP_HEADERS_TIMEOUT: `${TIMEOUT_MS}ms`,
+    COVEY_HTTP_SEND_TIMEOUT: `${TIMEOUT_MS}ms`,
   },
   wrapper: () => ["sh", "-c", 'ulimit -n 1024; exec "$@"', "sh"],
 });

@@ -17,7 +17,7 @@ import { ask, Refusal, refusalOf, untilAtRest, type TopologyView } from "../supp
 import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "messages";
-const ENVIRONMENT = { COVEY_PARTITIONS: "16", COVEY_REQUEST_TIMEOUT_MS: "2000" };
+const ENVIRONMENT = { COVEY_PARTITIONS: "16", COVEY_REQUEST_TIMEOUT: "2s" };
 
 interface RecoveryView {
   readonly planId: string;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { descriptionOf, flagOf, variableOf } from "../../../node/config/names.js";
 import { resolveConfig, type ConfigSources } from "../../../node/config/resolve.js";
-import { settingNames } from "../../../node/config/settings.js";
+import { settingGroups, settingNames } from "../../../node/config/settings.js";
 import { StartError } from "../../../core/start-error.js";
 
 let directory: string;
@@ -84,7 +84,7 @@ describe("values", () => {
       allowedOrigins: "http://localhost:3000,https://app.example,http://[::1]:3000,chrome-extension://abcd",
       encryptAtRest: "false",
       durability: "os",
-      requestTimeoutMs: "500",
+      requestTimeoutMs: "500ms",
     });
     expect(config.seeds).toEqual(["10.0.0.1:7946", "[::1]:7947", "node-3.covey:65535"]);
     expect(config.allowedHosts).toHaveLength(2);
@@ -96,6 +96,55 @@ describe("values", () => {
 
   it("an empty list is a list", () => {
     expect(resolve({ seeds: "" }).config.seeds).toEqual([]);
+  });
+});
+
+describe("sizes and durations", () => {
+  it("have units in flags, variables, files and defaults", () => {
+    const path = file({ hintWindow: "2h", hintSizeMax: "1GiB", ballastSize: 4_096, diskHang: 0 });
+    const environment = { COVEY_CACHE_SIZE: "1.5MiB", COVEY_SHUTDOWN_GRACE: "20s" };
+    expect(resolve({ diskStallMs: "1m" }, environment, path).config).toMatchObject({
+      diskStallMs: 60_000,
+      cacheBytes: 1_572_864,
+      shutdownGraceMs: 20_000,
+      hintWindowMs: 7_200_000,
+      hintBytesMax: 2 ** 30,
+      ballastBytes: 4_096,
+      diskHangMs: 0,
+      requestTimeoutMs: 10_000,
+      memoryBytesMax: 2 ** 29,
+    });
+  });
+
+  it.each(["10x", "-1s", "10000", "1MiB", "99ms", "6m", "99999999999999999999d"])(
+    "%s is no request timeout",
+    (text) => {
+      expect(() => resolve({}, { COVEY_REQUEST_TIMEOUT: text })).toThrow(
+        `requestTimeout = "${text}" (from COVEY_REQUEST_TIMEOUT) must be a duration from 100ms to 5m, with a unit: ms, s, m, h or d`,
+      );
+    },
+  );
+
+  it.each(["1.5", "10s", "5GiB"])("%s is no cache size", (text) => {
+    expect(() => resolve({ cacheBytes: text })).toThrow(
+      `cacheSize = "${text}" (from --cache-size) must be a size from 0 to 4GiB, in whole bytes, or with a unit`,
+    );
+  });
+
+  it.each([
+    [{ requestTimeout: 10_000 }, /^requestTimeout = 10000 \(from .*\) must be a duration /],
+    [{ cacheSize: 1.5 }, /^cacheSize = 1.5 \(from .*\) must be a size /],
+    [{ cacheSize: ["1MiB"] }, /^cacheSize = .* must be a size /],
+    [{ requestTimeoutMs: "10s" }, /^requestTimeoutMs \(from .*\) is not a setting$/],
+  ])("a file with %j is refused", (content, message) => {
+    expect(() => resolve({}, {}, file(content))).toThrow(message);
+  });
+
+  it.each([
+    ["COVEY_REQUEST_TIMEOUT_MS", "COVEY_REQUEST_TIMEOUT"],
+    ["COVEY_MEMORY_BYTES_MAX", "COVEY_MEMORY_SIZE_MAX"],
+  ])("%s is refused in favor of %s", (wrong, right) => {
+    expect(() => resolve({}, { [wrong]: "1000" })).toThrow(`${wrong} is not a setting: set ${right} to a `);
   });
 });
 
@@ -140,11 +189,8 @@ describe("what is wrong is said in one line", () => {
   it.each<[ConfigSources["flags"], RegExp]>([
     [{ gossipHost: "0.0.0.0" }, /^advertiseHost is required: .* gossipHost = "0.0.0.0"/],
     [{ gossipHost: "::" }, /^advertiseHost is required/],
-    [
-      { httpHeadersTimeoutMs: "40000" },
-      /^httpHeadersTimeoutMs = 40000 must not exceed httpReceiveTimeoutMs = 30000$/,
-    ],
-    [{ memoryBytesMax: "20480" }, /^memoryBytesMax = 20480 must be at least 10 times requestBytesMax/],
+    [{ httpHeadersTimeoutMs: "40s" }, /^httpHeadersTimeout = 40s must not exceed httpReceiveTimeout = 30s$/],
+    [{ memoryBytesMax: "20480" }, /^memorySizeMax = 20KiB must be at least 10 times requestSizeMax = 16MiB$/],
     [{ httpPort: "7000" }, /^httpPort and grpcPort must differ, but both are 7000$/],
   ])("%j breaks a rule between settings", (flags, message) => {
     expect(() => resolve(flags)).toThrow(message);
@@ -194,6 +240,10 @@ describe("variables that are no setting", () => {
 });
 
 describe("names", () => {
+  it("are each in one group", () => {
+    expect(Object.values(settingGroups).flat().sort()).toEqual([...settingNames].sort());
+  });
+
   it("of flags and variables are distinct and well-formed", () => {
     const flags = settingNames.map(flagOf);
     expect(new Set(flags).size).toBe(flags.length);
