@@ -53,6 +53,9 @@ const packageHomes = {
   aws4fetch: ["sinks"],
 };
 
+/** The admin API's route table, which must also load in a browser. */
+const browserCode = ["^node/admin/api/", "^ring/replication-factor[.]ts$"];
+
 const inside = (...folders) => `^(${folders.join("|")})/`;
 
 export default {
@@ -82,6 +85,12 @@ export default {
       severity: "error",
       from: { path: inside(...pure) },
       to: { pathNot: [inside(...pure), ...pureImports] },
+    },
+    {
+      name: "browser-code-imports-only-browser-code",
+      severity: "error",
+      from: { path: browserCode },
+      to: { pathNot: [...browserCode, inside("node_modules/zod")] },
     },
     {
       name: "clock-and-randomness-are-injected",

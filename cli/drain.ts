@@ -1,5 +1,5 @@
 /** `covey drain` and `covey undrain`: prepare a node for its stop, and take that back. */
-import { AdminClient } from "./admin/admin-client.js";
+import { AdminClient, DEFAULT_TIMEOUT_MS } from "./admin/admin-client.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
 import { CommandError, EXIT_TIMEOUT, type Surroundings } from "./surroundings.js";
@@ -17,7 +17,12 @@ export async function drain(
   { clock, print }: Surroundings,
 ): Promise<void> {
   const untilMs = clock.monotonicMs() + linger;
-  const { handedOver, leading } = await new AdminClient(admin, Connection.of(options)).drain(timeout);
+  const client = new AdminClient(admin, Connection.of(options));
+  const { handedOver, leading } = await client.call(
+    "drain",
+    { timeoutMs: timeout },
+    { timeoutMs: timeout + DEFAULT_TIMEOUT_MS },
+  );
   const lingerMs = untilMs - clock.monotonicMs();
   if (lingerMs > 0) await pause(clock, lingerMs);
   if (!handedOver)
@@ -33,6 +38,6 @@ export async function undrain(
   { admin, ...options }: ConnectionOptions & { readonly admin: string },
   { print }: Surroundings,
 ): Promise<void> {
-  await new AdminClient(admin, Connection.of(options)).undrain();
+  await new AdminClient(admin, Connection.of(options)).call("undrain", {});
   print("the node is back in service\n");
 }

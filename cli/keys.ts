@@ -24,17 +24,17 @@ interface KeysOptions extends ConnectionOptions {
 }
 
 async function rotate(table: string, options: KeysOptions, { print }: Surroundings): Promise<void> {
-  const { keyId } = await new AdminClient(options.admin, Connection.of(options)).rotateKey(table);
+  const { keyId } = await new AdminClient(options.admin, Connection.of(options)).call("rotateKey", { table });
   print(`new writes to ${table} use key ${keyId}; "covey keys reseal ${table}" rewrites the older rows\n`);
 }
 
 async function reseal(table: string, options: KeysOptions, { print }: Surroundings): Promise<void> {
   const admin = new AdminClient(options.admin, Connection.of(options));
-  let step = await admin.reseal(table, undefined);
+  let step = await admin.call("reseal", { table });
   let { resealed, unreadable } = step;
   const { keyId } = step;
   while (step.next !== undefined) {
-    step = await admin.reseal(table, step.next);
+    step = await admin.call("reseal", { table, from: step.next });
     if (step.keyId !== keyId)
       throw new CommandError("the key was rotated during the reseal: reseal again", EXIT_FAILED);
     resealed += step.resealed;

@@ -1,13 +1,15 @@
 /** The commands that change the topology: each shows a plan, commits it, and waits until the last partition has moved. */
-import { AdminError, type MemberChange } from "./admin/admin-client.js";
+import { AdminError } from "./admin/admin-client.js";
 import { AnyNode } from "./admin/any-node.js";
-import type { Plan, TopologyView } from "./admin/admin-views.js";
+import type { RouteInput, RouteOutput } from "../node/admin/api/routes.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
 import { counted, formatBytes } from "./figures.js";
 import { describeMoves, describeWarnings } from "./status.js";
 import { CommandError, EXIT_TIMEOUT, type Surroundings } from "./surroundings.js";
 import { pause } from "../core/pause.js";
+
+type TopologyView = RouteOutput<"topology">;
 
 export interface ChangeOptions extends ConnectionOptions {
   readonly admin: string;
@@ -21,14 +23,14 @@ const POLL_MS = 1_000;
 const REPORT_MS = 5_000;
 
 export async function changeMembers(
-  change: MemberChange,
+  change: RouteInput<"plan">,
   options: ChangeOptions,
   surroundings: Surroundings,
 ): Promise<void> {
   const cluster = new AnyNode([options.admin], Connection.of(options));
   // The node that was named may be the one that leaves.
   await cluster.meetOthers();
-  const { members, epoch } = await cluster.ask((node) => node.topology());
+  const { members, epoch } = await cluster.ask((node) => node.call("topology"));
   const leaving =
     change.change === "decommission"
       ? members.find(({ name, nodeId }) => nodeId === change.node || name === change.node)
@@ -55,20 +57,21 @@ function hasLeft({ members }: TopologyView, { nodeId, name }: TopologyView["memb
 /** Resolves to the epoch of the topology with the change; undefined when there is nothing to do. */
 async function commitPlan(
   cluster: AnyNode,
-  change: MemberChange,
+  change: RouteInput<"plan">,
   { members, isAgreed }: { readonly members: TopologyView["members"]; readonly isAgreed: boolean },
   { confirm, print }: Surroundings,
 ): Promise<number | undefined> {
-  const plan = await cluster.ask((node) => node.plan(change));
+  const plan = await cluster.ask((node) => node.call("plan", change));
   print(describePlan(plan, members));
   // Even a plan without moves makes a joining member active.
   const changesMembers = "node" in change || members.some(({ state }) => state === "joining");
   if (!changesMembers && plan.summary.length === 0 && plan.partitions === 0) return undefined;
   if (!isAgreed && !(await confirm("Commit this plan?"))) throw new CommandError("not committed");
-  return cluster.ask((node) => node.commit(change, plan.planId));
+  const { epoch } = await cluster.ask((node) => node.call("commit", { ...change, planId: plan.planId }));
+  return epoch;
 }
 
-function describePlan(plan: Plan, members: TopologyView["members"]): string {
+function describePlan(plan: RouteOutput<"plan">, members: TopologyView["members"]): string {
   const { summary, partitions, bytes, moves, warnings } = plan;
   const nameOf = (nodeId: string): string =>
     members.find((member) => member.nodeId === nodeId)?.name ?? nodeId;
@@ -121,7 +124,7 @@ async function untilEnded(
 /** Undefined while no node replies: that may pass, and the plan is committed. */
 async function lookAt(cluster: AnyNode): Promise<TopologyView | undefined> {
   try {
-    return await cluster.ask((node) => node.topology());
+    return await cluster.ask((node) => node.call("topology"));
   } catch (error) {
     if (error instanceof AdminError) return undefined;
     throw error;

@@ -5,7 +5,7 @@ import { ClusterSecret } from "../access/secret/cluster-secret.js";
 import { readSecrets } from "../access/secret/secret-source.js";
 import { authorityCertificates } from "../access/tls/authority.js";
 import { AdminClient, AdminError } from "./admin/admin-client.js";
-import type { SecretView } from "./admin/admin-views.js";
+import type { RouteOutput } from "../node/admin/api/routes.js";
 import { Connection, secretSourceOf, withConnectionOptions, type ConnectionOptions } from "./connection.js";
 import { counted, table } from "./figures.js";
 import { CommandError, type Surroundings } from "./surroundings.js";
@@ -17,7 +17,7 @@ interface ClusterOptions extends ConnectionOptions {
 interface MemberSecrets {
   readonly name: string;
   /** Or why the node did not say. */
-  readonly view: SecretView | string;
+  readonly view: RouteOutput<"secret"> | string;
 }
 
 export function addSecretCommands(
@@ -79,20 +79,20 @@ async function showSecrets(options: ClusterOptions, { print }: Surroundings): Pr
 /** A node without the first secret could not read the keys afterwards, and one with another first would wrap new ones with it. */
 async function rewrap(options: ClusterOptions, { print }: Surroundings): Promise<void> {
   const [first] = await agreedFingerprints(await askMembers(options), options);
-  const count = await new AdminClient(options.admin, Connection.of(options)).rewrap();
-  print(`${counted(count, "key")} rewrapped; all stored keys now use the secret ${first}\n`);
+  const { rewrapped } = await new AdminClient(options.admin, Connection.of(options)).call("rewrap", {});
+  print(`${counted(rewrapped, "key")} rewrapped; all stored keys now use the secret ${first}\n`);
 }
 
 async function askMembers(options: ClusterOptions): Promise<MemberSecrets[]> {
   const connection = Connection.of(options);
   const node = new AdminClient(options.admin, connection);
-  const [topology, status] = await Promise.all([node.topology(), node.status()]);
-  const viewOf = async (nodeId: string): Promise<SecretView | string> => {
+  const [topology, status] = await Promise.all([node.call("topology"), node.call("status")]);
+  const viewOf = async (nodeId: string): Promise<RouteOutput<"secret"> | string> => {
     const address = status.members.find((member) => member.nodeId === nodeId)?.adminAddress;
     try {
       return address === undefined
         ? "it is not running"
-        : await new AdminClient(address, connection).secret();
+        : await new AdminClient(address, connection).call("secret");
     } catch (error) {
       if (!(error instanceof AdminError)) throw error;
       return error.message;
@@ -106,9 +106,9 @@ async function askMembers(options: ClusterOptions): Promise<MemberSecrets[]> {
 async function agreedFingerprints(
   members: readonly MemberSecrets[],
   options: ConnectionOptions,
-): Promise<string[]> {
+): Promise<readonly string[]> {
   const own = await readSecrets(secretSourceOf(options, process.env));
-  let agreed = own?.map(({ fingerprint }) => fingerprint);
+  let agreed: readonly string[] | undefined = own?.map(({ fingerprint }) => fingerprint);
   for (const { name, view } of members) {
     if (typeof view === "string") throw new CommandError(`the secrets of ${name} are unknown: ${view}`);
     agreed ??= view.fingerprints;

@@ -1,10 +1,12 @@
 /** `covey status`: members, partitions and moves, as one node knows them. */
 import { AnyNode } from "./admin/any-node.js";
-import type { NodeStatus, TopologyView } from "./admin/admin-views.js";
+import type { RouteOutput } from "../node/admin/api/routes.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
 import { counted, formatBytes, table } from "./figures.js";
 import type { Surroundings } from "./surroundings.js";
+
+type TopologyView = RouteOutput<"topology">;
 
 /** How many partitions are named in a line. */
 const NAMED_MAX = 10;
@@ -17,8 +19,8 @@ export async function showStatus(
 ): Promise<void> {
   const node = new AnyNode([admin], Connection.of(options));
   const [status, topology] = await Promise.all([
-    node.ask((client) => client.status()),
-    node.ask((client) => client.topology()),
+    node.ask((client) => client.call("status")),
+    node.ask((client) => client.call("topology")),
   ]);
   const overview = overviewOf(status, topology);
   print(json ? `${JSON.stringify(overview, undefined, 2)}\n` : describe(overview));
@@ -27,7 +29,7 @@ export async function showStatus(
 /** What `--json` prints. */
 export type Overview = ReturnType<typeof overviewOf>;
 
-export function overviewOf(status: NodeStatus, topology: TopologyView) {
+export function overviewOf(status: RouteOutput<"status">, topology: TopologyView) {
   const { clusterId, epoch, replicationFactor, progress, waiting, lostMajority, warnings } = topology;
   const replicaCounts = topology.partitions.map(({ replicas }) => replicas.length);
   const gossiped = new Map(status.members.map((member) => [member.nodeId, member]));

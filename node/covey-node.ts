@@ -176,7 +176,7 @@ class CoveyNode implements RunningNode {
         (asker) => this.#nodeStore.memory?.report(asker),
         context.tls?.certificates,
       ),
-      illness: () => (this.#disk?.hung === true ? this.#disk.complaint : ""),
+      livenessError: () => (this.#disk?.hung === true ? this.#disk.complaint : ""),
       topology: () => this.#participant?.admin,
     });
     this.#membership = new Membership({

@@ -1,6 +1,7 @@
 /** The doors of a node: gRPC (which carries the peers' streams too), the DynamoDB endpoint and the operator's port. */
 import { IamApi } from "../access/iam/iam-api.js";
 import type { Database } from "../database/database.js";
+import { createAdminHandlers } from "./admin/admin-handlers.js";
 import { createAdminServer } from "./admin/admin-server.js";
 import type { Drain } from "./composition/drain.js";
 import type { ProcessContext } from "./composition/process-context.js";
@@ -19,6 +20,7 @@ import { hostsOf } from "./known-hosts.js";
 import { BoundedReads } from "./memory/bounded-reads.js";
 import type { MemoryAccount } from "./memory/memory-account.js";
 import type { Metrics } from "./metrics/metrics.js";
+import { sharedScrape } from "./metrics/shared-scrape.js";
 import { PageGuard } from "./page-guard.js";
 import type { PeerTransport } from "./peer/peer-transport.js";
 import type { Gate } from "./security/gate.js";
@@ -37,7 +39,7 @@ export interface EndpointsOptions extends ProcessContext {
   /** Answers what other nodes ask about stores. */
   readonly stores: GrpcService;
   /** Why the process should be started anew; empty while it should not. */
-  readonly illness: () => string;
+  readonly livenessError: () => string;
   readonly drain: Drain;
   /** Absent until the node belongs to a cluster. */
   readonly participant: () => Participant | undefined;
@@ -190,27 +192,28 @@ export class Endpoints {
   }
 
   async #startAdmin(gate: Gate | undefined): Promise<number> {
-    const { config, clock, logger, metrics, illness, drain, status, topology, participant } = this.#options;
+    const { config, clock, logger, metrics, livenessError, drain, status, topology, participant } =
+      this.#options;
     const load = new NodeLoad(config.dataDirectory, () => metrics.requests.totals(), participant);
+    const handlers = createAdminHandlers({
+      livenessError,
+      notReadyReason: () => status.waitingFor,
+      metrics: sharedScrape(metrics.registry, clock),
+      status: () => status.report(),
+      load: () => load.read(),
+      drain,
+      secrets: this.#options.secretKeeper,
+      topology,
+      keys: () => participant()?.keys,
+    });
     const server = createAdminServer({
       tls: this.#options.tls,
       clock,
       logger,
-      metrics,
       // A page that may read and write data is not thereby one that may remove nodes.
       pageGuard: new PageGuard({ hosts: hostsOf(config), origins: [] }),
       gate,
-      secretKeeper: this.#options.secretKeeper,
-      illness,
-      readiness: () => {
-        const reason = status.waitingFor;
-        return { ready: reason === "", reasons: reason === "" ? [] : [reason] };
-      },
-      drain,
-      keys: () => participant()?.keys,
-      status: () => status.report(),
-      load: async () => ({ waitingFor: status.waitingFor, ...(await load.read()) }),
-      topology,
+      handlers,
     });
     const { port } = await server.start(config.adminHost, config.adminPort);
     this.#endings.push(() => server.stop());

@@ -7,6 +7,7 @@
 import { z } from "zod";
 import { ACCOUNT_ID_PATTERN, REGION_PATTERN, type NodeId } from "../core/ids.js";
 import { FormatError, list, parseDocument, row, text } from "../core/json-document.js";
+import { replicationFactorSchema } from "./replication-factor.js";
 import { TOPOLOGY_LIMITS, type OwnershipState, type MovePhase, type Topology } from "./topology.js";
 
 const VERSION = 1;
@@ -21,11 +22,6 @@ export const partitionIdSchema = z
   .int()
   .min(0)
   .max(TOPOLOGY_LIMITS.partitions - 1);
-const FACTOR_RANGE = `must be a whole number from 1 to ${TOPOLOGY_LIMITS.replicationFactor}`;
-export const replicationFactorSchema = z
-  .int(FACTOR_RANGE)
-  .min(1, FACTOR_RANGE)
-  .max(TOPOLOGY_LIMITS.replicationFactor, FACTOR_RANGE);
 export const arnScopeSchema = z.object({
   region: z.string().regex(REGION_PATTERN),
   accountId: z.string().regex(ACCOUNT_ID_PATTERN),

@@ -16,6 +16,7 @@ import {
   type StoreId,
 } from "../core/ids.js";
 import { place } from "./placement.js";
+import { REPLICATION_FACTOR_MAX } from "./replication-factor.js";
 
 /** `joining`: takes its first partitions; `leaving`: gives its last ones away and is dropped when it holds none. */
 export type OwnershipState = "joining" | "active" | "leaving";
@@ -99,7 +100,7 @@ export function lastRecoveryOf({ lineage }: Topology): Epoch {
 export const TOPOLOGY_LIMITS = {
   members: 1_000,
   partitions: 16_384,
-  replicationFactor: 7,
+  replicationFactor: REPLICATION_FACTOR_MAX,
   voters: 7,
   fenced: 10_000,
   weight: 1_000,

@@ -66,6 +66,7 @@ describe("imports", () => {
     "database/right/b": [],
     "database/clocked": ["../core/system"],
     "cli/program": [],
+    "node/admin/api/routes": ["../../../core/ids"],
     "node/main": ["../cli/program"],
     "node/upward": ["../cli/program"],
     "ring/pure": ["../core/ids"],
@@ -95,13 +96,17 @@ describe("imports", () => {
     ["form a cycle of folders", "database/left: no-cycles-between-folders"],
     ["point up", "storage/upward.ts: storage-may-use-core"],
     ["reach for the system's clock", "database/clocked.ts: clock-and-randomness-are-injected"],
+    [
+      "lead from browser code to other code",
+      "node/admin/api/routes.ts: browser-code-imports-only-browser-code",
+    ],
     ["lead from pure code to other code", "ring/waiting.ts: pure-code-imports-only-pure-code"],
   ])("may not %s", (_what, violation) => {
     expect(violations).toContain(violation);
   });
 
   it("may lead from node to cli only in an entry point", () => {
-    expect(violations.filter((violation) => violation.startsWith("node/"))).toEqual([
+    expect(violations.filter((violation) => /^node.(main|upward)/.test(violation))).toEqual([
       expect.stringMatching(/^node\/upward.ts: node-may-use-/),
     ]);
   });

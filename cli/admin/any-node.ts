@@ -19,7 +19,7 @@ export class AnyNode {
 
   /** Also asks the other members from now on, if those that were named do not reply. */
   async meetOthers(): Promise<void> {
-    const { members } = await this.ask((node) => node.status());
+    const { members } = await this.ask((node) => node.call("status"));
     const known = new Set(this.#clients.map(({ address }) => address));
     const others = members.filter(({ state, adminAddress }) => state === "alive" && !known.has(adminAddress));
     this.#clients = [...this.#clients, ...others.map(({ adminAddress }) => this.at(adminAddress))];

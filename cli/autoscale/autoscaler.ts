@@ -6,7 +6,8 @@
  * the Lease are replaced only as they were read before the decision, and a plan of the cluster is committed only as it was shown.
  */
 import type { Clock } from "../../core/clock.js";
-import { AdminError, type AdminClient, type MemberChange } from "../admin/admin-client.js";
+import type { RouteInput } from "../../node/admin/api/routes.js";
+import { AdminError, type AdminClient } from "../admin/admin-client.js";
 import type { Log } from "../surroundings.js";
 import { ApiError } from "./kubernetes/api-client.js";
 import type { Lease } from "./kubernetes/lease.js";
@@ -112,9 +113,9 @@ export class Autoscaler {
     }
   }
 
-  async #commit(node: AdminClient, change: MemberChange): Promise<void> {
-    const { planId, partitions, bytes } = await node.plan(change);
-    await node.commit(change, planId);
+  async #commit(node: AdminClient, change: RouteInput<"plan">): Promise<void> {
+    const { planId, partitions, bytes } = await node.call("plan", change);
+    await node.call("commit", { ...change, planId });
     this.#options.log({ ...change, partitions, bytes }, "plan committed");
   }
 

@@ -1,7 +1,7 @@
 /** One look at the cluster: its members, how busy they are, and what is wrong with them. */
 import { AdminError, type AdminClient } from "../admin/admin-client.js";
 import type { AnyNode } from "../admin/any-node.js";
-import type { NodeLoad, NodeStatus, TopologyView } from "../admin/admin-views.js";
+import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { isAtRest } from "../member-change.js";
 import type { Cluster, Member } from "./rules/decision.js";
 import { cpuShareOf, type Sample } from "./rules/load-history.js";
@@ -24,14 +24,14 @@ export interface Founders {
 
 interface Reading {
   readonly node: AdminClient;
-  readonly load: NodeLoad;
+  readonly load: RouteOutput<"load">;
 }
 
 export class Observer {
   readonly #nodes: AnyNode;
   readonly #statefulSet: string;
   /** By node id, the last reading. */
-  #loads: ReadonlyMap<string, NodeLoad> = new Map();
+  #loads: ReadonlyMap<string, RouteOutput<"load">> = new Map();
 
   constructor(nodes: AnyNode, statefulSet: string) {
     this.#nodes = nodes;
@@ -40,11 +40,11 @@ export class Observer {
 
   /** Throws AdminError when no node replies. */
   async look(): Promise<Observation | Founders> {
-    const { members: known } = await this.#nodes.ask((node) => node.status());
+    const { members: known } = await this.#nodes.ask((node) => node.call("status"));
     const readings = await readingsOf(known, this.#nodes);
     const node = newestOf(readings.values());
     if (node === undefined) return { expect: Math.max(...known.map(({ expect }) => expect)) };
-    const [status, topology] = await Promise.all([node.status(), node.topology()]);
+    const [status, topology] = await Promise.all([node.call("status"), node.call("topology")]);
     const loads = new Map(Array.from(readings, ([nodeId, { load }]) => [nodeId, load]));
     const sample = sampleOf(topology, this.#loads, loads);
     this.#loads = loads;
@@ -77,7 +77,7 @@ export function ordinalOf(name: string, statefulSet: string): number | undefined
 
 /** By node id, of the nodes that reply. */
 async function readingsOf(
-  members: NodeStatus["members"],
+  members: RouteOutput<"status">["members"],
   nodes: AnyNode,
 ): Promise<ReadonlyMap<string, Reading>> {
   const readings = new Map<string, Reading>();
@@ -86,7 +86,7 @@ async function readingsOf(
       if (state === "dead" || state === "left" || adminAddress === "") return;
       const node = nodes.at(adminAddress);
       try {
-        readings.set(nodeId, { node, load: await node.load() });
+        readings.set(nodeId, { node, load: await node.call("load") });
       } catch (error) {
         if (!(error instanceof AdminError)) throw error;
       }
@@ -104,7 +104,11 @@ function newestOf(readings: Iterable<Reading>): AdminClient | undefined {
   return newest?.node;
 }
 
-function problemOf(nodeId: string, { members }: NodeStatus, load: NodeLoad | undefined): string {
+function problemOf(
+  nodeId: string,
+  { members }: RouteOutput<"status">,
+  load: RouteOutput<"load"> | undefined,
+): string {
   const { state = "dead" } = members.find((member) => member.nodeId === nodeId) ?? {};
   if (state !== "alive") return state;
   if (load === undefined) return "its admin port is not responding";
@@ -113,9 +117,9 @@ function problemOf(nodeId: string, { members }: NodeStatus, load: NodeLoad | und
 }
 
 function sampleOf(
-  { members }: TopologyView,
-  before: ReadonlyMap<string, NodeLoad>,
-  after: ReadonlyMap<string, NodeLoad>,
+  { members }: RouteOutput<"topology">,
+  before: ReadonlyMap<string, RouteOutput<"load">>,
+  after: ReadonlyMap<string, RouteOutput<"load">>,
 ): Omit<Sample, "atMs"> | undefined {
   let cpu = 0;
   let disk = 0;

@@ -7,7 +7,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { MALLOC_ENVIRONMENT } from "../../node/malloc-environment.js";
 import { LogFile } from "./log-file.js";
 import { startArguments, type NodePlan } from "./plan.js";
-import { adminPageReader } from "./admin-page.js";
+import { createAdminPoller, type AdminPoller } from "./admin-poller.js";
 
 const POLL_MS = 100;
 
@@ -20,13 +20,13 @@ export class Child {
   /** How the process ended, such as "exit code 1" or "signal SIGKILL". */
   readonly ended: Promise<string>;
   readonly #process: ChildProcess;
-  readonly #readiness: ReturnType<typeof adminPageReader>;
+  readonly #poll: AdminPoller;
   #running = true;
 
   /** Starts the process. Throws StartError when its log cannot be written. */
   constructor(command: NodeCommand, plan: NodePlan, plans: readonly NodePlan[]) {
     this.plan = plan;
-    this.#readiness = adminPageReader(plan, "/readyz");
+    this.#poll = createAdminPoller(plan);
     this.log = new LogFile(plan.logFile);
     const [program, ...args] = command;
     this.#process = spawn(program, [...args, ...startArguments(plan, plans), "--stop-with-parent"], {
@@ -63,22 +63,12 @@ export class Child {
   async untilReady(abort: AbortSignal): Promise<string> {
     let waitingFor = "the admin port is not responding";
     while (this.#running && !abort.aborted) {
-      const answer = await this.#probe();
-      if (answer === "ready") return "";
-      if (answer !== undefined) waitingFor = answer;
+      const readiness = await this.#poll("readiness");
+      if (readiness?.ready === true) return "";
+      if (readiness !== undefined) waitingFor = readiness.reasons.join(", ");
       await delay(POLL_MS);
     }
     return waitingFor;
-  }
-
-  /** "ready", or what the node is waiting for, or `undefined` when it does not answer. */
-  async #probe(): Promise<string | undefined> {
-    try {
-      const { ok, page } = await this.#readiness();
-      return ok ? "ready" : (page as { reasons: string[] }).reasons.join(", ");
-    } catch {
-      return undefined; // Not listening yet.
-    }
   }
 
   #end(resolve: (how: string) => void, how: string): void {

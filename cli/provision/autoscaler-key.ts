@@ -45,8 +45,8 @@ export async function provisionAutoscalerKey(objects: Objects, cluster: Provisio
 /** An autoscaled StatefulSet begins with one pod. The autoscaler cannot add the other founders: only a cluster can store its key. */
 async function requireFounded({ admin, statefulSet }: ProvisionedCluster): Promise<void> {
   const set = await statefulSet.read();
-  if ((await admin.load()).epoch > 0) return;
-  const { members } = await admin.status();
+  if ((await admin.call("load")).epoch > 0) return;
+  const { members } = await admin.call("status");
   const decision = decideWithoutCluster(set, Math.max(...members.map(({ expect }) => expect)));
   if (decision.kind === "setReplicas") await statefulSet.setReplicas(decision.replicas, set);
   throw new CommandError("there is no cluster yet");

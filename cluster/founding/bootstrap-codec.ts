@@ -5,12 +5,8 @@
 import { z } from "zod";
 import { BALLOT_NONE, type Ballot } from "../../core/ballot.js";
 import { list, parseDocument, text } from "../../core/json-document.js";
-import {
-  arnScopeSchema,
-  memberSchema,
-  nameSchema,
-  replicationFactorSchema,
-} from "../../ring/topology-codec.js";
+import { arnScopeSchema, memberSchema, nameSchema } from "../../ring/topology-codec.js";
+import { replicationFactorSchema } from "../../ring/replication-factor.js";
 import { TOPOLOGY_LIMITS } from "../../ring/topology.js";
 
 const BYTES_MAX = 1024 * 1024;

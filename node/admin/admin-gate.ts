@@ -1,64 +1,59 @@
-/** The gate on the admin port (W2). It stands before every path, also those that are not listed here. */
+/** Checks the signature and permission of an admin request (W2), and records it in the audit log (W4). */
 import type { IncomingMessage } from "node:http";
-import { CoveyError, isPassing } from "../../core/errors.js";
+import { CoveyError } from "../../core/errors.js";
 import type { Gate } from "../security/gate.js";
 import type { Pass } from "../security/pass.js";
-import { failure, readBytes, requestFailure, type JsonAnswer } from "./json-request.js";
+import type { AdminPermission, AdminRoute } from "./api/routes.js";
+import { readBody } from "./request-body.js";
 
-export const OPEN_PAGES: ReadonlySet<string> = new Set(["/livez", "/readyz", "/metrics"]);
 const SERVICES = ["covey"];
 const NAME_LENGTH_MAX = 300;
 const BODY_LENGTH_MAX = 4_096;
 
-/** Resolves to what `serve` does if the request may have it, otherwise to the page that `refuse` makes. */
-export async function throughGate<Page extends { readonly status: number }>(
-  gate: Gate,
-  { path, request }: { readonly path: string; readonly request: IncomingMessage },
-  {
-    serve,
-    refuse,
-  }: { readonly serve: (pass?: Pass) => Promise<Page>; readonly refuse: (answer: JsonAnswer) => Page },
-): Promise<Page> {
-  if (OPEN_PAGES.has(path)) return await serve();
-  const { method = "", url = "", rawHeaders, socket: connection } = request;
-  const isRead = method === "GET" || method === "HEAD";
-  const name = `${method} ${path}`.slice(0, NAME_LENGTH_MAX);
-  const action = actionOf(path, isRead);
-  let pass: Pass;
-  let body: Buffer;
-  try {
-    const head = { method, url, rawHeaders, services: SERVICES, connection, name };
-    const claim = await gate.check(head);
-    if (request.destroyed) throw new CoveyError("ServiceUnavailable", "the client has disconnected");
-    body = await readBytes(request);
-    pass = gate.admit(head, claim, body);
-    await pass.authorize?.confirm?.();
-    pass.authorize?.({ action, resource: "*" });
-  } catch (error) {
-    if (!(error instanceof CoveyError)) return refuse(requestFailure(error));
-    return refuse(failure(isPassing(error) ? 503 : 403, error.code, error.message));
-  }
-  if (isRead || path.endsWith("/plan")) return await serve(pass);
-  // These bodies are known to hold no secrets.
-  const isLogged =
-    action === "covey:ChangeTopology" || action === "covey:RecoverUnsafely" || path.startsWith("/keys/");
-  const parameters = isLogged
-    ? { body: body.toString().replace(/\s+/g, " ").slice(0, BODY_LENGTH_MAX) }
-    : undefined;
-  let status = 500;
-  try {
-    const page = await serve(pass);
-    status = page.status;
-    return page;
-  } finally {
-    pass.record({ service: "covey", name, parameters, errorCode: status < 300 ? undefined : String(status) });
-  }
+export interface AdmittedRequest {
+  readonly body: Buffer;
+  /** Undefined if the server has no gate. */
+  readonly auth: Pass | undefined;
 }
 
-function actionOf(path: string, isRead: boolean): string {
-  if (/^\/(secret|keys)(\/|$)/.test(path)) return "covey:ManageKeys";
-  if (path.startsWith("/topology/recovery/")) return "covey:RecoverUnsafely";
-  if (/^\/(status|load|topology|drain|undrain)(\/|$)/.test(path))
-    return isRead ? "covey:Read" : "covey:ChangeTopology";
-  return "covey:Administer";
+/** Also reads the body, which the signature covers. Rejects with CoveyError if access is denied, or as `readBody` does. */
+export async function admit(
+  gate: Gate | undefined,
+  request: IncomingMessage,
+  permission: AdminPermission,
+): Promise<AdmittedRequest> {
+  if (gate === undefined) return { body: await readBody(request), auth: undefined };
+  const { method = "", url = "", rawHeaders, socket: connection } = request;
+  const head = { method, url, rawHeaders, services: SERVICES, connection, name: nameOf(request) };
+  const claim = await gate.check(head);
+  if (request.destroyed) throw new CoveyError("ServiceUnavailable", "the client has disconnected");
+  const body = await readBody(request);
+  const auth = gate.admit(head, claim, body);
+  await auth.authorize?.confirm?.();
+  auth.authorize?.({ action: permission, resource: "*" });
+  return { body, auth };
+}
+
+/** Records an attempted change, even one with an unknown path or a wrong method. */
+export function audit(
+  request: IncomingMessage,
+  route: AdminRoute | undefined,
+  { auth, body }: AdmittedRequest,
+  status: number,
+): void {
+  const level = route?.method === "POST" ? route.audit : "call";
+  if (request.method === "GET" || request.method === "HEAD" || level === "nothing") return;
+  const parameters =
+    level === "body" ? { body: body.toString().replace(/\s+/g, " ").slice(0, BODY_LENGTH_MAX) } : undefined;
+  const errorCode = status < 300 ? undefined : String(status);
+  auth?.record({ service: "covey", name: nameOf(request), parameters, errorCode });
+}
+
+/** The URL without its query string. */
+export function pathOf(request: IncomingMessage): string {
+  return request.url!.split("?", 1)[0]!;
+}
+
+function nameOf(request: IncomingMessage): string {
+  return `${request.method} ${pathOf(request)}`.slice(0, NAME_LENGTH_MAX);
 }

@@ -3,6 +3,7 @@
  * keeps answering until it is stopped, by passing requests on. A drain lasts until it is ended or the node restarts.
  */
 import type { Clock } from "../../core/clock.js";
+import type { RouteOutput } from "../admin/api/routes.js";
 import type { Participant } from "./participant.js";
 
 /** Within this time each voter of a partition has been asked to take over at least once. */
@@ -11,13 +12,7 @@ const ROUND_MS = 3_000;
 /** Why a draining node is not ready. */
 export const DRAINING = "draining";
 
-export interface DrainState {
-  readonly draining: boolean;
-  /** No other node could lead what this one still leads. */
-  readonly handedOver: boolean;
-  /** Partitions that it still leads, the system group included. */
-  readonly leading: number;
-}
+type DrainState = RouteOutput<"drain">;
 
 export class Drain {
   readonly #clock: Clock;

@@ -2,29 +2,9 @@
 import { readFile, statfs } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { unlessMissing } from "../../storage/directory/missing-file.js";
+import type { RouteOutput } from "../admin/api/routes.js";
 import type { RequestTotals } from "../metrics/request-metrics.js";
 import type { Participant } from "./participant.js";
-
-export interface LoadView {
-  /** Since the process started; a lower value than before means that it has started again. */
-  readonly uptimeMs: number;
-  /** CPU time of the process. */
-  readonly cpuMs: number;
-  /** Cores that the process may use. */
-  readonly cpuCores: number;
-  /** CPU time of the thread that runs JavaScript: it is one core's at most, and often what a node runs out of first. */
-  readonly mainThreadMs: number;
-  readonly requests: number;
-  /** Requests refused for want of memory or other resources. */
-  readonly requestsThrottled: number;
-  /** Of the file system that holds the data. */
-  readonly diskBytes: number;
-  readonly diskBytesUsed: number;
-  /** Replicas on this node that have no vote until they are complete. */
-  readonly replicasWithoutVote: number;
-  /** Of the topology that the node knows; 0 until it belongs to a cluster. */
-  readonly epoch: number;
-}
 
 /** Of the times in /proc, on all systems that Node.js runs on. */
 const TICK_MS = 10;
@@ -46,7 +26,7 @@ export class NodeLoad {
   }
 
   /** Waits for the disk. */
-  async read(): Promise<LoadView> {
+  async read(): Promise<Omit<RouteOutput<"load">, "waitingFor">> {
     const [disk, cpuCores, mainThread] = await Promise.all([
       statfs(this.#dataDirectory),
       coresAllowed(),

@@ -3,6 +3,7 @@ import type { NodeId, PartitionId } from "../../core/ids.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 import type { Topology } from "../../ring/topology.js";
+import type { RouteOutput } from "../admin/api/routes.js";
 import type { ClusterView, NodeView, StatusView, TopologyView } from "../grpc/cluster-view.js";
 
 export interface NodeStatusOptions {
@@ -86,7 +87,7 @@ export class NodeStatus implements ClusterView {
   }
 
   /** Everything an operator may want to see at a glance, for the admin port. */
-  report(): unknown {
+  report(): RouteOutput<"status"> {
     const replication = this.#options.replication();
     const partitions = [...(replication?.replicas() ?? [])].map((replica) => ({
       partition: replica.partition,

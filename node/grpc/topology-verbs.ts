@@ -8,7 +8,7 @@ import { covey } from "../../proto/generated/covey.js";
 import { ERROR_METADATA } from "../../proto/services.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import type { TopologyRequest } from "../../cluster/topology/topology-request.js";
-import { replicationFactorSchema } from "../../ring/topology-codec.js";
+import { replicationFactorSchema } from "../../ring/replication-factor.js";
 import { TOPOLOGY_LIMITS } from "../../ring/topology.js";
 import { serviceError } from "./status.js";
 

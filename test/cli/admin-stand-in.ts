@@ -1,6 +1,7 @@
 /** The admin ports of some nodes, as far as commands read them. Each node has a topology of its own, which may be old. */
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
+import type { RouteOutput } from "../../node/admin/api/routes.js";
 
 interface StandInMember {
   readonly name: string;
@@ -49,19 +50,24 @@ export class AdminStandIn {
     }
   }
 
-  #page(name: string, path: string): object {
+  #page(name: string, path: string): RouteOutput<"status" | "load" | "topology"> | typeof NOT_MEMBER {
     const { epoch, members, isMoving = false } = this.#topologies.get(name)!;
     const waitingFor = epoch === 0 ? "waiting for others" : "";
     if (path === "/status") {
       const known = Array.from(this.#servers.keys(), (name) => ({
         nodeId: name,
         name,
-        state: "alive",
+        zone: "default",
+        state: "alive" as const,
+        grpcAddress: "",
+        httpAddress: "",
         adminAddress: this.address(name),
         draining: false,
         expect: 3,
       }));
-      return { node: { nodeId: name, name }, ready: epoch > 0, waitingFor, members: known };
+      const node = known.find((member) => member.name === name)!;
+      const details = { clusterId: "c", epoch, version: "0", uptimeMs: 1, partitions: [] };
+      return { node, ready: epoch > 0, waitingFor, members: known, ...details };
     }
     if (path === "/load") {
       const use = { uptimeMs: 1, cpuMs: 0, cpuCores: 1, mainThreadMs: 0, requests: 0, requestsThrottled: 0 };
@@ -71,8 +77,11 @@ export class AdminStandIn {
     if (epoch === 0) return NOT_MEMBER;
     this.onTopology();
     return {
+      nodeId: name,
       clusterId: "c",
       epoch,
+      onDuty: name,
+      leftovers: [],
       replicationFactor: 3,
       fenced: [],
       members: members.map(({ name, state }) => ({
@@ -81,15 +90,21 @@ export class AdminStandIn {
         name,
         state,
         zone: "default",
+        weight: 1,
+        replaces: "",
         partitions: 8,
         votes: true,
       })),
-      progress: { partitionsDone: 0, partitionsLeft: 0, bytesDone: 0, bytesLeft: 0 },
+      progress: { partitionsDone: 0, partitionsLeft: 0, bytesDone: 0, bytesLeft: 0, moves: [] },
       waiting: [],
       lostMajority: { systemGroup: false, partitions: [] },
       warnings: [],
       partitions: [
-        { phase: isMoving ? "joint" : "stable", replicas: members.slice(0, 3).map(({ name }) => name) },
+        {
+          epoch,
+          phase: isMoving ? "joint" : "stable",
+          replicas: members.slice(0, 3).map(({ name }) => name),
+        },
       ],
     };
   }

@@ -9,7 +9,7 @@ function linesOf(more: Partial<Overview>): string[] {
     partitions: 128,
     replicas: { min: 3, max: 3 },
     members: [],
-    progress: { partitionsDone: 0, partitionsLeft: 100, bytesDone: 0, bytesLeft: 0 },
+    progress: { partitionsDone: 0, partitionsLeft: 100, bytesDone: 0, bytesLeft: 0, moves: [] },
     waiting: [],
     lostMajority: { systemGroup: false, partitions: [] },
     warnings: [],

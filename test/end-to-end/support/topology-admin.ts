@@ -1,5 +1,7 @@
 /** Changing the topology of real nodes as an operator does, on their admin ports. */
+import { deepStrictEqual } from "node:assert";
 import { setTimeout as delay } from "node:timers/promises";
+import { ADMIN_ROUTES } from "../../../node/admin/api/routes.js";
 import { adminPage } from "../../support/admin-page.js";
 import { PATIENCE_MS } from "./patience.js";
 
@@ -40,6 +42,9 @@ export async function ask<T>(admin: string, path: string, body?: object): Promis
   });
   const answer = (await response.json()) as T & { error?: { code: string; message: string } };
   if (!response.ok) throw new Refusal(response.status, answer.error!.code, answer.error!.message);
+  const { output } = Object.values(ADMIN_ROUTES).find((route) => route.path === path)!;
+  // Parsing drops unknown fields, so this also finds fields that the reference does not describe.
+  deepStrictEqual(output.parse(answer), answer);
   return answer;
 }
 

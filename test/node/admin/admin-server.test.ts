@@ -1,100 +1,98 @@
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { once } from "node:events";
+import { connect } from "node:net";
+import { expect, it, vi } from "vitest";
 import { SystemClock } from "../../../core/system.js";
-import { createAdminServer, type AdminServer, type Readiness } from "../../../node/admin/admin-server.js";
-import { createLogger } from "../../../node/logging.js";
 import { createMetrics } from "../../../node/metrics/metrics.js";
-import { PageGuard } from "../../../node/page-guard.js";
-import { fakeDrain } from "./fake-drain.js";
+import { sharedScrape } from "../../../node/metrics/shared-scrape.js";
+import { startAdminServer } from "./admin-fixture.js";
 
-let server: AdminServer;
-let base: string;
-let illness: string;
-let readiness: Readiness;
-let status: () => unknown;
-let logLines: string[];
-
-beforeEach(async () => {
-  illness = "";
-  readiness = { ready: true, reasons: [] };
-  status = () => ({ epoch: 3 });
-  logLines = [];
-  server = createAdminServer({
-    clock: new SystemClock(),
-    logger: createLogger({ level: "info", node: "test" }, { write: (line) => void logLines.push(line) }),
-    metrics: createMetrics({ processMetrics: true }),
-    pageGuard: new PageGuard({ hosts: ["node-1"], origins: [] }),
-    illness: () => illness,
-    readiness: () => readiness,
-    drain: fakeDrain,
-    status: () => status(),
-    load: () => Promise.resolve({}),
-    topology: () => undefined,
-  });
-  const { port } = await server.start("127.0.0.1", 0);
-  base = `http://127.0.0.1:${port}`;
-});
-
-afterEach(() => server.stop());
-
-it("is live while it answers, unless a restart would help it", async () => {
+it("is live unless a restart would help", async () => {
+  let error = "";
+  const { base } = await startAdminServer({ livenessError: () => error });
   expect((await fetch(`${base}/livez`)).status).toBe(200);
-  illness = "the disk has not responded for 61000 ms";
-  const answer = await fetch(`${base}/livez`);
-  expect(answer.status).toBe(503);
-  expect(await answer.text()).toBe(`${illness}\n`);
+  error = "the disk has not responded for 61000 ms";
+  const response = await fetch(`${base}/livez`);
+  expect([response.status, await response.text()]).toEqual([503, `${error}\n`]);
 });
 
 it("is ready, or says why not", async () => {
+  let reason = "";
+  const { base } = await startAdminServer({ notReadyReason: () => reason });
   expect((await fetch(`${base}/readyz`)).status).toBe(200);
-  readiness = { ready: false, reasons: ["waiting for 2 of 3 nodes"] };
-  const answer = await fetch(`${base}/readyz?verbose`);
-  expect(answer.status).toBe(503);
-  expect(await answer.json()).toEqual(readiness);
+  reason = "waiting for 2 of 3 nodes";
+  const response = await fetch(`${base}/readyz?verbose`);
+  expect([response.status, await response.json()]).toEqual([503, { ready: false, reasons: [reason] }]);
 });
 
-it("prints the figures of the process for Prometheus", async () => {
-  const answer = await fetch(`${base}/metrics`);
-  expect(answer.headers.get("content-type")).toContain("text/plain; version=0.0.4");
-  expect(await answer.text()).toMatch(/^process_cpu_seconds_total /m);
+it("serves metrics in the format of Prometheus", async () => {
+  const { registry } = createMetrics({ processMetrics: true });
+  const { base } = await startAdminServer({ metrics: sharedScrape(registry, new SystemClock()) });
+  const response = await fetch(`${base}/metrics`);
+  expect(response.headers.get("content-type")).toBe(registry.contentType);
+  expect(await response.text()).toMatch(/^process_cpu_seconds_total /m);
 });
 
-it("shows the status", async () => {
+it("serves a GET route, and its headers for HEAD", async () => {
+  const { base } = await startAdminServer({ status: () => ({ epoch: 3 }) as never });
   expect(await (await fetch(`${base}/status`)).json()).toEqual({ epoch: 3 });
+  const head = await fetch(`${base}/status`, { method: "HEAD" });
+  expect([head.status, head.headers.get("content-length"), await head.text()]).toEqual([200, "12", ""]);
 });
 
-it.each(["/", "/constructor", "/readyz/", "//"])("knows no page %s and lists those it has", async (path) => {
-  const answer = await fetch(base + path);
-  expect(answer.status).toBe(404);
-  expect(await answer.text()).toBe(
-    "unknown path; pages:\n/livez\n/readyz\n/metrics\n/status\n/load\n/topology\n/drain\n/secret\n/keys\n",
-  );
+it.each(["/", "/constructor", "/readyz/", "//", "/topology/constructor"])(
+  "responds to %s with 404 and the known paths",
+  async (path) => {
+    const response = await fetch((await startAdminServer()).base + path);
+    expect(response.status).toBe(404);
+    expect(await response.json()).toEqual({
+      error: { code: "NotFound", message: expect.stringMatching(/\/livez, .*\/topology\/plan, /) },
+    });
+  },
+);
+
+it.each([
+  ["/readyz", "POST", "GET, HEAD"],
+  ["/topology", "DELETE", "GET, HEAD"],
+  ["/drain", "GET", "POST"],
+  ["/drain", "HEAD", "POST"],
+  ["/topology/plan", "GET", "POST"],
+  ["/topology/recovery/commit", "PUT", "POST"],
+])("rejects %s with %s and names its methods, even without a cluster", async (path, method, allow) => {
+  const begin = vi.fn();
+  const { base } = await startAdminServer({ drain: { begin, end: vi.fn() } });
+  const response = await fetch(base + path, { method });
+  expect([response.status, response.headers.get("allow")]).toEqual([405, allow]);
+  expect(begin).not.toHaveBeenCalled();
 });
 
-it("answers only GET", async () => {
-  expect((await fetch(`${base}/readyz`, { method: "POST" })).status).toBe(405);
-});
-
-it("tells which methods a path has, of the topology too, whether or not there is a cluster", async () => {
-  const methods = [
-    ["/readyz", "POST", "GET, HEAD"],
-    ["/topology", "DELETE", "GET, HEAD"],
-    ["/topology/plan", "GET", "POST"],
-    ["/topology/recovery/commit", "PUT", "POST"],
-  ] as const;
-  for (const [path, method, allow] of methods) {
-    const answer = await fetch(base + path, { method });
-    expect([answer.status, answer.headers.get("allow")]).toEqual([405, allow]);
-  }
-  expect((await fetch(`${base}/topology/constructor`)).status).toBe(404);
-  expect((await fetch(`${base}/topology`)).status).toBe(503);
-});
-
-it("logs a page that fails and keeps its secrets", async () => {
-  status = () => {
-    throw new Error("secret detail");
+it.each([Error, RangeError, SyntaxError])("logs a handler's %o and does not reveal it", async (Failure) => {
+  const fail = (): never => {
+    throw new Failure("secret detail");
   };
-  const answer = await fetch(`${base}/status`);
-  expect(answer.status).toBe(500);
-  expect(await answer.text()).not.toContain("secret");
-  expect(logLines.join("")).toContain("secret detail");
+  const { base, post, logLines } = await startAdminServer({
+    status: fail,
+    drain: { begin: fail, end: fail },
+  });
+  const error = { code: "InternalServerError", message: "internal error, see the log of this node" };
+  const response = await fetch(`${base}/status`);
+  expect([response.status, await response.json()]).toEqual([500, { error }]);
+  expect(await post("/drain", {})).toEqual({ status: 500, body: { error } });
+  expect(logLines).toEqual(Array(2).fill(expect.stringContaining("secret detail")));
+});
+
+it("neither runs nor logs a request whose client disconnects before the end of the body", async () => {
+  const end = vi.fn(() => ({ draining: false, handedOver: false, leading: 0 }));
+  const { port, post, logLines } = await startAdminServer({ drain: { begin: vi.fn(), end } });
+  const socket = connect(port, "127.0.0.1");
+  await once(socket, "connect");
+  const head = "POST /undrain HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n";
+  socket.write(`${head}Content-Length: 100\r\nExpect: 100-continue\r\n\r\n`);
+  // After "100 Continue", the server is waiting for the body.
+  await once(socket, "data");
+  socket.write("{}");
+  socket.resetAndDestroy();
+  await once(socket, "close");
+  expect((await post("/undrain", {})).status).toBe(200);
+  expect(end).toHaveBeenCalledOnce();
+  expect(logLines).toEqual([]);
 });

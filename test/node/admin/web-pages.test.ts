@@ -2,16 +2,10 @@
 import { once } from "node:events";
 import { request, type IncomingMessage } from "node:http";
 import { json } from "node:stream/consumers";
-import { afterEach, beforeEach, expect, it } from "vitest";
-import { SystemClock } from "../../../core/system.js";
-import { createAdminServer, type AdminServer } from "../../../node/admin/admin-server.js";
-import { createLogger } from "../../../node/logging.js";
-import { createMetrics } from "../../../node/metrics/metrics.js";
-import { PageGuard } from "../../../node/page-guard.js";
+import { beforeEach, expect, it } from "vitest";
 import type { TopologyAdmin } from "../../../cluster/topology/topology-admin.js";
-import { fakeDrain } from "./fake-drain.js";
+import { startAdminServer } from "./admin-fixture.js";
 
-let server: AdminServer;
 let port: number;
 let cancelled: number;
 
@@ -21,22 +15,8 @@ beforeEach(async () => {
     view: () => ({ epoch: 1 }),
     cancel: () => Promise.resolve({ kind: "changed", topology: { epoch: ++cancelled } }),
   };
-  server = createAdminServer({
-    clock: new SystemClock(),
-    logger: createLogger({ level: "silent", node: "test" }),
-    metrics: createMetrics({ processMetrics: false }),
-    pageGuard: new PageGuard({ hosts: ["node-1", "*.covey.svc"], origins: [] }),
-    illness: () => "",
-    readiness: () => ({ ready: true, reasons: [] }),
-    drain: fakeDrain,
-    status: () => ({}),
-    load: () => Promise.resolve({}),
-    topology: () => topology as unknown as TopologyAdmin,
-  });
-  ({ port } = await server.start("127.0.0.1", 0));
+  ({ port } = await startAdminServer({ topology: () => topology as unknown as TopologyAdmin }));
 });
-
-afterEach(() => server.stop());
 
 async function ask(method: string, path: string, headers: Record<string, string>): Promise<IncomingMessage> {
   const asked = request({ host: "127.0.0.1", port, method, path, headers, agent: false });

@@ -8,6 +8,7 @@ import { ClusterSecret } from "../../../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../../../access/secret/cluster-secrets.js";
 import { Sockets } from "../../../../gossip/sockets.js";
 import { createMetrics } from "../../../../node/metrics/metrics.js";
+import { sharedScrape } from "../../../../node/metrics/shared-scrape.js";
 import { clusterService } from "../../../../proto/services.js";
 import { startFixture } from "../../grpc/grpc-fixture.js";
 import { Endpoint, signedRequest } from "../../http/endpoint.js";
@@ -183,7 +184,9 @@ it("scrapes share a rendering, and the next waits for a rest", async () => {
     own.clock.nowMs += 10;
     return String(++renderings);
   };
-  const client = await RawClient.connect(await startAdmin(own, { metrics }));
+  const client = await RawClient.connect(
+    await startAdmin(own, { metrics: sharedScrape(metrics.registry, own.clock) }),
+  );
   const request = "GET /metrics HTTP/1.1\r\nHost: a\r\n\r\n";
   client.write(request.repeat(10));
   for (let i = 0; i < 10; i++) expect((await client.answer()).text).toBe("1");

@@ -1,0 +1,30 @@
+/** Polls the admin port of a node of a local cluster, as its administrator if the cluster is secure. */
+import type { RouteOutput } from "../../node/admin/api/routes.js";
+import { AdminClient, AdminError } from "../admin/admin-client.js";
+import { Connection } from "../connection.js";
+import { LOCAL_HOST, type NodePlan } from "./plan.js";
+
+const TIMEOUT_MS = 2_000;
+
+/** Resolves to undefined while the node cannot serve the route, such as before it listens. */
+export type AdminPoller = <Name extends "readiness" | "topology">(
+  name: Name,
+) => Promise<RouteOutput<Name> | undefined>;
+
+export function createAdminPoller(plan: NodePlan): AdminPoller {
+  const isSecure = plan.isSecure === true;
+  const connection = isSecure ? Connection.of({ clusterSecretFile: plan.secretFile }) : Connection.of({}, {});
+  const client = new AdminClient(
+    `${isSecure ? "https" : "http"}://${LOCAL_HOST}:${plan.adminPort}`,
+    connection,
+  );
+  return async (name) => {
+    try {
+      const output = await client.call<"readiness" | "topology">(name, undefined, { timeoutMs: TIMEOUT_MS });
+      return output as RouteOutput<typeof name>;
+    } catch (error) {
+      if (error instanceof AdminError) return undefined;
+      throw error;
+    }
+  };
+}

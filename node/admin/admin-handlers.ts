@@ -1,0 +1,109 @@
+/** What each admin route does. The server has already checked the permission and validated the input. */
+import type { Refused } from "../../cluster/changes/refusal.js";
+import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
+import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
+import { CoveyError } from "../../core/errors.js";
+import type { KeyRotation } from "../../database/jobs/key-rotation.js";
+import type { SecretKeeper } from "../security/secret-keeper.js";
+import { HttpError } from "./admin-errors.js";
+import { LIVE, type ParsedInput, type RouteName, type RouteOutput } from "./api/routes.js";
+
+const RESEAL_STEP_MS = 1_000;
+
+/** The metrics are already encoded, so that concurrent scrapes can share them. */
+type Result<Name extends RouteName> = Name extends "metrics" ? Buffer : RouteOutput<Name>;
+
+/** A handler reports a failure by throwing CoveyError or HttpError. */
+export type AdminHandlers = {
+  readonly [Name in RouteName]: (input: ParsedInput<Name>) => Result<Name> | Promise<Result<Name>>;
+};
+
+/** The parts of a node that the admin port exposes. */
+export interface AdminServices {
+  /** Why the process should be restarted, in one line; empty if it should not. */
+  readonly livenessError: () => string;
+  /** Empty if the node is ready. */
+  readonly notReadyReason: () => string;
+  readonly metrics: () => Promise<Buffer>;
+  readonly status: () => RouteOutput<"status">;
+  readonly load: () => Promise<Omit<RouteOutput<"load">, "waitingFor">>;
+  readonly drain: {
+    begin(timeoutMs: number): Promise<RouteOutput<"drain">>;
+    end(): RouteOutput<"undrain">;
+  };
+  /** Undefined if the node has no cluster secret. */
+  readonly secrets: Pick<SecretKeeper, "report" | "rewrap"> | undefined;
+  /** Returns undefined until the node belongs to a cluster. */
+  readonly topology: () => TopologyAdmin | undefined;
+  /** Returns undefined until the node belongs to a cluster. */
+  readonly keys: () => Pick<KeyRotation, "rotate" | "reseal"> | undefined;
+}
+
+export function createAdminHandlers(services: AdminServices): AdminHandlers {
+  const topology = () => requireCluster(services.topology());
+  const keys = () => requireCluster(services.keys());
+  const secrets = () => {
+    if (services.secrets === undefined)
+      throw new CoveyError("ResourceNotFoundException", "this node has no cluster secret");
+    // Before that, the node has not read the stored keys and would report that no secret is in use.
+    requireCluster(services.topology());
+    return services.secrets;
+  };
+  return {
+    liveness: () => {
+      const error = services.livenessError();
+      return error === "" ? LIVE : `${error}\n`;
+    },
+    readiness: () => {
+      const reason = services.notReadyReason();
+      return { ready: reason === "", reasons: reason === "" ? [] : [reason] };
+    },
+    metrics: () => services.metrics(),
+    status: () => services.status(),
+    load: async () => ({ waitingFor: services.notReadyReason(), ...(await services.load()) }),
+    drain: ({ timeoutMs }) => services.drain.begin(timeoutMs),
+    undrain: () => services.drain.end(),
+    topology: () => topology().view(),
+    plan: async (change) => {
+      const plan = await topology().plan(change);
+      if (plan.kind === "refused") throw conflict(plan);
+      const { planId, basedOn, changes, summary, warnings, targets, bytes, moves } = plan;
+      return { planId, basedOn, changes, summary, warnings, partitions: targets.length, bytes, moves };
+    },
+    commit: async ({ planId, basedOn, ...change }) =>
+      epochOf(await topology().commit(change, planId === undefined ? { basedOn: basedOn! } : { planId })),
+    cancel: async () => epochOf(await topology().cancel()),
+    planRecovery: async ({ lost }) => {
+      const plan = await topology().planRecovery(lost);
+      if ("kind" in plan) throw conflict(plan);
+      return plan;
+    },
+    commitRecovery: async ({ lost, ...plan }) => epochOf(await topology().commitRecovery(lost, plan)),
+    secret: () => secrets().report(),
+    rewrap: async () => ({ rewrapped: await secrets().rewrap() }),
+    rotateKey: ({ table }) => keys().rotate(table),
+    reseal: async ({ table, from }) => {
+      const cursor = from && {
+        ...from,
+        after: from.after === undefined ? undefined : Buffer.from(from.after, "base64"),
+      };
+      const { next, ...step } = await keys().reseal(table, cursor, RESEAL_STEP_MS);
+      const after = next?.after && Buffer.from(next.after).toString("base64");
+      return { ...step, next: next && { ...next, after } };
+    },
+  };
+}
+
+function requireCluster<Service>(service: Service | undefined): Service {
+  if (service !== undefined) return service;
+  throw new CoveyError("ServiceUnavailable", "this node does not belong to a cluster yet");
+}
+
+function epochOf(outcome: ChangeOutcome): { epoch: number } {
+  if (outcome.kind === "refused") throw conflict(outcome);
+  return { epoch: outcome.topology.epoch };
+}
+
+function conflict({ code, reason }: Refused): HttpError {
+  return new HttpError(409, code, reason);
+}

@@ -1,0 +1,107 @@
+/** Bodies of the admin routes for a node's state, draining and keys. The descriptions go into docs/admin-api.md. */
+import { z } from "zod";
+
+const count = z.number().min(0);
+const epoch = count.describe("Version of this node's topology; 0 until it belongs to a cluster.");
+const waitingFor = z.string().describe("Why the node is not ready; empty if it is.");
+const uptimeMs = count.describe("Time since the node started.");
+
+export const readiness = z.object({
+  ready: z.boolean(),
+  reasons: z.array(z.string()).describe("Why the node is not ready, one line each."),
+});
+
+const member = z.object({
+  nodeId: z.string(),
+  name: z.string(),
+  zone: z.string(),
+  state: z.enum(["alive", "suspect", "dead", "left"]),
+  grpcAddress: z.string(),
+  httpAddress: z.string(),
+});
+
+export const status = z.object({
+  node: member,
+  clusterId: z.string().describe("Empty until the node belongs to a cluster."),
+  epoch,
+  version: z.string(),
+  uptimeMs,
+  ready: z.boolean(),
+  waitingFor,
+  members: z.array(
+    member.extend({
+      adminAddress: z.string(),
+      draining: z.boolean(),
+      expect: count.describe("How many nodes this member needs to bootstrap a cluster."),
+    }),
+  ),
+  partitions: z
+    .array(
+      z.object({
+        partition: count,
+        proposer: z.string().optional().describe("Node id of the leader, if known."),
+        leading: z.boolean(),
+        lastIndex: count,
+        commitIndex: count,
+        appliedIndex: count,
+        logFirstIndex: count,
+        logBytes: count,
+      }),
+    )
+    .describe("The replicas on this node."),
+});
+
+export const load = z.object({
+  waitingFor,
+  uptimeMs,
+  cpuMs: count.describe("CPU time of the process since it started."),
+  cpuCores: z.number().positive().describe("Cores that the process may use."),
+  mainThreadMs: count.describe("CPU time of the JavaScript thread, which can use at most one core."),
+  requests: count.describe("Requests since the node started."),
+  requestsThrottled: count.describe("Requests rejected for lack of memory or other resources."),
+  diskBytes: count.describe("Size of the file system that holds the data."),
+  diskBytesUsed: count,
+  replicasWithoutVote: count.describe("Replicas on this node that cannot vote until they are rebuilt."),
+  epoch,
+});
+
+export const drainInput = z.strictObject({
+  timeoutMs: z
+    .int()
+    .min(0)
+    .max(3_600_000)
+    .default(30_000)
+    .describe("Respond after this long, even if the handover is not complete."),
+});
+
+export const drainState = z.object({
+  draining: z.boolean(),
+  handedOver: z.boolean().describe("The node leads nothing that another node could lead."),
+  leading: count.describe("Partitions that the node still leads, including the system group."),
+});
+
+export const secretFingerprints = z.object({
+  fingerprints: z.array(z.string()).describe("This node's secrets, in order."),
+  inUse: z.array(z.string()).describe("The secrets that stored keys are wrapped with."),
+});
+
+export const rewrapResult = z.object({ rewrapped: count.describe("Keys that were changed.") });
+
+export const rotateInput = z.strictObject({ table: z.string() });
+
+export const keyState = z.object({
+  keyId: z.int().describe("The key that encrypts new writes."),
+  otherKeys: count.describe("How many other keys the table keeps."),
+});
+
+const resealCursor = z.strictObject({ partition: z.int().min(0), after: z.base64().optional() });
+
+export const resealInput = rotateInput.extend({
+  from: resealCursor.optional().describe("`next` from the previous response."),
+});
+
+export const resealStep = keyState.extend({
+  resealed: count.describe("Rows that this call rewrote."),
+  unreadable: count.describe("Rows that this call could not decrypt."),
+  next: resealCursor.optional().describe("Where to continue; absent when the table is done."),
+});

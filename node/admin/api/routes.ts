@@ -1,0 +1,231 @@
+/**
+ * Every route of the admin port. The server dispatches from this table, the commands call through it, and
+ * docs/admin-api.md is generated from it. This folder must also load in a browser: lint restricts its imports.
+ */
+import { z } from "zod";
+import * as node from "./node-schemas.js";
+import * as topology from "./topology-schemas.js";
+
+/** An action that a policy must allow on the resource `*`. */
+export type AdminPermission =
+  "covey:Read" | "covey:ChangeTopology" | "covey:RecoverUnsafely" | "covey:ManageKeys" | "covey:Administer";
+
+/** Required for paths that are not in the table, even to get a 404. */
+export const UNKNOWN_PATH_PERMISSION: AdminPermission = "covey:Administer";
+
+export const BODY_BYTES_MAX = 64 * 1024;
+
+/** The body of a successful `/livez`. */
+export const LIVE = "live\n";
+
+interface RouteBase {
+  /** Matched exactly, without the query string and without percent-decoding. */
+  readonly path: `/${string}`;
+  /** One line for the reference. */
+  readonly description: string;
+  readonly output: z.ZodType;
+  /** How long a client should wait for the response. Default: 10 seconds. */
+  readonly timeoutMs?: number;
+}
+
+/** Also serves HEAD. */
+interface GetRoute extends RouteBase {
+  readonly method: "GET";
+  /** "public" needs no signature. */
+  readonly permission: AdminPermission | "public";
+  /** Set if the output is text. Default: JSON. */
+  readonly contentType?: string;
+  /**
+   * Makes the route a health probe: an unhealthy output is sent with status 503. Probes accept any host name and origin,
+   * because refusing one would restart a healthy node.
+   */
+  isHealthy?(output: unknown): boolean;
+}
+
+interface PostRoute extends RouteBase {
+  readonly method: "POST";
+  readonly permission: AdminPermission;
+  readonly input: z.ZodType;
+  /** What the audit log records (W4). Use "body" only if the body cannot hold a secret. */
+  readonly audit: "nothing" | "call" | "body";
+}
+
+export type AdminRoute = GetRoute | PostRoute;
+
+/** A commit waits for a majority of the system group. */
+const COMMIT_TIMEOUT_MS = 60_000;
+
+const noInput = z.strictObject({});
+
+export const ADMIN_ROUTES = {
+  liveness: {
+    method: "GET",
+    path: "/livez",
+    permission: "public",
+    description: "Reports `live`, or status 503 with the reason why the node should be restarted.",
+    output: z.string(),
+    contentType: "text/plain; charset=utf-8",
+    isHealthy: (output: string) => output === LIVE,
+  },
+  readiness: {
+    method: "GET",
+    path: "/readyz",
+    permission: "public",
+    description: "Reports whether the node should get client requests, with status 503 if not.",
+    output: node.readiness,
+    isHealthy: ({ ready }: { ready: boolean }) => ready,
+  },
+  metrics: {
+    method: "GET",
+    path: "/metrics",
+    permission: "public",
+    description: "Returns the Prometheus metrics, which include table names and sizes.",
+    output: z.string(),
+    contentType: "text/plain; version=0.0.4; charset=utf-8",
+  },
+  status: {
+    method: "GET",
+    path: "/status",
+    permission: "covey:Read",
+    description: "Describes this node, its replicas, and the members that it knows from gossip.",
+    output: node.status,
+  },
+  load: {
+    method: "GET",
+    path: "/load",
+    permission: "covey:Read",
+    description: "Returns this node's CPU, disk and request totals, for the autoscaler.",
+    output: node.load,
+  },
+  drain: {
+    method: "POST",
+    path: "/drain",
+    permission: "covey:ChangeTopology",
+    description: "Hands this node's leadership to other nodes and marks it not ready, before a stop.",
+    input: node.drainInput,
+    output: node.drainState,
+    audit: "body",
+  },
+  undrain: {
+    method: "POST",
+    path: "/undrain",
+    permission: "covey:ChangeTopology",
+    description: "Returns a drained node to service.",
+    input: noInput,
+    output: node.drainState,
+    audit: "body",
+  },
+  topology: {
+    method: "GET",
+    path: "/topology",
+    permission: "covey:Read",
+    description: "Describes the members, the partitions and the progress of moves.",
+    output: topology.view,
+  },
+  plan: {
+    method: "POST",
+    path: "/topology/plan",
+    permission: "covey:ChangeTopology",
+    description: "Shows which partitions a change would move. Changes nothing.",
+    input: topology.change,
+    output: topology.plan,
+    audit: "nothing",
+  },
+  commit: {
+    method: "POST",
+    path: "/topology/commit",
+    permission: "covey:ChangeTopology",
+    description: "Starts a planned change. Fails with `stale` if the plan is out of date.",
+    input: topology.commitInput,
+    output: topology.committed,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  cancel: {
+    method: "POST",
+    path: "/topology/cancel",
+    permission: "covey:ChangeTopology",
+    description: "Reverts unfinished moves and keeps the members that were leaving.",
+    input: noInput,
+    output: topology.committed,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  planRecovery: {
+    method: "POST",
+    path: "/topology/recovery/plan",
+    permission: "covey:RecoverUnsafely",
+    description: "Shows what may be lost by continuing without a majority (R33). Changes nothing.",
+    input: topology.recoveryInput,
+    output: topology.recoveryPlan,
+    audit: "nothing",
+  },
+  commitRecovery: {
+    method: "POST",
+    path: "/topology/recovery/commit",
+    permission: "covey:RecoverUnsafely",
+    description: "Continues without the lost nodes, permanently. Acknowledged writes may be lost.",
+    input: topology.recoveryCommitInput,
+    output: topology.committed,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  secret: {
+    method: "GET",
+    path: "/secret",
+    permission: "covey:ManageKeys",
+    description: "Lists the fingerprints of the cluster secrets, never the secrets themselves.",
+    output: node.secretFingerprints,
+  },
+  rewrap: {
+    method: "POST",
+    path: "/secret/rewrap",
+    permission: "covey:ManageKeys",
+    description: "Wraps all stored keys with this node's first secret (K2).",
+    input: noInput,
+    output: node.rewrapResult,
+    audit: "call",
+    // One commit for each table and user.
+    timeoutMs: 10 * COMMIT_TIMEOUT_MS,
+  },
+  rotateKey: {
+    method: "POST",
+    path: "/keys/rotate",
+    permission: "covey:ManageKeys",
+    description: "Gives a table a new key for future writes (E5). Every member must be up.",
+    input: node.rotateInput,
+    output: node.keyState,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+  reseal: {
+    method: "POST",
+    path: "/keys/reseal",
+    permission: "covey:ManageKeys",
+    description: "Encrypts a table's rows with its newest key, for about a second per call.",
+    input: node.resealInput,
+    output: node.resealStep,
+    audit: "body",
+    timeoutMs: COMMIT_TIMEOUT_MS,
+  },
+} as const satisfies Record<string, AdminRoute>;
+
+/** The body of every failed request, except for an unhealthy probe. */
+export const errorBody = z.object({ error: z.object({ code: z.string(), message: z.string() }) });
+
+type Routes = typeof ADMIN_ROUTES;
+export type RouteName = keyof Routes;
+
+/** The request body that a client sends; `undefined` for a GET route. */
+export type RouteInput<Name extends RouteName> = Routes[Name] extends { input: infer Schema }
+  ? DeepReadonly<z.input<Schema>>
+  : undefined;
+
+/** The request body after validation, with defaults filled in. */
+export type ParsedInput<Name extends RouteName> = Routes[Name] extends { input: infer Schema }
+  ? z.output<Schema>
+  : undefined;
+
+export type RouteOutput<Name extends RouteName> = DeepReadonly<z.output<Routes[Name]["output"]>>;
+
+type DeepReadonly<T> = { readonly [Key in keyof T]: DeepReadonly<T[Key]> };

@@ -1,0 +1,40 @@
+/** Reads and validates the JSON body of an admin request. */
+import type { IncomingMessage } from "node:http";
+import type { z } from "zod";
+import { serializationError, validationError } from "../../core/errors.js";
+import { HttpError } from "./admin-errors.js";
+import { BODY_BYTES_MAX } from "./api/routes.js";
+
+/** Rejects with HttpError if the body is too large, or with the socket's error. */
+export async function readBody(request: IncomingMessage): Promise<Buffer> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of request as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
+    if (bytes > BODY_BYTES_MAX) {
+      const message = `the request body has more than ${BODY_BYTES_MAX} bytes`;
+      throw new HttpError(413, "SerializationException", message);
+    }
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}
+
+/** Throws HttpError for a wrong content type, and CoveyError for invalid JSON or a schema violation. */
+export function parseBody(schema: z.ZodType, request: IncomingMessage, body: Buffer): unknown {
+  // A web page can send other content types across sites without a preflight, but not this one.
+  if (request.headers["content-type"]?.startsWith("application/json") !== true)
+    throw new HttpError(415, "SerializationException", "Content-Type must be application/json");
+  const result = schema.safeParse(parseJson(body));
+  if (result.success) return result.data;
+  const { path, message } = result.error.issues[0]!;
+  throw validationError(path.length === 0 ? message : `${path.join(".")}: ${message}`);
+}
+
+function parseJson(body: Buffer): unknown {
+  try {
+    return JSON.parse(body.toString());
+  } catch (error) {
+    throw serializationError((error as SyntaxError).message);
+  }
+}

@@ -1,0 +1,45 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { AdminClient } from "../../cli/admin/admin-client.js";
+import { Connection } from "../../cli/connection.js";
+import { startAdminServer } from "../node/admin/admin-fixture.js";
+
+function clientAt(port: number): AdminClient {
+  return new AdminClient(`127.0.0.1:${port}`, Connection.of({}, {}));
+}
+
+it("sends the input and returns the output", async () => {
+  const state = { draining: true, handedOver: true, leading: 2 };
+  const begin = vi.fn(() => Promise.resolve(state));
+  const { port } = await startAdminServer({ drain: { begin, end: vi.fn() } });
+  expect(await clientAt(port).call("drain", { timeoutMs: 5 })).toEqual(state);
+  expect(begin).toHaveBeenCalledWith(5);
+});
+
+it("returns the output of an unhealthy probe, but throws any other 503 with its code", async () => {
+  const { port } = await startAdminServer({ livenessError: () => "hung", notReadyReason: () => "draining" });
+  const client = clientAt(port);
+  expect(await client.call("liveness")).toBe("hung\n");
+  expect(await client.call("readiness")).toEqual({ ready: false, reasons: ["draining"] });
+  await expect(client.call("topology")).rejects.toMatchObject({ code: "ServiceUnavailable" });
+});
+
+it.each([
+  [200, '{"epoch":"1"}', /unexpected response.*epoch/s],
+  [200, "<html>", /unexpected response/],
+  [502, "<html>", /replied 502/],
+])(
+  "throws without a code for status %d with %s, so that another node is tried",
+  async (status, body, message) => {
+    const server = createServer((_, response) => response.writeHead(status).end(body));
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void server.close());
+    await expect(clientAt((server.address() as AddressInfo).port).call("cancel", {})).rejects.toMatchObject({
+      name: "AdminError",
+      code: "",
+      message: expect.stringMatching(message),
+    });
+  },
+);

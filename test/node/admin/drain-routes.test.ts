@@ -1,0 +1,33 @@
+import { expect, it, vi } from "vitest";
+import { startAdminServer } from "./admin-fixture.js";
+
+const DRAINED = { draining: true, handedOver: true, leading: 0 };
+
+async function start() {
+  const drain = {
+    begin: vi.fn((_timeoutMs: number) => Promise.resolve(DRAINED)),
+    end: vi.fn(() => ({ draining: false, handedOver: false, leading: 1 })),
+  };
+  return { drain, ...(await startAdminServer({ drain })) };
+}
+
+it("drains with the given or the default timeout, and undrains", async () => {
+  const { drain, post } = await start();
+  expect(await post("/drain", { timeoutMs: 5_000 })).toEqual({ status: 200, body: DRAINED });
+  await post("/drain", {});
+  expect(drain.begin.mock.calls).toEqual([[5_000], [30_000]]);
+  expect((await post("/undrain", {})).status).toBe(200);
+  expect(drain.end).toHaveBeenCalledOnce();
+});
+
+it.each([
+  ["/drain", '{"timeoutMs":-1}', "application/json", 400],
+  ["/drain", '{"timeout":"5s"}', "application/json", 400],
+  ["/drain", "garbage", "application/json", 400],
+  ["/drain", "{}", "text/plain", 415],
+  ["/undrain", '{"now":true}', "application/json", 400],
+])("rejects %s with %s as %s and does nothing", async (path, body, type, status) => {
+  const { drain, post } = await start();
+  expect((await post(path, body, type)).status).toBe(status);
+  expect([drain.begin.mock.calls, drain.end.mock.calls]).toEqual([[], []]);
+});

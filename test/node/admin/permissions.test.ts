@@ -1,0 +1,126 @@
+/**
+ * Goal: no handler runs for a principal without the route's permission, however the request is spelled, and changes reach
+ * the audit log. Method: a real gate and server, with handlers that only record that they ran.
+ */
+import { describe, expect, it } from "vitest";
+import type { Credentials } from "../../../core/signature.js";
+import type { AdminHandlers } from "../../../node/admin/admin-handlers.js";
+import { ADMIN_ROUTES, type RouteName } from "../../../node/admin/api/routes.js";
+import { RawClient } from "../http/raw-client.js";
+import { TestGate } from "../security/gate/test-gate.js";
+import { startAdminServer } from "./admin-fixture.js";
+
+const ACTIONS = ["Read", "ChangeTopology", "RecoverUnsafely", "ManageKeys", "Administer"] as const;
+
+interface Expected {
+  /** Absent: public. */
+  readonly action?: (typeof ACTIONS)[number];
+  readonly input?: object;
+  readonly audit?: "call" | "body";
+}
+
+/** Deliberately not derived from the route table, so that a weaker permission there fails this test. */
+const EXPECTED: Record<RouteName, Expected> = {
+  liveness: {},
+  readiness: {},
+  metrics: {},
+  status: { action: "Read" },
+  load: { action: "Read" },
+  topology: { action: "Read" },
+  drain: { action: "ChangeTopology", input: {}, audit: "body" },
+  undrain: { action: "ChangeTopology", input: {}, audit: "body" },
+  plan: { action: "ChangeTopology", input: { change: "rebalance" } },
+  commit: { action: "ChangeTopology", input: { change: "rebalance", planId: "1" }, audit: "body" },
+  cancel: { action: "ChangeTopology", input: {}, audit: "body" },
+  planRecovery: { action: "RecoverUnsafely", input: { lost: ["a"] } },
+  commitRecovery: {
+    action: "RecoverUnsafely",
+    input: { lost: ["a"], planId: "1", confirmation: "yes" },
+    audit: "body",
+  },
+  secret: { action: "ManageKeys" },
+  rewrap: { action: "ManageKeys", input: {}, audit: "call" },
+  rotateKey: { action: "ManageKeys", input: { table: "t" }, audit: "body" },
+  reseal: { action: "ManageKeys", input: { table: "t" }, audit: "body" },
+};
+
+async function start() {
+  const world = new TestGate();
+  const ran: string[] = [];
+  const handlers = Object.fromEntries(
+    Object.keys(ADMIN_ROUTES).map((name) => [name, () => String(ran.push(name))]),
+  ) as unknown as AdminHandlers;
+  const { port } = await startAdminServer({}, { handlers, gate: world.gate, clock: world.clock });
+
+  /** Sends `path` exactly as written, unsigned without credentials. Resolves to the status. */
+  const send = async (method: string, path: string, credentials?: Credentials, input?: object) => {
+    const body = Buffer.from(input === undefined ? "" : JSON.stringify(input));
+    const unsigned = { host: "a", "content-type": "application/json" };
+    const signed =
+      credentials && world.sign({ method, path, headers: unsigned, body }, { service: "covey", credentials });
+    const headers = { ...(signed ?? unsigned), "content-length": body.length, connection: "close" };
+    const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
+    const client = await RawClient.connect(port);
+    client.write(`${method} ${path} HTTP/1.1\r\n${lines.join("")}\r\n${body.toString()}`);
+    await client.closed;
+    return Number(client.unread().split(" ")[1]);
+  };
+  const changes = () => world.events.filter(({ errorCode }) => errorCode !== "AccessDeniedException");
+  return { world, ran, send, changes };
+}
+
+describe.each(Object.entries(EXPECTED))("%s", (name, { action, input, audit }) => {
+  const { method, path } = ADMIN_ROUTES[name as RouteName];
+
+  it(action === undefined ? "is public" : `needs covey:${action}`, async () => {
+    const { world, ran, send } = await start();
+    for (const verb of method === "GET" ? ["GET", "HEAD"] : [method])
+      for (const url of [path, `${path}?x=/livez`])
+        for (const granted of [undefined, ...ACTIONS]) {
+          const status = await send(verb, url, granted && world.user("bob", `covey:${granted}`), input);
+          const isAllowed = action === undefined || granted === action;
+          expect([status === 403, ran.splice(0)], `${verb} ${url} with ${granted}`).toEqual(
+            isAllowed ? [false, [name]] : [true, []],
+          );
+        }
+  });
+
+  it("is not reachable by another spelling or method", async () => {
+    const { world, ran, send } = await start();
+    const encoded = `/%${path.charCodeAt(1).toString(16)}${path.slice(2)}`;
+    for (const url of [`${path}/`, `/${path}`, encoded, `/livez/..${path}`, path.toUpperCase()]) {
+      expect(await send(method, url, undefined, input), url).toBe(403);
+      expect(await send(method, url, world.user("bob", `covey:${action ?? "Read"}`), input), url).toBe(403);
+      expect(await send(method, url, world.alice, input), url).toBe(404);
+    }
+    for (const verb of method === "GET" ? ["POST", "PUT"] : ["GET", "HEAD", "PUT"])
+      expect(await send(verb, path, world.alice, input), verb).toBe(405);
+    expect(ran).toEqual([]);
+  });
+
+  it(audit === undefined ? "is not audited" : `has its ${audit} audited`, async () => {
+    const { world, send, changes } = await start();
+    await send(method, path, world.alice, input);
+    const parameters = audit === "body" ? { body: JSON.stringify(input) } : null;
+    expect(changes().map((event) => [event.eventName, event.requestParameters, event.errorCode])).toEqual(
+      audit === undefined ? [] : [[`POST ${path}`, parameters, undefined]],
+    );
+  });
+});
+
+it("audits a failed change with its status", async () => {
+  const { world, send, changes } = await start();
+  await send("POST", "/topology/commit", world.alice, {});
+  await send("POST", "/new", world.alice, { secret: "s" });
+  expect(changes().map((event) => [event.eventName, event.requestParameters, event.errorCode])).toEqual([
+    ["POST /topology/commit", { body: "{}" }, "400"],
+    ["POST /new", null, "404"],
+  ]);
+});
+
+it("refreshes old identities before it authorizes (F6)", async () => {
+  const { world, ran, send } = await start();
+  world.freshness.recent = () => Promise.resolve().then(() => world.known.clear());
+  expect(await send("POST", "/undrain", world.alice, {})).toBe(403);
+  expect(ran).toEqual([]);
+});

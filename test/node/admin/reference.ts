@@ -1,0 +1,106 @@
+/** Generates docs/admin-api.md from the route table. */
+import { z } from "zod";
+import {
+  ADMIN_ROUTES,
+  BODY_BYTES_MAX,
+  UNKNOWN_PATH_PERMISSION,
+  type AdminRoute,
+} from "../../../node/admin/api/routes.js";
+
+type Schema = z.core.JSONSchema.JSONSchema;
+
+const AUDITED = { nothing: "no", call: "yes", body: "yes, with the body" };
+
+export function adminReference(): string {
+  const routes = Object.values<AdminRoute>(ADMIN_ROUTES);
+  return `# Admin API
+
+<!-- Generated from node/admin/api/routes.ts: npx vitest run test/node/admin/reference.test.ts -u -->
+
+Every node serves these routes on its admin port. \`covey admin PATH\` sends a signed GET, and \`covey admin PATH JSON\` a
+signed POST. [operations.md](operations.md) shows how to use them.
+
+| route | permission | audited |
+| --- | --- | --- |
+${routes.map(summaryRow).join("\n")}
+
+If the node verifies [signatures](security/signatures.md), sign for the service \`covey\`. A policy must allow the route's
+permission on the resource \`*\`. Any other path needs \`${UNKNOWN_PATH_PERMISSION}\`, and then gets status 404.
+
+GET routes also accept HEAD. A POST needs \`Content-Type: application/json\` and a JSON object without unknown fields;
+send \`{}\` if the route has none.
+
+## Errors
+
+Errors have the body \`{"error":{"code":"…","message":"…"}}\`. Match the code, not the message.
+
+| status | meaning |
+| --- | --- |
+| 400 | The request is invalid. |
+| 403 | The signature, the permission, or the [host or origin](operations.md#host-names-and-web-pages) was rejected. |
+| 404 | The path or table does not exist, or the node has no cluster secret. |
+| 405 | The method is wrong; see the \`Allow\` header. |
+| 409 | The topology does not allow the change. The code says why, such as \`stale\` or \`lostMajority\`. |
+| 413 | The body is larger than ${BODY_BYTES_MAX / 1024} KiB. |
+| 415 | The content type is not JSON. |
+| 500 | The outcome is unknown: the change may have taken effect, or may still do so. |
+| 503 | The node is overloaded or not in a cluster yet, or the nodes that it needs are unreachable. Try again. |
+
+${routes.map(section).join("\n\n")}
+`;
+}
+
+function summaryRow(route: AdminRoute): string {
+  const { method, path, permission } = route;
+  const link = `[\`${method} ${path}\`](#${method.toLowerCase()}-${path.replaceAll("/", "")})`;
+  const audited = AUDITED[route.method === "POST" ? route.audit : "nothing"];
+  return `| ${link} | ${permission === "public" ? "none" : `\`${permission}\``} | ${audited} |`;
+}
+
+function section(route: AdminRoute): string {
+  const parts = [`## ${route.method} ${route.path}`, route.description];
+  const add = (title: string, schema: z.ZodType, io: "input" | "output"): void => {
+    const lines = fieldLines(z.toJSONSchema(schema, { io }));
+    if (lines.length > 0) parts.push(title, lines.join("\n"));
+  };
+  if (route.method === "POST") add("Request:", route.input, "input");
+  add("Response:", route.output, "output");
+  return parts.join("\n\n");
+}
+
+/** A nested Markdown list of the fields of an object, of a list's items, or of a union. */
+function fieldLines(schema: Schema): string[] {
+  if (schema.type === "array") return fieldLines(schema.items as Schema);
+  if (schema.oneOf !== undefined) return unionLines(schema.oneOf);
+  return Object.entries((schema.properties ?? {}) as Record<string, Schema>).flatMap(([name, field]) => {
+    if (field.const !== undefined)
+      return `- \`"${name}":${JSON.stringify(field.const)}\`: ${schema.description}`;
+    const notes = [typeOf(field)];
+    if (field.default !== undefined) notes.push(`default ${JSON.stringify(field.default)}`);
+    else if (schema.required?.includes(name) !== true) notes.push("optional");
+    const description = field.description === undefined ? "" : `: ${field.description}`;
+    return [`- \`${name}\` (${notes.join(", ")})${description}`, ...indent(fieldLines(field))];
+  });
+}
+
+/** Lists each variant under its discriminator, which is its first field. Fields that all variants share come last. */
+function unionLines(variants: readonly Schema[]): string[] {
+  const lists = variants.map(fieldLines);
+  const shared = lists[0]!.filter((line) => lists.every((list) => list.includes(line)));
+  const own = lists.flatMap(([tag, ...fields]) => [
+    tag!,
+    ...indent(fields.filter((line) => !shared.includes(line))),
+  ]);
+  return ["- One of:", ...indent(own), ...shared];
+}
+
+function typeOf(schema: Schema): string {
+  if (schema.enum !== undefined) return schema.enum.map((value) => `\`${value}\``).join(" or ");
+  if (schema.type === "array") return `list of ${typeOf(schema.items as Schema)}s`;
+  const { type, minimum, maximum = Infinity } = schema;
+  return maximum < Number.MAX_SAFE_INTEGER ? `${type} from ${minimum} to ${maximum}` : String(type);
+}
+
+function indent(lines: readonly string[]): string[] {
+  return lines.map((line) => `  ${line}`);
+}
