@@ -103,8 +103,7 @@ export class Endpoints {
   }
 
   async #startGrpc(gate: Gate | undefined): Promise<number> {
-    const { config, clock, logger, tracer, metrics, memory, status, transport, stores, topology } =
-      this.#options;
+    const { config, clock, logger, tracer, metrics, memory, status, transport, stores } = this.#options;
     const { requestTimeoutMs, requestsInFlightMax, shutdownGraceMs, grpcHost, grpcPort } = config;
     const runner = new CallRunner({
       database: this.#database,
@@ -143,7 +142,7 @@ export class Endpoints {
       tls: this.#options.tls,
       services: [
         createDatabaseService({ runner, pipeline, clock, answers: memory.answers, versionOf }),
-        createClusterService(status, topology),
+        createClusterService(status),
         stores,
       ],
       bareMethods: transport.methods,

@@ -142,16 +142,7 @@ export const databaseService = {
   FollowStream: followStreamMethod,
 };
 
-export const clusterService = methodsOf("Cluster", [
-  "GetTopology",
-  "GetStatus",
-  "PlanTopology",
-  "CommitTopology",
-  "CancelTopology",
-  "GetTopologyProgress",
-  "PlanUnsafeRecovery",
-  "CommitUnsafeRecovery",
-]);
+export const clusterService = methodsOf("Cluster", ["GetTopology", "GetStatus"]);
 
 const { CompareStoresRequest, CompareStoresResponse } = covey.peer.v1;
 

@@ -234,7 +234,7 @@ async function serve(): Promise<void> {
     port: 0,
     services: [
       createDatabaseService({ runner, pipeline, clock, answers: memory.answers }),
-      createClusterService(cluster, () => undefined),
+      createClusterService(cluster),
     ],
     clock,
     shutdownGraceMs: 100,

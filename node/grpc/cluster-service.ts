@@ -5,9 +5,7 @@ import { covey } from "../../proto/generated/covey.js";
 import { clusterService } from "../../proto/services.js";
 import type { ClusterView, NodeView, TopologyView } from "./cluster-view.js";
 import type { GrpcService } from "./grpc-server.js";
-import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { serviceError } from "./status.js";
-import { topologyVerbs } from "./topology-verbs.js";
 
 const v1 = covey.v1;
 
@@ -18,10 +16,7 @@ const STATES: Readonly<Record<NodeView["state"], covey.v1.NodeState>> = {
   left: v1.NodeState.NODE_STATE_LEFT,
 };
 
-export function createClusterService(
-  cluster: ClusterView,
-  topology: () => TopologyAdmin | undefined,
-): GrpcService {
+export function createClusterService(cluster: ClusterView): GrpcService {
   const getTopology: handleUnaryCall<object, covey.v1.GetTopologyResponse.$Properties> = (
     _call,
     callback,
@@ -39,7 +34,7 @@ export function createClusterService(
   };
   return {
     definition: clusterService,
-    implementation: { GetTopology: getTopology, GetStatus: getStatus, ...topologyVerbs(topology) },
+    implementation: { GetTopology: getTopology, GetStatus: getStatus },
   };
 }
 

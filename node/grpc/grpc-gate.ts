@@ -4,7 +4,6 @@
  */
 import {
   ServerInterceptingCall,
-  status,
   type Metadata,
   type ServerInterceptingCallInterface,
   type ServerInterceptor,
@@ -30,26 +29,14 @@ import { ownerOf, passEnded, type Pass } from "../security/pass.js";
 interface Rule {
   /** Absent: any principal may open the call. */
   readonly action?: string;
-  readonly isChange?: boolean;
 }
-
-const READ: Rule = { action: "covey:Read" };
-const PLAN: Rule = { action: "covey:ChangeTopology" };
-const CHANGE: Rule = { ...PLAN, isChange: true };
-const RECOVER: Rule = { action: "covey:RecoverUnsafely" };
 
 const RULES: ReadonlyMap<string, Rule> = new Map([
   // Their operations declare what they need.
   ...Object.values(databaseService).map(({ path }): [string, Rule] => [path, {}]),
   // Every client routes by it and probes connections with it, so it never waits for a refresh of the identities (F6).
   [clusterService.GetTopology.path, {}],
-  [clusterService.GetStatus.path, READ],
-  [clusterService.GetTopologyProgress.path, READ],
-  [clusterService.PlanTopology.path, PLAN],
-  [clusterService.PlanUnsafeRecovery.path, RECOVER],
-  [clusterService.CommitTopology.path, CHANGE],
-  [clusterService.CancelTopology.path, CHANGE],
-  [clusterService.CommitUnsafeRecovery.path, { ...RECOVER, isChange: true }],
+  [clusterService.GetStatus.path, { action: "covey:Read" }],
 ]);
 
 const SERVICES = [SIGNING_SERVICE];
@@ -118,8 +105,6 @@ class GatedCall {
   readonly #stream: ServerHttp2Stream;
   readonly #options: GrpcGateOptions;
   #pass: Pass | undefined;
-  /** The request for a change, until its outcome is recorded. */
-  #change: unknown;
 
   constructor(path: string, call: ServerInterceptingCallInterface, options: GrpcGateOptions) {
     this.#path = path;
@@ -130,7 +115,7 @@ class GatedCall {
   }
 
   intercept(isStream: boolean): ServerInterceptingCall {
-    const { action, isChange = false } = RULES.get(this.#path) ?? {};
+    const action = RULES.get(this.#path)?.action;
     return new ServerInterceptingCall(this.#call, {
       start: (start) =>
         start({
@@ -147,10 +132,6 @@ class GatedCall {
               (error: unknown) => this.#refuse(error, metadata),
             );
           },
-          onReceiveMessage: (message, next) => {
-            if (isChange) this.#change ??= message;
-            next(message);
-          },
           // A unary call runs now, which may be long after its opening, or after the node was frozen (F6).
           onReceiveHalfClose: (next) => {
             const proceed = (): void => {
@@ -161,15 +142,6 @@ class GatedCall {
             else confirmation.then(proceed).catch((error: unknown) => this.#refuse(error));
           },
         }),
-      // No status follows if the client has gone.
-      sendMessage: (message, next) => {
-        this.#record(undefined);
-        next(message);
-      },
-      sendStatus: (outcome, next) => {
-        this.#record(status[outcome.code]);
-        next(outcome);
-      },
     });
   }
 
@@ -265,12 +237,6 @@ class GatedCall {
       else this.#call.sendStatus(serviceError(passEnded()));
     });
     this.#stream.once("close", () => stop());
-  }
-
-  #record(errorCode: string | undefined): void {
-    if (this.#change === undefined) return;
-    this.#pass?.record({ service: "covey", name: this.#name, parameters: this.#change, errorCode });
-    this.#change = undefined;
   }
 }
 

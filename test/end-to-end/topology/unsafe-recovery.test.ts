@@ -5,29 +5,19 @@
  */
 import { rmSync } from "node:fs";
 import { PutItemCommand, type DynamoDBServiceException as ServiceException } from "@aws-sdk/client-dynamodb";
-import { Client, credentials } from "@grpc/grpc-js";
 import { describe, expect, it } from "vitest";
-import { clusterService } from "../../../proto/services.js";
-import { callUnary } from "../../node/grpc/grpc-fixture.js";
+import type { RouteOutput } from "../../../node/admin/api/routes.js";
 import type { LocalNodes } from "../../support/local-nodes.js";
 import { adminPage } from "../../support/admin-page.js";
 import { createMessageTable, missing, putBySdk, sdkClient } from "../support/message-table.js";
 import { until } from "../support/patience.js";
-import { ask, Refusal, refusalOf, untilAtRest, type TopologyView } from "../support/topology-admin.js";
+import { ask, Refusal, refusalOf, untilAtRest } from "../support/topology-admin.js";
 import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "messages";
 const ENVIRONMENT = { COVEY_PARTITIONS: "16", COVEY_REQUEST_TIMEOUT: "2s" };
 
-interface RecoveryView {
-  readonly planId: string;
-  readonly lost: readonly { readonly name: string }[];
-  readonly systemGroup?: { readonly lastIndex: number; readonly commitIndex: number };
-  readonly partitions: readonly { readonly partition: number; readonly lastIndex: number }[];
-  readonly emptied: readonly number[];
-  readonly warnings: readonly string[];
-  readonly confirmation: string;
-}
+type RecoveryView = RouteOutput<"planRecovery">;
 
 describe("three nodes, of which two are gone for good", () => {
   const nodes = useNodes({ environment: ENVIRONMENT });
@@ -78,7 +68,7 @@ describe("five nodes, of which two voters are gone for good", () => {
 
   it("go on with three replicas of everything and all that was acknowledged", async () => {
     const ids = await writeEverywhere(nodes(), 60);
-    const { members } = await ask<VotersView>(nodes().admin[0]!, "/topology");
+    const { members } = await ask<RouteOutput<"topology">>(nodes().admin[0]!, "/topology");
     const voters = members.filter(({ votes }) => votes).map(({ name }) => name);
     const lost = voters.slice(0, 2);
     const dead = lost.map(indexOf);
@@ -86,43 +76,33 @@ describe("five nodes, of which two voters are gone for good", () => {
     await Promise.all(dead.map((i) => nodes().kill(i)));
 
     const admin = nodes().admin[alive[0]!]!;
-    await untilPlanned(admin, lost);
-    const grpc = new Client(nodes().grpc[alive[0]!]!, credentials.createInsecure());
-    const plan = await callUnary(grpc, clusterService.PlanUnsafeRecovery, { lost });
-    expect(plan.emptied).toEqual([]);
-    const { planId = "", confirmation = "" } = plan;
-    await callUnary(grpc, clusterService.CommitUnsafeRecovery, { lost, planId, confirmation });
+    const { planId, confirmation, emptied } = await untilPlanned(admin, lost);
+    expect(emptied).toEqual([]);
+    await ask(admin, "/topology/recovery/commit", { lost, planId, confirmation });
 
     const names = alive.map((i) => `node-${i + 1}`);
     await untilAtRest(
       alive.map((i) => nodes().admin[i]!),
       names,
     );
-    const view = await ask<VotersView>(admin, "/topology");
+    const view = await ask<RouteOutput<"topology">>(admin, "/topology");
     for (const { replicas } of view.partitions) expect(replicas).toHaveLength(3);
     const client = sdkClient(nodes().http[alive[2]!]!);
     await putBySdk(client, TABLE)("after");
     expect(await missing(client, TABLE, [...ids, "after"], { consistent: true })).toEqual([]);
     client.destroy();
 
-    await until("gRPC and metrics show the same", async () => {
-      const { epoch } = await ask<VotersView>(admin, "/topology");
-      const progress = await callUnary(grpc, clusterService.GetTopologyProgress, {});
+    await until("the admin port and metrics show the same", async () => {
+      const { epoch, progress } = await ask<RouteOutput<"topology">>(admin, "/topology");
       const metrics = await (await adminPage(`${admin}/metrics`)).text();
       const isMoved = /^covey_topology_partitions_moved [1-9]/m.test(metrics);
       const hasMajorities = metrics.includes("covey_topology_groups_without_majority 0\n");
-      const isAtRest = progress.partitionsLeft === 0 && progress.moves?.length === 0;
-      const isSame = progress.epoch === epoch && metrics.includes(`covey_topology_epoch ${epoch}\n`);
+      const isAtRest = progress.partitionsLeft === 0 && progress.moves.length === 0;
+      const isSame = metrics.includes(`covey_topology_epoch ${epoch}\n`);
       return isMoved && hasMajorities && isAtRest && isSame;
     });
-    grpc.close();
   });
 });
-
-interface VotersView extends TopologyView {
-  readonly members: readonly (TopologyView["members"][number] & { readonly votes: boolean })[];
-  readonly partitions: readonly (TopologyView["partitions"][number] & { readonly replicas: unknown[] })[];
-}
 
 function indexOf(name: string): number {
   return Number(name.slice("node-".length)) - 1;

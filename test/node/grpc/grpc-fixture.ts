@@ -4,7 +4,6 @@ import { SystemClock } from "../../../core/system.js";
 import { createClusterService } from "../../../node/grpc/cluster-service.js";
 import type { ClusterView, StatusView, TopologyView } from "../../../node/grpc/cluster-view.js";
 import { createDatabaseService } from "../../../node/grpc/database-service.js";
-import type { TopologyAdmin } from "../../../cluster/topology/topology-admin.js";
 import { GrpcIntake, type IntakeOptions } from "../../../node/grpc/grpc-intake.js";
 import { MemoryAccount } from "../../../node/memory/memory-account.js";
 import { createGrpcServer, type GrpcServer, type GrpcServerOptions } from "../../../node/grpc/grpc-server.js";
@@ -78,7 +77,6 @@ export async function startFixture(
     /** Default: all. */
     operations?: string[];
     /** Default: none, as of a node without a cluster. */
-    topology?: TopologyAdmin;
     gate?: Omit<GrpcGateOptions, "strangers">;
     tls?: GrpcServerOptions["tls"];
     /** Beside those of a node. */
@@ -107,7 +105,7 @@ export async function startFixture(
     port: 0,
     services: [
       createDatabaseService({ runner, pipeline, clock, answers: memory.answers }),
-      createClusterService(cluster, () => options.topology),
+      createClusterService(cluster),
       ...(options.services ?? []),
     ],
     gate: options.gate && gateInterceptor({ ...options.gate, strangers: intake.strangers }),

@@ -92,37 +92,24 @@ it("gives a principal without rights only the routes and an empty pipeline", asy
   expect(allowed).toEqual(["Pipeline", "GetTopology"]);
 });
 
-it("has one action each for reads, changes and unsafe recovery, and records changes", async () => {
-  for (const [action, methods] of Object.entries({
-    Read: /^Get/,
-    ChangeTopology: /Topology$/,
-    RecoverUnsafely: /Recovery$/,
-  })) {
-    const credentials = world.user("operator", `covey:${action}`);
-    for (const [name, { path }] of Object.entries(clusterService)) {
-      const isAllowed = (await call(path, signed(path, { credentials }))) !== "AccessDeniedException";
-      expect(isAllowed, name).toBe(name === "GetTopology" || methods.test(name));
-    }
-  }
-  const changes = world.events.filter(({ errorCode }) => errorCode !== "AccessDeniedException");
-  expect(changes.map(({ eventName }) => eventName)).toEqual([
-    "CommitTopology",
-    "CancelTopology",
-    "CommitUnsafeRecovery",
-  ]);
+it("needs covey:Read for GetStatus", async () => {
+  const { path } = clusterService.GetStatus;
+  const callWith = (action: string) => call(path, signed(path, { credentials: world.user("bob", action) }));
+  expect(await callWith("covey:Read")).toBe("OK");
+  expect(await callWith("covey:ChangeTopology")).toBe("AccessDeniedException");
 });
 
 it.each([
   ["policy", "AccessDeniedException"],
   ["key", "ServiceUnavailable"],
-])("refuses a change whose %s ends after the call is opened", async (what, code) => {
-  const { path } = clusterService.CancelTopology;
+])("refuses a call whose %s ends after it is opened", async (what, code) => {
+  const { path } = clusterService.GetStatus;
   const same = (bytes: Buffer): Buffer => bytes;
   const stream = fixture.client.makeBidiStreamRequest(path, same, same, signed(path)).resume();
   stream.write(Buffer.alloc(0));
   await vi.waitFor(() => expect(world.gate.counts.verified).toBe(1), 10_000);
   if (what === "key") world.known.clear();
-  else world.user("alice", "covey:Read");
+  else world.user("alice", "s3:*");
   const [error] = await once(stream.end(), "error");
   expect(errorFromStatus(error, true)).toMatchObject({
     code,
