@@ -33,10 +33,10 @@ export const pure = [
 
 /** What pure folders may import besides each other. */
 const pureImports = [
-  "^core/(ballot|bounded-map|byte-writer|errors|ids|json-document|node-key|random|token)[.]ts$",
+  "^core/(ballot|bounded-map|byte-writer|crypto/aead|errors|ids|json-document|node-key|random|token)[.]ts$",
   "^replication/machine[.]ts$",
   "^node_modules/(hashring|zod)/",
-  // For ciphers and hashes. eslint.config.js forbids its randomness.
+  // For hashes. eslint.config.js forbids its randomness.
   "^crypto$",
 ];
 
@@ -46,6 +46,7 @@ const packageHomes = {
   "rocksdb-native": ["storage"],
   protobufjs: ["node", "client", "proto"],
   hashring: ["ring"],
+  "sodium-native": ["core", "access"],
   "prom-client": ["node", "cli"],
   "@opentelemetry/api": ["node"],
   pino: ["node"],

@@ -38,7 +38,7 @@ const noWaiting = [
   { selector: "Identifier[name='Promise']", message: "This folder is pure: nothing waits." },
   {
     selector:
-      "ImportDeclaration[source.value=/^(node:)?crypto$/] > .specifiers:not([imported.name=/^create(Cipheriv|Decipheriv|Hash)$/])",
+      "ImportDeclaration[source.value=/^(node:)?crypto$/] > .specifiers:not([imported.name='createHash'])",
     message: "This folder is pure: take randomness as an argument.",
   },
 ];

@@ -13,9 +13,8 @@ COPY . .
 RUN npx tsc -p deploy \
   && cp -r proto/generated dist/proto/ \
   && npm prune --omit=dev --no-update-notifier \
-  # rocksdb-native brings binaries for a dozen platforms.
-  && cd node_modules/rocksdb-native/prebuilds \
-  && find . -type f ! -path "./linux-$(node -p process.arch)/*.node" -delete
+  # The addons bring binaries for a dozen platforms.
+  && find node_modules/*-native/prebuilds -type f ! -path "*/linux-$(node -p process.arch)/*.node" -delete
 
 FROM ${BASE_IMAGE}
 # rocksdb-native links libatomic, which Debian's slim image lacks.

@@ -1,5 +1,5 @@
 /** Users, groups, roles and managed policies, as they are stored. They refer to each other by id, which is never used again. */
-import { randomBytes } from "node:crypto";
+import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 
 export type Tag = readonly [key: string, value: string];
 
@@ -71,10 +71,10 @@ const BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
 /** `length` includes the prefix. */
 export function newIamId(prefix: string, length: number): string {
-  return prefix + Array.from(randomBytes(length - prefix.length), (byte) => BASE32[byte % 32]).join("");
+  return prefix + Array.from(kernelRandomBytes(length - prefix.length), (byte) => BASE32[byte % 32]).join("");
 }
 
 /** AKIA: of a user. ASIA: of a session. */
 export function newCredentials(prefix: "AKIA" | "ASIA"): { accessKeyId: string; secretAccessKey: string } {
-  return { accessKeyId: newIamId(prefix, 20), secretAccessKey: randomBytes(30).toString("base64") };
+  return { accessKeyId: newIamId(prefix, 20), secretAccessKey: kernelRandomBytes(30).toString("base64") };
 }

@@ -1,93 +1,68 @@
 /**
  * The key of a table that never changes. It hides what must be found or compared later, so equal inputs give equal outputs (E3).
  *
- *     sealed   IV: HMAC-SHA256 of the plaintext (16 bytes) · AES-256-CTR ciphertext
+ *     sealed   IV: keyed BLAKE2b of the plaintext (16 bytes) · XChaCha20 ciphertext, with the zero-padded IV as nonce
  *
  * Source: Rogaway and Shrimpton, "Deterministic Authenticated-Encryption" (2006), section 4 (SIV).
  */
-import {
-  createCipheriv,
-  createHmac,
-  createSecretKey,
-  hkdfSync,
-  timingSafeEqual,
-  type Cipher,
-  type KeyObject,
-} from "node:crypto";
-import { HmacKey } from "../hmac-key.js";
-import { SealMemo } from "./seal-memo.js";
+import { timingSafeEqual } from "node:crypto";
+import sodium from "sodium-native";
+import { deriveKey, NONCE_BYTES } from "../../core/crypto/aead.js";
 
-const BLOCK_BYTES = 16;
-/** The last two bytes of a counter block count from 0. */
-const COUNTER_AT = 14;
-
-/** About 2 MB, shared by all tables. */
-const memo = new SealMemo(16_384);
-let keyCount = 0;
+const IV_BYTES = 16;
+const DIGEST_BYTES = 32;
+const MASK_KEY_BYTES = 16;
 
 export class LookupKey {
-  readonly #number = ++keyCount;
-  readonly #ivKey: HmacKey;
-  readonly #digestKey: KeyObject;
-  /** Encrypts counter blocks. Creating a CTR cipher for each IV would cost three times as much. */
-  readonly #stream: Cipher;
-  readonly #mask: Cipher;
-  readonly #block = Buffer.alloc(BLOCK_BYTES);
+  readonly #ivKey: Uint8Array;
+  readonly #streamKey: Uint8Array;
+  readonly #digestKey: Uint8Array;
+  readonly #maskKey: Uint8Array;
+  readonly #nonce = Buffer.alloc(NONCE_BYTES);
+  /** The start of `#nonce`; the rest stays zero. */
+  readonly #iv = this.#nonce.subarray(0, IV_BYTES);
+  readonly #maskInput = Buffer.alloc(4);
+  readonly #maskOutput = Buffer.alloc(8);
 
   /** 32 bytes. */
   constructor(key: Uint8Array) {
-    const derive = (label: string): KeyObject =>
-      createSecretKey(Buffer.from(hkdfSync("sha256", key, "covey", label, key.length)));
-    this.#ivKey = new HmacKey(derive("iv").export());
-    this.#digestKey = derive("digest");
-    this.#stream = createCipheriv("aes-256-ecb", derive("stream"), null);
-    this.#mask = createCipheriv("aes-256-ecb", derive("mask"), null);
+    this.#ivKey = deriveKey(key, "iv");
+    this.#streamKey = deriveKey(key, "stream");
+    this.#digestKey = deriveKey(key, "digest");
+    this.#maskKey = deriveKey(key, "mask", MASK_KEY_BYTES);
   }
 
-  /** Of at most 1 MiB. The first 16 bytes of the result are uniformly distributed. */
+  /** The first 16 bytes of the result are uniformly distributed. */
   seal(plain: Uint8Array): Buffer {
-    const sealed = Buffer.allocUnsafe(BLOCK_BYTES + plain.length);
-    if (memo.recall(this.#number, plain, sealed)) return sealed;
-    this.#writeIv(plain, sealed);
-    const stream = this.#keyStream(sealed, plain.length);
-    for (let i = 0; i < plain.length; i++) sealed[BLOCK_BYTES + i] = plain[i]! ^ stream[i]!;
-    memo.keep(this.#number, plain, sealed);
+    const sealed = Buffer.allocUnsafe(IV_BYTES + plain.length);
+    sodium.crypto_generichash(this.#iv, plain, this.#ivKey);
+    sealed.set(this.#iv);
+    sodium.crypto_stream_xchacha20_xor(sealed.subarray(IV_BYTES), plain, this.#nonce, this.#streamKey);
     return sealed;
   }
 
   /** Undefined if the bytes were altered. */
   open(sealed: Uint8Array): Buffer | undefined {
-    const length = sealed.length - BLOCK_BYTES;
-    if (length < 0) return undefined;
-    const plain = this.#keyStream(sealed, length).subarray(0, length);
-    for (let i = 0; i < length; i++) plain[i]! ^= sealed[BLOCK_BYTES + i]!;
-    const iv = Buffer.allocUnsafe(BLOCK_BYTES);
-    this.#writeIv(plain, iv);
-    return timingSafeEqual(iv, sealed.subarray(0, BLOCK_BYTES)) ? plain : undefined;
+    if (sealed.length < IV_BYTES) return undefined;
+    const storedIv = sealed.subarray(0, IV_BYTES);
+    const plain = Buffer.allocUnsafe(sealed.length - IV_BYTES);
+    this.#iv.set(storedIv);
+    sodium.crypto_stream_xchacha20_xor(plain, sealed.subarray(IV_BYTES), this.#nonce, this.#streamKey);
+    sodium.crypto_generichash(this.#iv, plain, this.#ivKey);
+    return timingSafeEqual(this.#iv, storedIv) ? plain : undefined;
   }
 
   /** A keyed hash, in base64. */
   digest(text: string): string {
-    return createHmac("sha256", this.#digestKey).update(text).digest("base64");
+    const digest = Buffer.allocUnsafe(DIGEST_BYTES);
+    sodium.crypto_generichash(digest, Buffer.from(text), this.#digestKey);
+    return digest.toString("base64");
   }
 
   /** A keyed function from 32 bits to 32 bits. */
   mask(checksum: number): number {
-    this.#block.writeUInt32BE(checksum);
-    return this.#mask.update(this.#block).readUInt32BE();
-  }
-
-  #writeIv(plain: Uint8Array, target: Buffer): void {
-    const digest = this.#ivKey.digest(plain, "binary");
-    for (let i = 0; i < BLOCK_BYTES; i++) target[i] = digest.charCodeAt(i);
-  }
-
-  #keyStream(iv: Uint8Array, length: number): Buffer {
-    const blocks = Buffer.allocUnsafe(Math.ceil(length / BLOCK_BYTES) * BLOCK_BYTES);
-    for (let at = 0; at < blocks.length; at += BLOCK_BYTES) {
-      for (let i = 0; i < COUNTER_AT; i++) blocks[at + i] = iv[i]!;
-      blocks.writeUInt16BE(at / BLOCK_BYTES, at + COUNTER_AT);
-    }
-    return this.#stream.update(blocks);
+    this.#maskInput.writeUInt32BE(checksum);
+    sodium.crypto_shorthash(this.#maskOutput, this.#maskInput, this.#maskKey);
+    return this.#maskOutput.readUInt32BE();
   }
 }

@@ -2,8 +2,8 @@
  * The keys of one table as of one revision (E2). Its JSON, which the catalog stores, has them wrapped with a cluster secret.
  * Each is unwrapped when it is first used.
  */
-import { randomBytes } from "node:crypto";
 import { CoveyError } from "../../core/errors.js";
+import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 import { sealerOf, type ClusterSecrets } from "../secret/cluster-secrets.js";
 import { LookupKey } from "./lookup-key.js";
 import { keyIdOf, ValueKey } from "./value-key.js";
@@ -14,7 +14,7 @@ const LOOKUP_ID = 0;
 const IDS_END = "{".charCodeAt(0) * 2 ** 24;
 
 export function randomTableKey(): Uint8Array {
-  return randomBytes(KEY_BYTES);
+  return kernelRandomBytes(KEY_BYTES);
 }
 
 export interface StoredKeys {

@@ -1,14 +1,11 @@
 /**
  * The secrets that a node has now: one, or several during a rotation. The first seals, all open (K1, K2).
  *
- *     sealed   fingerprint of the secret (8 bytes) · random nonce (12) · AES-256-GCM ciphertext · tag (16)
+ *     sealed   fingerprint of the secret (8 bytes) · random nonce (24) · ciphertext · tag (16)
  */
-import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
+import { Aead, NONCE_BYTES } from "../../core/crypto/aead.js";
+import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 import { FINGERPRINT_BYTES, type ClusterSecret } from "./cluster-secret.js";
-
-const NONCE_BYTES = 12;
-const TAG_BYTES = 16;
-const HEADER_BYTES = FINGERPRINT_BYTES + NONCE_BYTES;
 
 /** A part that stores keys sealed under `wrap`. A secret can be dropped only when no such key needs it (K2). */
 export interface WrappedKeys {
@@ -48,26 +45,16 @@ export class ClusterSecrets {
 
   /** The result opens only with the same `owner`, such as the id of an access key. */
   seal(label: "wrap" | "session", plain: Uint8Array, owner: string): Buffer {
-    const nonce = randomBytes(NONCE_BYTES);
-    const cipher = createCipheriv("aes-256-gcm", this.first.key(label), nonce).setAAD(Buffer.from(owner));
-    const fingerprint = Buffer.from(this.first.fingerprint, "hex");
-    return Buffer.concat([fingerprint, nonce, cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
+    const aead = new Aead(this.first.key(label));
+    const sealed = aead.seal(plain, Buffer.from(owner), kernelRandomBytes(NONCE_BYTES), FINGERPRINT_BYTES);
+    sealed.write(this.first.fingerprint, "hex");
+    return sealed;
   }
 
   /** Undefined if the bytes were altered, have another owner, or need a secret that this node lacks. */
   open(label: "wrap" | "session", sealed: Uint8Array, owner: string): Buffer | undefined {
     const secret = this.#all.find(({ fingerprint }) => fingerprint === sealerOf(sealed));
-    if (secret === undefined || sealed.length < HEADER_BYTES + TAG_BYTES) return undefined;
-    const nonce = sealed.subarray(FINGERPRINT_BYTES, HEADER_BYTES);
-    const decipher = createDecipheriv("aes-256-gcm", secret.key(label), nonce);
-    decipher.setAAD(Buffer.from(owner)).setAuthTag(sealed.subarray(-TAG_BYTES));
-    const plain = decipher.update(sealed.subarray(HEADER_BYTES, -TAG_BYTES));
-    try {
-      decipher.final();
-    } catch {
-      return undefined; // `final` reports nothing but a wrong tag.
-    }
-    return plain;
+    return secret && new Aead(secret.key(label)).open(sealed, Buffer.from(owner), FINGERPRINT_BYTES);
   }
 }
 

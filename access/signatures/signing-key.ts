@@ -1,22 +1,37 @@
-/** The key of one secret and scope, ready to check many signatures. */
-import { hash } from "node:crypto";
+/**
+ * The key of one secret and scope, ready to check many signatures.
+ *
+ * The HMAC is two calls of `hash`, as RFC 2104 defines it: hash(key ^ 0x5c… · hash(key ^ 0x36… · message)). `createHmac`
+ * allocates a native object per request, which makes a cached GetItem about 10% more expensive (ADR 0014).
+ */
+import { hash, timingSafeEqual } from "node:crypto";
 import { SIGNATURE_ALGORITHM, signingKey } from "../../core/signature.js";
-import { HmacKey } from "../hmac-key.js";
 
-const HASH_DIGITS = 64;
-const DATE_AT = SIGNATURE_ALGORITHM.length + 1;
+const BLOCK_BYTES = 64;
+const HASH_BYTES = 32;
+const HASH_DIGITS = 2 * HASH_BYTES;
+const DATE_AT = BLOCK_BYTES + SIGNATURE_ALGORITHM.length + 1;
+
+// Reused for every comparison: allocating them would cost more than the comparison.
+const expected = Buffer.alloc(HASH_DIGITS);
+const received = Buffer.alloc(HASH_DIGITS);
 
 export class SigningKey {
   readonly #secretAccessKey: string;
-  readonly #key: HmacKey;
-  /** Each request overwrites its date and hash. */
-  readonly #stringToSign: Buffer;
+  /** The padded key, then the string to sign. Each request overwrites its date and hash. */
+  readonly #inner: Buffer;
+  /** The padded key, then the hash of `#inner`. */
+  readonly #outer = Buffer.alloc(BLOCK_BYTES + HASH_BYTES, 0x5c);
 
   constructor(secretAccessKey: string, scope: string) {
     this.#secretAccessKey = secretAccessKey;
-    this.#key = new HmacKey(signingKey(secretAccessKey, scope));
     const lines = `${SIGNATURE_ALGORITHM}\n00000000T000000Z\n${scope}\n`;
-    this.#stringToSign = Buffer.alloc(Buffer.byteLength(lines) + HASH_DIGITS, lines);
+    this.#inner = Buffer.alloc(BLOCK_BYTES + Buffer.byteLength(lines) + HASH_DIGITS, 0x36);
+    this.#inner.write(lines, BLOCK_BYTES);
+    for (const [i, byte] of signingKey(secretAccessKey, scope).entries()) {
+      this.#inner[i]! ^= byte;
+      this.#outer[i]! ^= byte;
+    }
   }
 
   isOf(secretAccessKey: string): boolean {
@@ -25,12 +40,13 @@ export class SigningKey {
 
   /** `date` is a valid one, such as `20150830T123600Z`. The time taken does not depend on where the signature differs (A2). */
   accepts(signature: string, date: string, canonicalRequest: string): boolean {
-    const text = this.#stringToSign;
-    for (let i = 0; i < date.length; i++) text[DATE_AT + i] = date.charCodeAt(i);
-    text.write(hash("sha256", canonicalRequest), text.length - HASH_DIGITS, "latin1");
-    const expected = this.#key.digest(text, "hex");
-    let difference = expected.length ^ signature.length;
-    for (let i = 0; i < expected.length; i++) difference |= expected.charCodeAt(i) ^ signature.charCodeAt(i);
-    return difference === 0;
+    // A shorter write would leave digits of the previous signature in the buffer.
+    if (signature.length !== HASH_DIGITS || received.write(signature) !== HASH_DIGITS) return false;
+    const inner = this.#inner;
+    for (let i = 0; i < date.length; i++) inner[DATE_AT + i] = date.charCodeAt(i);
+    inner.write(hash("sha256", canonicalRequest), inner.length - HASH_DIGITS, "latin1");
+    this.#outer.write(hash("sha256", inner, "binary"), BLOCK_BYTES, "latin1");
+    expected.write(hash("sha256", this.#outer), "latin1");
+    return timingSafeEqual(expected, received);
   }
 }

@@ -1,18 +1,19 @@
 /**
  * What security costs a Node.js server that does nothing else: bare sockets, messages of the size of a GetItem or a PutItem, and
- * only the calls into `node:crypto` that every request needs. What ../security.ts measures beyond this is Covey's own.
+ * only the cryptographic calls that every request needs. What ../security.ts measures beyond this is Covey's own.
  *
  * `node dist/bench/parts/security-floor.js` prints the CPU time per request that each step adds up to, with twice the standard error.
  */
 import { fork } from "node:child_process";
-import { createCipheriv, createSecretKey, hash, randomBytes } from "node:crypto";
+import { hash, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type AddressInfo, type Socket } from "node:net";
 import { createServer as createTlsServer } from "node:tls";
 import { fileURLToPath } from "node:url";
-import { HmacKey } from "../../access/hmac-key.js";
+import { ValueKey } from "../../access/sealing/value-key.js";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
+import { SigningKey } from "../../access/signatures/signing-key.js";
 import { NodeCertificates } from "../../access/tls/node-certificates.js";
 import { SystemClock } from "../../core/system.js";
 import { V8_FLAGS } from "../../node/v8-flags.js";
@@ -107,21 +108,16 @@ function serve({ responseBytes }: Operation, step: Step): void {
 }
 
 function workOf(step: Step): (body: Buffer) => void {
-  const signingKey = new HmacKey(randomBytes(32));
-  const canonicalRequest = randomBytes(580);
-  const stringToSign = randomBytes(140);
-  const valueKey = createSecretKey(randomBytes(32));
-  const nonce = randomBytes(12);
+  const signingKey = new SigningKey("secret", "20150830/us-east-1/dynamodb/aws4_request");
+  const canonicalRequest = randomBytes(290).toString("hex");
+  const signature = randomBytes(32).toString("hex");
+  const valueKey = new ValueKey(1, randomBytes(32));
   const rowKey = randomBytes(50);
   return (body) => {
     if (step === "nothing" || step === "TLS") return;
     hash("sha256", body);
-    hash("sha256", canonicalRequest);
-    signingKey.digest(stringToSign, "hex");
+    signingKey.accepts(signature, "20150830T123600Z", canonicalRequest);
     if (step === "a signature") return;
-    const cipher = createCipheriv("aes-256-gcm", valueKey, nonce).setAAD(rowKey);
-    cipher.update(body);
-    cipher.final();
-    cipher.getAuthTag();
+    valueKey.seal(body, rowKey, 0);
   };
 }

@@ -1,21 +1,21 @@
 /**
  * The JSON of rows that this node has sealed or opened, so that it need not decrypt them again (M6). It is kept under the
- * row's key together with both ends of the sealed row, and is returned only for a row that has the same.
+ * row's key with the size and the authentication tag of the sealed row, and is returned only for a row that has the same.
  *
- *     note   the row's size, key id and nonce · its authentication tag · JSON
+ *     note   the row's size · its authentication tag · JSON
  */
 import type { Notes } from "../../access/sealing/table-keyring.js";
-import { HEADER_BYTES, TAG_BYTES } from "../../access/sealing/value-key.js";
+import { VALUE_SEAL_BYTES } from "../../access/sealing/value-key.js";
+import { TAG_BYTES } from "../../core/crypto/aead.js";
 import { SIZE_BYTES } from "../records/stored-item.js";
 
-const FRONT_BYTES = SIZE_BYTES + HEADER_BYTES;
-const JSON_AT = FRONT_BYTES + TAG_BYTES;
+const JSON_AT = SIZE_BYTES + TAG_BYTES;
 
 export function rememberJson(notes: Notes, rowKey: Uint8Array, sealed: Uint8Array, json: Uint8Array): void {
   const note = Buffer.allocUnsafe(JSON_AT + json.length);
   const tagAt = sealed.length - TAG_BYTES;
-  for (let i = 0; i < FRONT_BYTES; i++) note[i] = sealed[i]!;
-  for (let i = 0; i < TAG_BYTES; i++) note[FRONT_BYTES + i] = sealed[tagAt + i]!;
+  for (let i = 0; i < SIZE_BYTES; i++) note[i] = sealed[i]!;
+  for (let i = 0; i < TAG_BYTES; i++) note[SIZE_BYTES + i] = sealed[tagAt + i]!;
   note.set(json, JSON_AT);
   notes.setNote(rowKey, note);
 }
@@ -27,9 +27,9 @@ export function recallJson(notes: Notes, rowKey: Uint8Array, sealed: Uint8Array)
 }
 
 function belongsTo(note: Uint8Array, sealed: Uint8Array): boolean {
-  if (note.length !== sealed.length) return false;
+  if (note.length - JSON_AT !== sealed.length - SIZE_BYTES - VALUE_SEAL_BYTES) return false;
   const tagAt = sealed.length - TAG_BYTES;
-  for (let i = 0; i < FRONT_BYTES; i++) if (note[i] !== sealed[i]) return false;
-  for (let i = 0; i < TAG_BYTES; i++) if (note[FRONT_BYTES + i] !== sealed[tagAt + i]) return false;
+  for (let i = 0; i < SIZE_BYTES; i++) if (note[i] !== sealed[i]) return false;
+  for (let i = 0; i < TAG_BYTES; i++) if (note[SIZE_BYTES + i] !== sealed[tagAt + i]) return false;
   return true;
 }

@@ -1,15 +1,28 @@
 /** Partition keys of tables and global indexes as they appear in storage keys (E3). Throws as TableKeyring does. */
+import type { LookupKey } from "../../access/sealing/lookup-key.js";
+import type { AttributeValue, KeyType } from "../../core/items/attribute-value.js";
 import { tokenOf } from "../../core/token.js";
 import type { TableDefinition } from "./table-definition.js";
 
 /** The bits of a token that name one of at most 1,024 partitions. Clients compute them too. */
 const PARTITION_BITS = 0xffc00000;
+const CACHED_BYTES_MAX = 64;
+/** About 400 bytes each. */
+const CACHED_KEYS_MAX = 16_384;
+
+interface StoredPartitionKey {
+  readonly token: number;
+  readonly partitionKey: Uint8Array;
+}
+
+/**
+ * Recently sealed keys of all tables, by table id, type and value. It is cleared when it is full: evicting entries one by one
+ * would cost more than sealing them again.
+ */
+const recentKeys = new Map<string, { readonly lookup: LookupKey; readonly stored: StoredPartitionKey }>();
 
 /** The other bits of the token are keyed: they confirm no guess, and still spread rows evenly over the segments of a Scan. */
-export function storedPartitionKey(
-  { keyring }: TableDefinition,
-  plain: Uint8Array,
-): { readonly token: number; readonly partitionKey: Uint8Array } {
+export function storedPartitionKey({ keyring }: TableDefinition, plain: Uint8Array): StoredPartitionKey {
   const token = tokenOf(plain);
   if (keyring === undefined) return { token, partitionKey: plain };
   const partitionKey = keyring.lookup.seal(plain);
@@ -17,6 +30,26 @@ export function storedPartitionKey(
     token: ((token & PARTITION_BITS) | (partitionKey.readUInt32BE() & ~PARTITION_BITS)) >>> 0,
     partitionKey,
   };
+}
+
+/** `storedPartitionKey` for a key of one attribute, which `plain` encodes. The caller must not change the result's bytes. */
+export function cachedPartitionKey(
+  table: TableDefinition,
+  type: KeyType,
+  value: AttributeValue,
+  plain: Uint8Array,
+): StoredPartitionKey {
+  if (table.keyring === undefined || plain.length > CACHED_BYTES_MAX) return storedPartitionKey(table, plain);
+  const { lookup } = table.keyring;
+  const cacheKey = `${table.id}${type}${value[type]!}`;
+  const cached = recentKeys.get(cacheKey);
+  if (cached?.lookup === lookup) return cached.stored;
+  const { token, partitionKey } = storedPartitionKey(table, plain);
+  // Copy the bytes: a pooled buffer would keep its whole pool alive.
+  const stored = { token, partitionKey: new Uint8Array(partitionKey) };
+  if (recentKeys.size >= CACHED_KEYS_MAX) recentKeys.clear();
+  recentKeys.set(cacheKey, { lookup, stored });
+  return stored;
 }
 
 export function plainPartitionKey({ keyring }: TableDefinition, stored: Uint8Array): Uint8Array {

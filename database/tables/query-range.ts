@@ -21,7 +21,7 @@ import {
   rowsPrefix,
   type KeyRange,
 } from "../records/record-key.js";
-import { storedPartitionKey } from "./partition-key.js";
+import { cachedPartitionKey, storedPartitionKey } from "./partition-key.js";
 import { isGlobalIndex, type TableDefinition, type TableIndex } from "./table-definition.js";
 import {
   collectionOf,
@@ -98,7 +98,11 @@ function rowsOf(
   if (parts.reduce((sum, part) => sum + part.length, 0) > PARTITION_KEY_BYTES_MAX) {
     throw partitionKeysTooLong();
   }
-  const stored = storedPartitionKey(table, compositePartitionKey(parts));
+  const plain = compositePartitionKey(parts);
+  const stored =
+    parts.length === 1
+      ? cachedPartitionKey(table, index.partition[0]!.type, partition[0]!, plain)
+      : storedPartitionKey(table, plain);
   const prefix = globalIndexPrefix({ tableId: table.id, indexId: index.id, ...stored, sortKeys }).key();
   return { prefix, token: stored.token };
 }

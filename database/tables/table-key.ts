@@ -15,7 +15,7 @@ import { CoveyError, validationError } from "../../core/errors.js";
 import { decodeKeyValue, encodeKeyValue } from "../../core/items/key-encoding.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import type { Collection, ItemAddress } from "../records/record-key.js";
-import { plainPartitionKey, storedPartitionKey } from "./partition-key.js";
+import { cachedPartitionKey, plainPartitionKey } from "./partition-key.js";
 import type { TableDefinition } from "./table-definition.js";
 import { UnfitItemError } from "./unfit-item.js";
 
@@ -30,9 +30,10 @@ const NO_BYTES = new Uint8Array(0);
 export function addressOfKey(table: TableDefinition, key: Item): ItemAddress {
   const { partition, sort } = table.key;
   if (Object.keys(key).length !== (sort === undefined ? 1 : 2)) throw keyMismatch();
-  const partitionKey = keyValue(partition, attributeOf(key, partition.name), keyMismatch);
+  const value = attributeOf(key, partition.name);
+  const partitionKey = keyValue(partition, value, keyMismatch);
   const sortKey = sort && keyValue(sort, attributeOf(key, sort.name), keyMismatch);
-  return addressOf(table, partitionKey, sortKey);
+  return addressOf(table, value!, partitionKey, sortKey);
 }
 
 /**
@@ -51,12 +52,12 @@ export function addressOfItem(
       options.inBatch === true ? keyMismatch() : itemKeyMismatch(attribute, value),
     );
   };
-  return addressOf(table, encode(partition), sort && encode(sort));
+  return addressOf(table, attributeOf(item, partition.name)!, encode(partition), sort && encode(sort));
 }
 
 /** Where the items with this partition key are. Throws ValidationException when it is empty, too long or mistyped. */
 export function collectionOf(table: TableDefinition, partitionKey: AttributeValue): Collection {
-  return addressOf(table, keyValue(table.key.partition, partitionKey, keyMismatch), undefined);
+  return addressOf(table, partitionKey, keyValue(table.key.partition, partitionKey, keyMismatch), undefined);
 }
 
 /** One partition attribute of a global index. Throws ValidationException when it is empty, too long or mistyped. */
@@ -78,6 +79,7 @@ export function keyItemOf(table: TableDefinition, address: ItemAddress): Item {
 
 function addressOf(
   table: TableDefinition,
+  partitionValue: AttributeValue,
   partitionKey: Uint8Array,
   sortKey: Uint8Array | undefined,
 ): ItemAddress {
@@ -87,7 +89,7 @@ function addressOf(
   if (sortKey !== undefined && table.key.sort!.type !== "N" && sortKey.length > SORT_KEY_BYTES_MAX) {
     throw sortKeyTooLong();
   }
-  const stored = storedPartitionKey(table, partitionKey);
+  const stored = cachedPartitionKey(table, table.key.partition.type, partitionValue, partitionKey);
   return {
     tableId: table.id,
     token: stored.token,

@@ -1,31 +1,31 @@
 /**
- * Seals packets with AES-256-GCM under a shared key, so that only nodes that hold it can speak or listen.
+ * Seals packets under a shared key, so that only nodes that hold it can speak or listen.
  *
- *     sealed   magic u8 · key id (first 4 bytes of the key's SHA-256) · nonce (12 bytes) · ciphertext · tag (16 bytes)
+ *     sealed   magic u8 · key id (first 4 bytes of the key's SHA-256) · nonce (24 bytes) · ciphertext · tag (16 bytes)
+ *     nonce    sender (8 random bytes, drawn at startup) · packet counter u32 · 12 random bytes
  *
  * The first key seals, every key opens. To rotate without a gap: add the new key last on every node, then move it to
  * the front on every node, then drop the old one.
  *
- * A nonce is a random 8-byte prefix drawn once a life and a 4-byte counter; a new prefix is drawn when the counter is used
- * up. Purely random nonces would be safe for only 2^32 packets under one key, two weeks of a large cluster.
+ * Sender and counter let receivers detect replays. The random bytes keep nonces unique even if the counter repeats (E9).
  * A process opens each packet once. So a recorded one gets at most one answer from a node that has not seen it, which is
  * harmless: its claims are no newer than what is known, and the answer matches no probe in flight.
  */
-import { createCipheriv, createDecipheriv, createHash } from "node:crypto";
+import { createHash } from "node:crypto";
+import { Aead, AEAD_BYTES, NONCE_BYTES } from "../../core/crypto/aead.js";
 import { SeenNonces } from "./seen-nonces.js";
 
 const MAGIC = 0xc6;
 const KEY_BYTES = 32;
 const KEY_ID_BYTES = 4;
-const NONCE_BYTES = 12;
 const NONCE_PREFIX_BYTES = 8;
-const TAG_BYTES = 16;
+const RANDOM_AT = NONCE_PREFIX_BYTES + 4;
 const COUNTER_MAX = 0xffffffff;
 const HEADER_BYTES = 1 + KEY_ID_BYTES;
 const KEYS_MAX = 8;
 
 /** What sealing adds to a packet. */
-export const SEAL_BYTES = HEADER_BYTES + NONCE_BYTES + TAG_BYTES;
+export const SEAL_BYTES = HEADER_BYTES + AEAD_BYTES;
 
 export type SealRefusal =
   /** Sealed, and we have no keyring. */
@@ -50,7 +50,9 @@ export function isSealed(packet: Uint8Array): boolean {
 
 interface Key {
   readonly id: number;
-  readonly bytes: Uint8Array;
+  /** Magic and key id. */
+  readonly header: Uint8Array;
+  readonly aead: Aead;
 }
 
 export class Keyring {
@@ -79,10 +81,8 @@ export class Keyring {
       if (bytes.length !== KEY_BYTES) {
         throw new RangeError(`gossip key must have ${KEY_BYTES} bytes, not ${bytes.length}`);
       }
-      return {
-        id: createHash("sha256").update(bytes).digest().readUInt32BE(0),
-        bytes: Uint8Array.from(bytes),
-      };
+      const id = createHash("sha256").update(bytes).digest().subarray(0, KEY_ID_BYTES);
+      return { id: id.readUInt32BE(), header: Buffer.from([MAGIC, ...id]), aead: new Aead(bytes) };
     });
     if (new Set(named.map((key) => key.id)).size !== keys.length) {
       throw new RangeError("keyring contains the same key twice");
@@ -91,18 +91,9 @@ export class Keyring {
   }
 
   seal(packet: Uint8Array): Uint8Array {
-    const key = this.#keys[0]!;
-    const sealed = Buffer.allocUnsafe(packet.length + SEAL_BYTES);
-    sealed.writeUInt8(MAGIC, 0);
-    sealed.writeUInt32BE(key.id, 1);
-    this.#writeNonce(sealed, HEADER_BYTES);
-    const nonce = sealed.subarray(HEADER_BYTES, HEADER_BYTES + NONCE_BYTES);
-    const cipher = createCipheriv("aes-256-gcm", key.bytes, nonce);
-    cipher.setAAD(sealed.subarray(0, HEADER_BYTES));
-    const start = HEADER_BYTES + NONCE_BYTES;
-    sealed.set(cipher.update(packet), start);
-    cipher.final();
-    sealed.set(cipher.getAuthTag(), start + packet.length);
+    const { header, aead } = this.#keys[0]!;
+    const sealed = aead.seal(packet, header, this.#nextNonce(), HEADER_BYTES);
+    sealed.set(header);
     return sealed;
   }
 
@@ -114,30 +105,22 @@ export class Keyring {
     const id = sealed.readUInt32BE(1);
     const key = this.#keys.find((candidate) => candidate.id === id);
     if (key === undefined) return { kind: "refused", reason: "unknownKey" };
-    const start = HEADER_BYTES + NONCE_BYTES;
-    const decipher = createDecipheriv("aes-256-gcm", key.bytes, sealed.subarray(HEADER_BYTES, start), {
-      authTagLength: TAG_BYTES,
-    });
-    decipher.setAAD(sealed.subarray(0, HEADER_BYTES));
-    decipher.setAuthTag(sealed.subarray(sealed.length - TAG_BYTES));
-    const bytes = decipher.update(sealed.subarray(start, sealed.length - TAG_BYTES));
-    try {
-      decipher.final();
-    } catch {
-      // The only thing `final` reports is a tag that does not match: a refusal, not an accident.
-      return { kind: "refused", reason: "unauthentic" };
-    }
+    const bytes = key.aead.open(sealed, key.header, HEADER_BYTES);
+    if (bytes === undefined) return { kind: "refused", reason: "unauthentic" };
     const counter = sealed.readUInt32BE(HEADER_BYTES + NONCE_PREFIX_BYTES);
     const isNew = this.#seen.add(sealed.readBigUInt64BE(HEADER_BYTES), counter);
     return isNew ? { kind: "opened", bytes } : { kind: "refused", reason: "replayed" };
   }
 
-  #writeNonce(target: Buffer, offset: number): void {
+  #nextNonce(): Uint8Array {
     if (this.#counter > COUNTER_MAX) {
       this.#noncePrefix = this.#randomBytes(NONCE_PREFIX_BYTES);
       this.#counter = 0;
     }
-    target.set(this.#noncePrefix, offset);
-    target.writeUInt32BE(this.#counter++, offset + NONCE_PREFIX_BYTES);
+    const nonce = Buffer.allocUnsafe(NONCE_BYTES);
+    nonce.set(this.#noncePrefix);
+    nonce.writeUInt32BE(this.#counter++, NONCE_PREFIX_BYTES);
+    nonce.set(this.#randomBytes(NONCE_BYTES - RANDOM_AT), RANDOM_AT);
+    return nonce;
   }
 }

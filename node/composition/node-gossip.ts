@@ -1,7 +1,7 @@
 /** Gossip as a node runs it: from its settings and its directory, with its events in the log. */
-import { randomBytes } from "node:crypto";
 import type { Registry } from "prom-client";
 import type { NodeId } from "../../core/ids.js";
+import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 import { GossipDriver } from "../../gossip/gossip-driver.js";
 import type {
   IdentityConflictEvent,
@@ -129,7 +129,7 @@ function keyringOf({ secretKeeper }: ProcessContext): Keyring | undefined {
   if (secretKeeper === undefined) return undefined;
   const { secrets } = secretKeeper;
   const keys = (): Uint8Array[] => secrets.all.map((secret) => secret.key("gossip"));
-  const keyring = new Keyring((length) => randomBytes(length), { keys: keys() });
+  const keyring = new Keyring(kernelRandomBytes, { keys: keys() });
   secrets.onChange(() => keyring.setKeys(keys()));
   return keyring;
 }

@@ -4,7 +4,7 @@
 import { MESSAGE_BYTES_MAX } from "../../replication/message-limits.js";
 
 /** Nodes with different versions refuse each other. */
-export const PROTOCOL_VERSION = 3;
+export const PROTOCOL_VERSION = 4;
 
 /** Bytes of an id, a topic or an operation id (64 characters of at most 4 bytes). */
 export const ID_BYTES_MAX = 256;

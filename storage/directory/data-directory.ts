@@ -28,7 +28,7 @@ import { unlessMissing } from "./missing-file.js";
 import type { StoreKeeper } from "./store-keeper.js";
 import type { Durability } from "../store.js";
 
-export const DATA_FORMAT = 6;
+export const DATA_FORMAT = 7;
 
 /** `hasDamagedTail`, in words for operators. */
 export const DAMAGED_TAIL = "the journal's last record is damaged";

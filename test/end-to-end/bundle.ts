@@ -13,8 +13,8 @@ export async function bundle(): Promise<string> {
   await build({
     input: join(REPOSITORY, "dist", "node", "main.js"),
     platform: "node",
-    // An addon, and what a preloaded tracing SDK shares with the node.
-    external: ["rocksdb-native", "@opentelemetry/api"],
+    // Addons, and what a preloaded tracing SDK shares with the node.
+    external: ["rocksdb-native", "sodium-native", "@opentelemetry/api"],
     plugins: [{ name: "keep-locations", transform: { filter: { code: "import.meta." }, handler: located } }],
     output: { dir: directory, comments: false },
   });

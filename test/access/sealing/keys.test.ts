@@ -1,39 +1,49 @@
-/** The ciphers against plain use of node:crypto: these bytes are on disk and must never change. */
-import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes } from "node:crypto";
-import { expect, it } from "vitest";
+/** The known answers come from Python. These bytes are on disk: a change needs a new data format. */
+import { randomBytes } from "node:crypto";
+import sodium from "sodium-native";
+import { afterEach, expect, it, vi } from "vitest";
 import { LookupKey } from "../../../access/sealing/lookup-key.js";
 import { ValueKey } from "../../../access/sealing/value-key.js";
+import { tampered } from "../../support/tampered.js";
 
 const KEY = Buffer.alloc(32, 7);
 const PLACE = Buffer.from("row");
-const derived = (label: string) => Buffer.from(hkdfSync("sha256", KEY, "covey", label, 32));
-const altered = (bytes: Buffer) =>
-  Array.from(bytes.keys()).flatMap((at) => [
-    bytes.map((byte, i) => (i === at ? byte ^ 1 : byte)),
-    bytes.subarray(0, at),
-  ]);
+const VALUE = Buffer.from("a value");
 
-it("a lookup key is HMAC-SHA256 and AES-CTR, and notices every change", () => {
+afterEach(() => vi.restoreAllMocks());
+
+it("a lookup key gives the known answers", () => {
   const key = new LookupKey(KEY);
-  for (const length of [1, 15, 16, 17, 2_056]) {
-    const plain = randomBytes(length);
-    const iv = createHmac("sha256", derived("iv")).update(plain).digest().subarray(0, 16);
-    const cipher = createCipheriv("aes-256-ctr", derived("stream"), Buffer.from(iv).fill(0, 14));
-    expect(key.seal(plain)).toEqual(Buffer.concat([iv, cipher.update(plain)]));
-    expect(key.open(key.seal(plain))).toEqual(plain);
-  }
-  for (const bytes of altered(key.seal(PLACE))) expect(key.open(bytes)).toBeUndefined();
+  expect(key.seal(Buffer.from("a partition key")).toString("hex")).toBe(
+    "6101ca2dcfc4535e368e5037c48ec2fe9dfde28e6427a68d925c79f924a53a",
+  );
+  expect(key.digest("text")).toBe("TY0H7rccb8m9wzzJld33wtxZZYkmP0cA4mkWJ8BLy3U=");
+  expect(key.mask(5)).toBe(0x9f5fe1b8);
 });
 
-it("a value key is AES-GCM with a new nonce each time, and notices every change", () => {
+it("a lookup key opens what it has sealed, and notices every change", () => {
+  const key = new LookupKey(KEY);
+  for (const length of [0, 1, 63, 64, 65, 2_056]) {
+    const plain = randomBytes(length);
+    expect(key.open(key.seal(plain))).toEqual(plain);
+  }
+  for (const bytes of tampered(key.seal(PLACE))) expect(key.open(bytes)).toBeUndefined();
+});
+
+it("a value key opens the known answer, and notices every change", () => {
   const key = new ValueKey(5, KEY);
-  const plain = Buffer.from("a value");
-  const sealed = key.seal(plain, PLACE, 0);
-  const decipher = createDecipheriv("aes-256-gcm", KEY, sealed.subarray(4, 16));
-  decipher.setAAD(PLACE).setAuthTag(sealed.subarray(-16));
-  expect(Buffer.concat([decipher.update(sealed.subarray(16, -16)), decipher.final()])).toEqual(plain);
-  expect(new ValueKey(5, KEY).seal(plain, PLACE, 0)).not.toEqual(sealed);
-  expect(key.open(sealed, PLACE)).toEqual(plain);
+  const nonce = "000102030405060708090a0b0c0d0e0f1011121314151617";
+  const sealed = Buffer.from(`00000005${nonce}246b60f7cf1fa16028657cd0e0379ef7e8fdf3f011bc9c`, "hex");
+  expect(key.open(sealed, PLACE)).toEqual(VALUE);
   expect(key.open(sealed, Buffer.from("another row"))).toBeUndefined();
-  for (const bytes of altered(sealed)) expect(key.open(bytes, PLACE)).toBeUndefined();
+  for (const bytes of tampered(sealed)) expect(key.open(bytes, PLACE)).toBeUndefined();
+});
+
+it("a value key asks the kernel for each nonce, so a restored snapshot holds none (E9)", () => {
+  const key = new ValueKey(5, KEY);
+  expect(key.seal(VALUE, PLACE, 0)).not.toEqual(key.seal(VALUE, PLACE, 0));
+  vi.spyOn(sodium, "randombytes_buf").mockImplementation((bytes) => void bytes.fill(0xab));
+  const sealed = key.seal(VALUE, PLACE, 0);
+  expect(sealed.subarray(4, 28)).toEqual(Buffer.alloc(24, 0xab));
+  expect(key.open(sealed, PLACE)).toEqual(VALUE);
 });

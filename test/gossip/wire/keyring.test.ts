@@ -47,10 +47,24 @@ test("plain packets are refused", () => {
 });
 
 test("nonces do not repeat within a life", () => {
-  const ring = new Keyring(() => new Uint8Array(8), { keys: [oldKey] });
+  const ring = new Keyring((length) => new Uint8Array(length), { keys: [oldKey] });
   const nonces = new Set<string>();
-  for (let i = 0; i < 1_000; i++) nonces.add(Buffer.from(ring.seal(packet).subarray(5, 17)).toString("hex"));
+  for (let i = 0; i < 1_000; i++) nonces.add(Buffer.from(ring.seal(packet).subarray(5, 29)).toString("hex"));
   expect(nonces.size).toBe(1_000);
+});
+
+test("nonces differ even if a restored snapshot repeats sender and counter (E9)", () => {
+  const sealAfterRestore = () => {
+    let isRestored = false;
+    const ring = new Keyring((length) => (isRestored ? randomBytes(length) : new Uint8Array(length)), {
+      keys: [oldKey],
+    });
+    isRestored = true;
+    return ring.seal(packet);
+  };
+  const [first, second] = [sealAfterRestore(), sealAfterRestore()];
+  expect(first.subarray(5, 17)).toEqual(second.subarray(5, 17));
+  expect(first.subarray(17, 29)).not.toEqual(second.subarray(17, 29));
 });
 
 test.each([

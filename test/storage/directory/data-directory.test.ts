@@ -3,7 +3,11 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { NodeKey } from "../../../core/node-key.js";
 import { newId } from "../../../core/system.js";
-import { DataDirectory, type DataDirectoryOptions } from "../../../storage/directory/data-directory.js";
+import {
+  DATA_FORMAT,
+  DataDirectory,
+  type DataDirectoryOptions,
+} from "../../../storage/directory/data-directory.js";
 import { systemFileSync } from "../../../storage/directory/file-sync.js";
 import { needs } from "../../harness/requirements.js";
 import { makeDirectory, removeDirectory } from "../rocks-directory.js";
@@ -140,7 +144,10 @@ describe("a data directory", () => {
   it("is refused when its format is unknown, and is left as it was", async () => {
     await (await open()).close();
     const file = join(path, "covey.json");
-    const newer = (await readFile(file, "utf8")).replace('"format": 6', '"format": 7');
+    const newer = (await readFile(file, "utf8")).replace(
+      `"format": ${DATA_FORMAT}`,
+      `"format": ${DATA_FORMAT + 1}`,
+    );
     await writeFile(file, newer);
     await expect(open()).rejects.toMatchObject({ code: "UnknownFormat" });
     expect(await readFile(file, "utf8")).toBe(newer);
@@ -148,7 +155,7 @@ describe("a data directory", () => {
 
   it("is refused when its identity cannot be read", async () => {
     await (await open()).close();
-    for (const text of ["", "{", '{"format":6}', '{"format":6,"nodeId":7}']) {
+    for (const text of ["", "{", `{"format":${DATA_FORMAT}}`, `{"format":${DATA_FORMAT},"nodeId":7}`]) {
       await writeFile(join(path, "covey.json"), text);
       await expect(open()).rejects.toMatchObject({ code: "StoreCorrupt" });
     }

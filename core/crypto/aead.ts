@@ -1,0 +1,110 @@
+/**
+ * Authenticated encryption for items, stored keys, session tokens and gossip (ADR 0014).
+ *
+ *     sealed   nonce (24 bytes) · ciphertext · tag (16)
+ *
+ * The length of the plaintext selects the cipher. Below 8 KiB it is XChaCha20-Poly1305, which is cheap to call. From there on
+ * it is AES-256-GCM, which is cheaper per byte, under a key that is derived from the nonce and so used only once.
+ */
+import { createCipheriv, createDecipheriv } from "node:crypto";
+import sodium from "sodium-native";
+
+export const NONCE_BYTES = 24;
+export const TAG_BYTES = 16;
+/** What sealing adds to a plaintext. */
+export const AEAD_BYTES = NONCE_BYTES + TAG_BYTES;
+
+const KEY_BYTES = 32;
+/** Part of the data format. */
+const AES_BYTES_MIN = 8 * 1024;
+const AES_IV_BYTES = 12;
+
+export class Aead {
+  readonly #chachaKey: Uint8Array;
+  readonly #aesRootKey: Uint8Array;
+
+  /** `key` has 32 bytes. */
+  constructor(key: Uint8Array) {
+    this.#chachaKey = deriveKey(key, "xchacha20-poly1305");
+    this.#aesRootKey = deriveKey(key, "aes-256-gcm");
+  }
+
+  /**
+   * `nonce` has 24 bytes and must never repeat under one key. The result opens only with the same `associatedData`. It
+   * begins with `room` uninitialized bytes, which the caller must fill.
+   */
+  seal(plain: Uint8Array, associatedData: Uint8Array, nonce: Uint8Array, room: number): Buffer {
+    const sealed = Buffer.allocUnsafe(room + AEAD_BYTES + plain.length);
+    sealed.set(nonce, room);
+    const body = sealed.subarray(room + NONCE_BYTES);
+    if (plain.length < AES_BYTES_MIN) {
+      sodium.crypto_aead_xchacha20poly1305_ietf_encrypt(
+        body,
+        plain,
+        associatedData,
+        null,
+        nonce,
+        this.#chachaKey,
+      );
+    } else {
+      const cipher = createCipheriv("aes-256-gcm", ...this.#aesKeyAndIv(nonce)).setAAD(associatedData);
+      body.set(cipher.update(plain));
+      cipher.final();
+      body.set(cipher.getAuthTag(), plain.length);
+    }
+    return sealed;
+  }
+
+  /** Skips the first `room` bytes. Undefined if the rest was altered, or sealed with another key or other associated data. */
+  open(sealed: Uint8Array, associatedData: Uint8Array, room: number): Buffer | undefined {
+    const length = sealed.length - room - AEAD_BYTES;
+    if (length < 0) return undefined;
+    const nonce = sealed.subarray(room, room + NONCE_BYTES);
+    const body = sealed.subarray(room + NONCE_BYTES);
+    return length < AES_BYTES_MIN
+      ? this.#openChacha(body, associatedData, nonce)
+      : this.#openAes(body, associatedData, nonce);
+  }
+
+  #openChacha(body: Uint8Array, associatedData: Uint8Array, nonce: Uint8Array): Buffer | undefined {
+    const plain = Buffer.allocUnsafe(body.length - TAG_BYTES);
+    try {
+      sodium.crypto_aead_xchacha20poly1305_ietf_decrypt(
+        plain,
+        null,
+        body,
+        associatedData,
+        nonce,
+        this.#chachaKey,
+      );
+    } catch {
+      return undefined; // All lengths are valid here, so the tag was wrong.
+    }
+    return plain;
+  }
+
+  #openAes(body: Uint8Array, associatedData: Uint8Array, nonce: Uint8Array): Buffer | undefined {
+    const decipher = createDecipheriv("aes-256-gcm", ...this.#aesKeyAndIv(nonce));
+    decipher.setAAD(associatedData).setAuthTag(body.subarray(-TAG_BYTES));
+    const plain = decipher.update(body.subarray(0, -TAG_BYTES));
+    try {
+      decipher.final();
+    } catch {
+      return undefined; // `final` throws only for a wrong tag.
+    }
+    return plain;
+  }
+
+  #aesKeyAndIv(nonce: Uint8Array): [key: Uint8Array, iv: Uint8Array] {
+    const derived = Buffer.allocUnsafe(KEY_BYTES + AES_IV_BYTES);
+    sodium.crypto_generichash(derived, nonce, this.#aesRootKey);
+    return [derived.subarray(0, KEY_BYTES), derived.subarray(KEY_BYTES)];
+  }
+}
+
+/** An independent key of `length` bytes (16 to 64) for each label: keyed BLAKE2b. */
+export function deriveKey(key: Uint8Array, label: string, length = KEY_BYTES): Uint8Array {
+  const derived = Buffer.alloc(length);
+  sodium.crypto_generichash(derived, Buffer.from(label), key);
+  return derived;
+}
