@@ -69,8 +69,6 @@ const message = z.discriminatedUnion("kind", [
 
 /** What a node must not forget. */
 const record = z.object({
-  /** The first records had no version. */
-  version: z.literal(1).optional(),
   /** Invariant: never goes down. */
   promised: ballot,
   /** Invariant: its ballot is at most `promised`. */
@@ -78,6 +76,9 @@ const record = z.object({
   /** Invariant: once set, never changed. */
   formed: cluster.optional(),
 });
+
+const RECORD_VERSION = 1;
+const storedRecord = record.extend({ version: z.literal(RECORD_VERSION) });
 
 export type FoundingSettings = z.infer<typeof settings>;
 export type BootstrapMessage = z.infer<typeof message>;
@@ -93,10 +94,10 @@ export function decodeBootstrapMessage(bytes: Uint8Array): BootstrapMessage {
 }
 
 export function encodeBootstrapRecord(value: BootstrapRecord): Uint8Array {
-  return new TextEncoder().encode(JSON.stringify({ version: 1, ...value }));
+  return new TextEncoder().encode(JSON.stringify({ version: RECORD_VERSION, ...value }));
 }
 
 /** Throws FormatError, and nothing else. A record that cannot be read must stop the node: it may be pledged. */
 export function decodeBootstrapRecord(bytes: Uint8Array): BootstrapRecord {
-  return parseDocument(record, bytes, BYTES_MAX);
+  return parseDocument(storedRecord, bytes, BYTES_MAX);
 }

@@ -3,7 +3,7 @@
  * passes it on: a node of an older version forwards fields that it does not know.
  *
  *     claim   state u8 · accuser count u8 · accusers (id each) · age in seconds varint · record
- *     record  nodeId · incarnation · host · port · name · storeId · zone · boot count · 0 (unused) · flags · cluster id
+ *     record  nodeId · incarnation · host · port · name · storeId · zone · boot count · flags · cluster id
  *             · epoch · system version · expect · three addresses · (fields of later versions) · proof
  *
  * The proof shows that the record is its node's own (core/node-key.ts); the record of a node without a key has none.
@@ -56,7 +56,6 @@ export function encodeRecord(record: MemberRecord, key?: NodeKey): Uint8Array {
   writer.id(record.storeId);
   writer.text(record.zone);
   writer.varint(record.bootCount);
-  writer.byte(0);
   const { status } = record;
   writer.varint(
     (status.formatted ? FLAG_FORMATTED : 0) |
@@ -94,7 +93,6 @@ function decodeRecord(bytes: Uint8Array): MemberRecord {
   const storeId = reader.id(TEXT_BYTES_MAX);
   const zone = reader.text(TEXT_BYTES_MAX);
   const bootCount = reader.varint(Number.MAX_SAFE_INTEGER);
-  reader.varint(0xffffffff);
   const flags = reader.varint(0xffffffff);
   const status = {
     clusterId: reader.id(TEXT_BYTES_MAX),

@@ -2,7 +2,7 @@
  * One packet: who speaks, one message, and as many claims as fit. The same bytes travel in datagrams and, behind a
  * length, on streams.
  *
- *     header   magic u8 · version u8 · oldest version understood u8 · 0 (unused) · cluster id · node id · name
+ *     header   magic u8 · version u8 · oldest version understood u8 · cluster id · node id · name
  *     message  kind u8 · its fields
  *     claims   count varint · (length u16 · claim) each
  *
@@ -84,11 +84,10 @@ const REASONS = ["foreignCluster", "nameConflict", "storeFenced"] as const;
 
 /** The bytes that open every packet of this sender. */
 export function encodeHeader(sender: Sender): Uint8Array {
-  const writer = new PacketWriter(3 + 5 + 3 * (TEXT_BYTES_MAX + 1));
+  const writer = new PacketWriter(3 + 3 * (TEXT_BYTES_MAX + 1));
   writer.byte(MAGIC);
   writer.byte(PROTOCOL_VERSION);
   writer.byte(PROTOCOL_VERSION_OLDEST);
-  writer.byte(0);
   writer.id(sender.clusterId);
   writer.id(sender.nodeId);
   writer.text(sender.name);
@@ -139,7 +138,6 @@ function refused(reason: RefusalReason): Decoded {
 
 /** What follows the versions. */
 function readPacket(reader: PacketReader): Packet {
-  reader.varint(0xffffffff);
   const clusterId = reader.id(TEXT_BYTES_MAX);
   const nodeId = reader.id(TEXT_BYTES_MAX);
   const name = reader.text(TEXT_BYTES_MAX);

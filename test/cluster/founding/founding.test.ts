@@ -49,9 +49,9 @@ it.each(["", "null", "{", "[]", "{}", '{"promised":{"round":1}}', '{"version":2}
   },
 );
 
-it("reads records that were written without a version", async () => {
+it("refuses a record without a version", async () => {
   await writeFile(file, JSON.stringify(BOOTSTRAP_RECORD_NONE));
-  expect((await open()).status.kind).not.toBe("formed");
+  await expect(open()).rejects.toThrow(/is damaged \(version/);
 });
 
 it("stops its timer once the cluster is formed", async () => {
