@@ -45,7 +45,8 @@ export class SigningKey {
     const inner = this.#inner;
     for (let i = 0; i < date.length; i++) inner[DATE_AT + i] = date.charCodeAt(i);
     inner.write(hash("sha256", canonicalRequest), inner.length - HASH_DIGITS, "latin1");
-    this.#outer.write(hash("sha256", inner, "binary"), BLOCK_BYTES, "latin1");
+    const innerHash = hash("sha256", inner, "binary");
+    for (let i = 0; i < HASH_BYTES; i++) this.#outer[BLOCK_BYTES + i] = innerHash.charCodeAt(i);
     expected.write(hash("sha256", this.#outer), "latin1");
     return timingSafeEqual(expected, received);
   }
