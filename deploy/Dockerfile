@@ -14,7 +14,7 @@ RUN npx tsc -p deploy \
   && cp -r proto/generated dist/proto/ \
   && npm prune --omit=dev --no-update-notifier \
   # The addons bring binaries for a dozen platforms.
-  && find node_modules/*-native/prebuilds -type f ! -path "*/linux-$(node -p process.arch)/*.node" -delete
+  && find node_modules/*/prebuilds -type f ! -path "*/linux-$(node -p process.arch)/*.node" -delete
 
 FROM ${BASE_IMAGE}
 # rocksdb-native links libatomic, which Debian's slim image lacks.

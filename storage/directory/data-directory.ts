@@ -9,14 +9,14 @@
  * `os` durability, a machine that stopped while the node was running (R14). Another one is found by comparing the store's
  * edition with the one remembered here (store-keeper.ts).
  */
-import { chmod, readdir, readFile, rm } from "node:fs/promises";
+import { chmod, readdir, readFile, rm, type FileHandle } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { z } from "zod";
 import { makeDirectories } from "./make-directories.js";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import { FormatError, parseDocument } from "../../core/json-document.js";
 import { NodeKey } from "../../core/node-key.js";
-import { DirectoryLock, LOCK_NAME } from "./directory-lock.js";
+import { LOCK_NAME, lockDirectory } from "./directory-lock.js";
 import {
   DirectoryNotWritableError,
   ForeignDirectoryError,
@@ -95,7 +95,7 @@ export class DataDirectory implements StoreKeeper {
   readonly startId: string;
   readonly isLossAccepted: boolean;
   readonly #sync: FileSync;
-  readonly #lock: DirectoryLock;
+  readonly #lock: FileHandle;
   #identity: Identity;
   /** May be ahead of what is on disk: the store remembers it too. */
   #storeEdition: number;
@@ -106,7 +106,7 @@ export class DataDirectory implements StoreKeeper {
   private constructor(
     { path, newId }: DataDirectoryOptions,
     identity: Identity,
-    lock: DirectoryLock,
+    lock: FileHandle,
     sync: FileSync,
   ) {
     this.path = path;
@@ -127,7 +127,7 @@ export class DataDirectory implements StoreKeeper {
   static async open(options: DataDirectoryOptions): Promise<DataDirectory> {
     const { path, durability, fileSync = systemFileSync, machineBoot = linuxBoot } = options;
     await prepare(path, fileSync);
-    const lock = await DirectoryLock.acquire(path);
+    const lock = await lockDirectory(path);
     try {
       const found = await readIdentity(path);
       if (found?.retired === true) await empty(path);
@@ -152,7 +152,7 @@ export class DataDirectory implements StoreKeeper {
       await directory.#change({});
       return directory;
     } catch (error) {
-      await lock.release();
+      await lock.close();
       throw error;
     }
   }
@@ -281,12 +281,12 @@ export class DataDirectory implements StoreKeeper {
   /** After the store was closed in order: records that, and lets another process have the directory. */
   async close(): Promise<void> {
     await this.#change({ run: { ...this.#identity.run, stopped: true } });
-    await this.#lock.release();
+    await this.#lock.close();
   }
 
   /** Lets another process have the directory, after a store that failed: as if this process had been killed. */
   async abandon(): Promise<void> {
-    await this.#lock.release();
+    await this.#lock.close();
   }
 
   #change(change: Partial<Identity>): Promise<void> {

@@ -1,42 +1,31 @@
 /**
- * Keeps a second process out of a data directory.
+ * Keeps a second process, or a second open in the same process, out of a data directory.
  *
- * Node can lock no file, and a file with a process id in it lies after a crash, or between two containers that both
- * call themselves process 1. RocksDB holds a lock of the operating system, which a killed process loses: so the lock is an empty
- * database of its own. The store's database cannot serve: the identity is read, and counted up, before that is opened.
+ * The operating system holds the lock and drops it when the process dies. A file with a process id would be stale after a
+ * crash, and wrong between two containers that both call themselves process 1.
  */
+import { open, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
-import RocksDB from "rocksdb-native";
-import { DirectoryInUseError, DirectoryNotWritableError, messageOf } from "../errors.js";
+import { tryLock } from "fs-native-extensions";
+import { DirectoryInUseError, DirectoryNotWritableError } from "../errors.js";
 
 /** Its name in the data directory. */
 export const LOCK_NAME = "lock";
 
-export class DirectoryLock {
-  readonly #db: RocksDB;
-
-  private constructor(db: RocksDB) {
-    this.#db = db;
+/**
+ * Returns the lock file; closing it releases the lock. Never delete the file: another process could then lock a new one.
+ *
+ * Throws `DirectoryInUseError` or `DirectoryNotWritableError`.
+ */
+export async function lockDirectory(directory: string): Promise<FileHandle> {
+  let file: FileHandle | undefined;
+  try {
+    file = await open(join(directory, LOCK_NAME), "a", 0o600);
+    if (tryLock(file.fd)) return file;
+  } catch (cause) {
+    await file?.close();
+    throw new DirectoryNotWritableError(directory, cause);
   }
-
-  /** Throws `DirectoryInUseError` or `DirectoryNotWritableError`. */
-  static async acquire(directory: string): Promise<DirectoryLock> {
-    const db = new RocksDB(join(directory, LOCK_NAME), { maxBackgroundJobs: 1 });
-    try {
-      await db.ready();
-    } catch (cause) {
-      if (isLockError(cause)) throw new DirectoryInUseError(directory, cause);
-      throw new DirectoryNotWritableError(directory, cause);
-    }
-    return new DirectoryLock(db);
-  }
-
-  async release(): Promise<void> {
-    await this.#db.close();
-  }
-}
-
-/** Whether RocksDB could not open a database because someone has it open. It gives every reason the same code. */
-export function isLockError(error: unknown): boolean {
-  return /LOCK: /.test(messageOf(error));
+  await file.close();
+  throw new DirectoryInUseError(directory);
 }

@@ -10,7 +10,6 @@ import RocksDB from "rocksdb-native";
 import type { Clock } from "../../core/clock.js";
 import { dropBallast, ensureBallast, isDiskFull } from "../directory/ballast.js";
 import { corruptionMark, markCorrupt } from "../directory/corrupt-store.js";
-import { isLockError } from "../directory/directory-lock.js";
 import {
   DirectoryInUseError,
   DirectoryNotWritableError,
@@ -161,7 +160,7 @@ function openError(directory: string, cause: unknown): unknown {
   // It has families that were not asked for. Nothing was changed in it.
   if ((cause as NodeJS.ErrnoException).code === "EINVAL") return new StoreForeignError(directory, cause);
   const message = messageOf(cause);
-  if (isLockError(cause)) return new DirectoryInUseError(directory, cause);
+  if (message.includes("LOCK: ")) return new DirectoryInUseError(directory, cause);
   if (/permission denied|read-only file system|no space left/i.test(message)) {
     return new DirectoryNotWritableError(directory, cause);
   }

@@ -14,7 +14,7 @@ export async function bundle(): Promise<string> {
     input: join(REPOSITORY, "dist", "node", "main.js"),
     platform: "node",
     // Addons, and what a preloaded tracing SDK shares with the node.
-    external: ["rocksdb-native", "sodium-native", "@opentelemetry/api"],
+    external: ["rocksdb-native", "sodium-native", "fs-native-extensions", "@opentelemetry/api"],
     plugins: [{ name: "keep-locations", transform: { filter: { code: "import.meta." }, handler: located } }],
     output: { dir: directory, comments: false },
   });

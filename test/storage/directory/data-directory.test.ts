@@ -121,6 +121,8 @@ describe("a data directory", () => {
   it("cannot be opened twice, and can after it was closed", async () => {
     const directory = await open();
     await expect(open()).rejects.toMatchObject({ code: "DirectoryInUse", name: "DirectoryInUseError" });
+    // With classic POSIX locks, the refused open would have dropped the lock when it closed its file.
+    await expect(open()).rejects.toMatchObject({ code: "DirectoryInUse" });
     await directory.close();
     const again = await open();
     expect(again.bootCount).toBe(2);
@@ -136,7 +138,7 @@ describe("a data directory", () => {
 
   it("may be the root of a file system, or what an interrupted format left", async () => {
     await mkdir(join(path, "lost+found"), { recursive: true });
-    await mkdir(join(path, "lock"));
+    await writeFile(join(path, "lock"), "");
     await writeFile(join(path, "covey.json.new"), '{"format":');
     await (await open()).close();
   });
