@@ -7,9 +7,10 @@ import {
   type Expectation,
   type Hello,
 } from "../../../node/peer/hello.js";
+import { PROTOCOL_VERSION } from "../../../node/peer/peer-limits.js";
 
 const HELLO: Hello = {
-  protocolVersion: 3,
+  protocolVersion: PROTOCOL_VERSION,
   clusterId: "c1",
   nodeId: "a",
   storeId: "store-a",
@@ -36,8 +37,8 @@ describe("a hello", () => {
     ["of the expected peer", {}, undefined],
     ["of a node without a cluster", { clusterId: "" }, undefined],
     ["meant for any store", { targetStoreId: "" }, undefined],
-    ["of an earlier version", { protocolVersion: 1 }, "protocolVersion"],
-    ["of a later version", { protocolVersion: 4 }, "protocolVersion"],
+    ["of an earlier version", { protocolVersion: PROTOCOL_VERSION - 1 }, "protocolVersion"],
+    ["of a later version", { protocolVersion: PROTOCOL_VERSION + 1 }, "protocolVersion"],
     ["of another cluster", { clusterId: "c2" }, "foreignCluster"],
     ["meant for another node", { targetNodeId: "c" }, "wrongNode"],
     ["meant for another store", { targetStoreId: "other" }, "wrongStore"],
