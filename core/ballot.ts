@@ -1,7 +1,7 @@
 /**
- * Who may add to a partition's log. Ballots are totally ordered, and two proposers never hold the same one: the node
- * breaks ties between nodes, and the boot id between two starts of one node. A restarted proposer takes a higher round
- * (R1), so the boot id matters only if its disk has forgotten a round (R38).
+ * The right to append to a partition's log. Ballots are totally ordered, and two leaders never hold the same one: the
+ * node id breaks ties between nodes, and the boot id breaks ties between restarts of one node. A restarted leader takes
+ * a higher round (R1), so the boot id matters only if its disk has lost a round (R38).
  *
  * Source: Lamport, "Paxos Made Simple", section 2.2 (proposal numbers).
  */
@@ -9,17 +9,17 @@ import type { ByteReader, ByteWriter } from "./byte-writer.js";
 import type { BootId, NodeId } from "./ids.js";
 
 export interface Ballot {
-  /** Grows with every attempt to lead. 0 only in `BALLOT_NONE`. */
+  /** Increases with every attempt to lead. Only `BALLOT_NONE` has round 0. */
   readonly round: number;
   readonly nodeId: NodeId;
-  /** The start of the node that made the ballot. */
+  /** Boot id of the node when it created the ballot. */
   readonly boot: BootId;
 }
 
-/** Lower than every ballot that a node can make. */
+/** Lower than every real ballot. */
 export const BALLOT_NONE: Ballot = Object.freeze({ round: 0, nodeId: "", boot: 0 });
 
-/** Negative when `a` is older than `b`, 0 when they are the same ballot, positive when `a` is newer. */
+/** Returns a negative number if `a` is older than `b`, 0 if they are equal, and a positive number if `a` is newer. */
 export function compareBallots(a: Ballot, b: Ballot): number {
   if (a.round !== b.round) return a.round - b.round;
   if (a.nodeId !== b.nodeId) return a.nodeId < b.nodeId ? -1 : 1;
@@ -34,7 +34,7 @@ export function writeBallot(writer: ByteWriter, ballot: Ballot): ByteWriter {
   return writer.varint(ballot.round).string(ballot.nodeId).varint(ballot.boot);
 }
 
-/** Throws MalformedRecordError. */
+/** Reads a ballot written by `writeBallot`. Throws MalformedRecordError. */
 export function readBallot(reader: ByteReader): Ballot {
   return { round: reader.varint(), nodeId: reader.string(), boot: reader.varint() };
 }

@@ -1,5 +1,5 @@
 /**
- * Splits a list, in order, into batches of at most `bytesMax` bytes. An element that is larger gets a batch of its own. No
+ * Splits a list into batches of at most `bytesMax` bytes, preserving order. An oversized element gets its own batch. No
  * batch is empty.
  */
 export function batchesOf<T>(

@@ -1,9 +1,10 @@
 /**
- * Small binary records: unsigned varints (LEB128, up to 2^53 - 1), fixed 48-bit integers and length-prefixed byte
- * strings. The writer grows one buffer by doubling, so a record costs one allocation and one copy.
+ * Encodes small binary records from unsigned varints (LEB128, up to 2^53 - 1), fixed 48-bit integers and
+ * length-prefixed byte strings. The writer uses a single buffer that doubles when full, so a record typically costs one
+ * allocation and one copy.
  */
 
-/** Strings up to this length are written by a loop: cheaper than a call into the engine's encoder. */
+/** Strings up to this length are written in a loop, which is cheaper than calling the native encoder. */
 const SHORT_STRING = 64;
 
 export class ByteWriter {
@@ -47,7 +48,7 @@ export class ByteWriter {
     return this;
   }
 
-  /** A 48-bit unsigned integer, most significant byte first, so that it orders as bytes. */
+  /** Writes a 48-bit unsigned integer in big-endian order, so that byte order matches numeric order. */
   uint48(value: number): this {
     this.reserve(6);
     this.used = this.buffer.writeUIntBE(value, this.used, 6);
@@ -60,7 +61,6 @@ export class ByteWriter {
     return this;
   }
 
-  /** Least significant byte first. */
   uint32LE(value: number): this {
     this.reserve(4);
     this.used = this.buffer.writeUInt32LE(value, this.used);
@@ -80,12 +80,12 @@ export class ByteWriter {
     return this;
   }
 
-  /** A byte string behind its length. */
+  /** Writes a length-prefixed byte string. */
   bytes(bytes: Uint8Array): this {
     return this.varint(bytes.length).raw(bytes);
   }
 
-  /** A string behind its length, in UTF-8. */
+  /** Writes a length-prefixed UTF-8 string. */
   string(text: string): this {
     if (text.length <= SHORT_STRING) {
       this.reserve(1 + SHORT_STRING);
@@ -107,8 +107,8 @@ export class ByteWriter {
   }
 
   /**
-   * Opens a part that is to stand behind its length: all that is written until `end` with the returned mark. Leaves
-   * `room` bytes for the length; a wrong guess costs a move of the part.
+   * Starts a length-prefixed section and returns the mark to pass to `end`. Reserves `room` bytes for the length. If
+   * that guess is wrong, `end` has to move the section.
    */
   begin(room: number): number {
     this.reserve(room);
@@ -116,7 +116,10 @@ export class ByteWriter {
     return this.used;
   }
 
-  /** Closes the part that `begin` opened with the same `room`. Returns the bytes that its length took. */
+  /**
+   * Ends the section that `begin` started. `room` must be the same in both calls. Returns the size of the length prefix
+   * in bytes.
+   */
   end(mark: number, room: number): number {
     const length = this.used - mark;
     if (length < 0x80 && room === 1) {
@@ -124,7 +127,7 @@ export class ByteWriter {
       return 1;
     }
     const taken = varintBytes(length);
-    // What `varint` wants, and while the part still counts as written: growing copies no more than that.
+    // Reserve space for `varint` before rewinding `used`, because growing the buffer copies only the used bytes.
     this.reserve(8);
     if (taken !== room) this.buffer.copyWithin(mark + taken - room, mark, this.used);
     this.used = mark - room;
@@ -133,17 +136,19 @@ export class ByteWriter {
     return taken;
   }
 
-  /** Forgets everything after the first `length` bytes. */
+  /** Discards everything after the first `length` bytes. */
   truncate(length: number): void {
     this.used = length;
   }
 
-  /** The record. The writer must not be used afterwards: the bytes are not copied. */
+  /** Returns the record without copying it. The writer must not be used afterwards. */
   finish(): Buffer {
     return this.buffer.subarray(0, this.used);
   }
 
-  /** A copy of the record; the writer starts afresh and keeps its buffer, unless that grew beyond `keepBytes`. */
+  /**
+   * Returns a copy of the record and resets the writer. The buffer is reused unless it has grown beyond `keepBytes`.
+   */
   take(keepBytes: number): Buffer {
     const taken = Buffer.allocUnsafe(this.used);
     this.buffer.copy(taken, 0, 0, this.used);
@@ -168,10 +173,10 @@ function varintBytes(value: number): number {
   return value < 0x10000000 ? 4 : 5;
 }
 
-/** Thrown when a record ends too early or carries an impossible length. */
+/** Thrown when a record is truncated or contains an invalid length. */
 export class MalformedRecordError extends Error {}
 
-/** Reads what ByteWriter wrote. Byte strings alias the given buffer. */
+/** Reads records written by `ByteWriter`. Returned byte strings share memory with the input buffer. */
 export class ByteReader {
   readonly #buffer: Buffer;
   #position: number;

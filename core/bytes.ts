@@ -1,4 +1,4 @@
-/** Byte strings compared and searched as RocksDB orders them: by unsigned bytes, a prefix before what it begins. */
+/** Compares byte strings in RocksDB's order: by unsigned bytes, with a prefix sorting before any longer string. */
 
 export function compareBytes(a: Uint8Array, b: Uint8Array): number {
   const length = Math.min(a.length, b.length);
@@ -10,7 +10,7 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
 }
 
 /**
- * The smallest byte string greater than every one that begins with `prefix`; `undefined` when there is none
+ * Returns the smallest byte string greater than all strings that start with `prefix`, or `undefined` if there is none
  * (the prefix is empty or all 0xff).
  */
 export function prefixEnd(prefix: Uint8Array): Uint8Array | undefined {
@@ -24,7 +24,7 @@ export function prefixEnd(prefix: Uint8Array): Uint8Array | undefined {
   return undefined;
 }
 
-/** The bytes as a string with one character a byte: a cheap map key. */
+/** Converts bytes to a string with one character per byte, for use as a cheap map key. */
 export function bytesToMapKey(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("latin1");
 }

@@ -1,15 +1,16 @@
-/**
- * Time, as the drivers get it. Protocol cores never hold a Clock: they take `nowMs` as an argument.
- */
+/** The time source for drivers. Protocol cores never hold a Clock. They take `nowMs` as an argument instead. */
 export interface Clock {
   /** Milliseconds since the Unix epoch. May jump in both directions. */
   wallMs(): number;
-  /** Milliseconds since an arbitrary moment. Never goes back; the only clock for timeouts. */
+  /** Milliseconds since an arbitrary point. Never goes backwards, so use it for all timeouts. */
   monotonicMs(): number;
-  /** Calls `callback` once after `delayMs`; the returned function cancels it. */
+  /** Calls `callback` once after `delayMs`. Returns a function that cancels the timer. */
   after(delayMs: number, callback: () => void): () => void;
-  /** Calls `callback` every `intervalMs`, about so long after now for the first time, until the returned function is called. */
+  /**
+   * Calls `callback` every `intervalMs`, starting about one interval from now. Returns a function that cancels the
+   * timer.
+   */
   every(intervalMs: number, callback: () => void): () => void;
-  /** Calls `callback` at the end of the current event-loop turn, once the I/O that is ready has been handled. */
+  /** Calls `callback` at the end of the current event-loop turn, after ready I/O has been handled. */
   atTurnEnd(callback: () => void): void;
 }

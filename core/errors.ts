@@ -1,14 +1,14 @@
 /**
- * Every error that Covey reports to a caller, with a stable code: people and clients match the code, never the message.
+ * The stable codes of all errors that Covey reports to callers. Match on the code, never on the message.
  *
- * Three kinds are told apart. The caller's mistake carries one of DynamoDB's error names. The world's misfortune (no
- * quorum, too slow, too much) says whether the request may be repeated safely. Our own bug is no CoveyError at all.
+ * There are three kinds of error. Caller errors use DynamoDB's error names. Operational failures (no quorum, timeout,
+ * overload) state whether the request is safe to retry. Bugs in Covey are never a CoveyError.
  *
- * The tables from code to HTTP and gRPC status stand at the edge, in `node`; their inverse in `client`.
+ * `node` maps these codes to HTTP and gRPC statuses, and `client` maps them back.
  */
 
 export const ERROR_CODES = [
-  // The caller's mistake; the names are DynamoDB's.
+  // Caller errors, with DynamoDB's names.
   "ValidationException",
   "SerializationException",
   "UnknownOperationException",
@@ -32,7 +32,7 @@ export const ERROR_CODES = [
   "InvalidSignatureException",
   "UnrecognizedClientException",
   "ExpiredTokenException",
-  // The world's misfortune.
+  // Operational failures.
   "ThrottlingException",
   "ServiceUnavailable",
   "InternalServerError",
@@ -41,15 +41,15 @@ export const ERROR_CODES = [
 export type ErrorCode = (typeof ERROR_CODES)[number];
 
 /**
- * What is known about the effect of a failed request (R10).
- * `none`: it certainly had and will have no effect. `unknown`: it may have taken effect, or may yet do so.
+ * Whether a failed request took effect (R10). `none` means that it did not and never will. `unknown` means that it may
+ * have, or still may.
  */
 export type Outcome = "none" | "unknown";
 
 export class CoveyError extends Error {
   readonly code: ErrorCode;
   readonly outcome: Outcome;
-  /** Members that the wire form carries beside code and message, such as `Item` or `CancellationReasons`. */
+  /** Extra fields sent with the code and message, such as `Item` or `CancellationReasons`. */
   readonly details: Readonly<Record<string, unknown>> | undefined;
 
   constructor(
@@ -66,8 +66,9 @@ export class CoveyError extends Error {
 }
 
 /**
- * No majority answered, and nothing was sent that could still take effect. Safe to repeat. When fewer replicas can be
- * reached than are needed, repeating helps only once one of them is back (R33), and the error says so.
+ * Creates the error for a request that got no reply from a majority. Nothing was sent that could still take effect, so
+ * a retry is safe. If too few replicas are reachable, the message says so, because retries will fail until one comes
+ * back (R33).
  */
 export function quorumUnavailable(
   partition: number,
@@ -84,7 +85,7 @@ export function quorumUnavailable(
   );
 }
 
-/** The write left its proposer, and nobody can say yet whether it will be committed (R10). */
+/** Creates the error for a write that the leader has already sent out and that may or may not commit (R10). */
 export function unknownOutcome(partition: number, why: string): CoveyError {
   return new CoveyError(
     "InternalServerError",
@@ -96,20 +97,27 @@ export function unknownOutcome(partition: number, why: string): CoveyError {
   );
 }
 
-/** The request's time was over before this node could begin, as after a freeze of its process; nothing was done. */
+/**
+ * Creates the error for a request that timed out before this node could start it, for example after a process freeze.
+ * The request had no effect.
+ */
 export function expired(): CoveyError {
   return new CoveyError("ServiceUnavailable", "the request timed out before this node could serve it");
 }
 
-/** A limit is reached; nothing was done. `what` names what it counts, such as "requests of this node". */
+/**
+ * Creates the error for a request that hit a limit and had no effect. `what` names the limit, such as "requests of this
+ * node".
+ */
 export function throttled(what: string): CoveyError {
   return new CoveyError("ThrottlingException", `too many requests in flight (limit: ${what})`);
 }
 
 /**
- * What to tell a client about a write of which an earlier attempt may have taken effect, or be under way (R11): that this
- * one was refused because of the moment, and not because of the request, says nothing of the earlier one. Nor does a
- * refusal of access, which keeps its code: clients renew credentials by it, and must not repeat it blindly. Other errors stay.
+ * Returns the error to report for a retried write whose earlier attempt may have taken effect or still be in flight
+ * (R11). A transient refusal of the retry says nothing about the earlier attempt, so the outcome becomes unknown. The
+ * same applies to an access refusal, but it keeps its code, because clients use the code to renew credentials and must
+ * not retry blindly. Other errors are returned unchanged.
  */
 export function refusalOfRetry(error: CoveyError): CoveyError {
   if (error.outcome === "unknown") return error;
@@ -123,7 +131,7 @@ export function refusalOfRetry(error: CoveyError): CoveyError {
   );
 }
 
-/** A refusal because of the moment: the same request may be taken a little later. */
+/** Whether the error is transient, so that the same request may succeed a little later. */
 export function isPassing({ code }: CoveyError): boolean {
   return code === "ThrottlingException" || code === "ServiceUnavailable";
 }
@@ -137,24 +145,24 @@ const ACCESS_REFUSALS: ReadonlySet<ErrorCode> = new Set([
   "AccessDeniedException",
 ]);
 
-/** The request was not let in, because of its credentials or a policy. */
+/** Whether the request was rejected because of its credentials or a policy. */
 export function isAccessRefusal(error: unknown): boolean {
   return error instanceof CoveyError && ACCESS_REFUSALS.has(error.code);
 }
 
-/** The caller's mistake in DynamoDB's own words; the name that most of its messages carry. */
+/** Creates a ValidationException, the code that DynamoDB uses for most caller errors. */
 export function validationError(message: string): CoveyError {
   return new CoveyError("ValidationException", message);
 }
 
-/** The request's JSON has the wrong types: checked before anything else in it. */
+/** Creates the error for wrong JSON types in a request. Types are checked before any other validation. */
 export function serializationError(message: string): CoveyError {
   return new CoveyError("SerializationException", message);
 }
 
 const QUOTED_LENGTH_MAX = 100;
 
-/** A value from outside for a message, cut where it would fill the log. */
+/** Quotes an untrusted value for an error message, truncating it so that it cannot flood the log. */
 export function quoted(value: unknown): string {
   const text = String(JSON.stringify(value));
   return text.length > QUOTED_LENGTH_MAX ? `${text.slice(0, QUOTED_LENGTH_MAX)}…` : text;

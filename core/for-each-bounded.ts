@@ -1,6 +1,7 @@
 /**
- * Runs `work` on every element, at most `atOnce` at a time; the results are in order. After an error it begins no more, and
- * rejects with the first one once the rest has ended, so that a retry never runs beside the attempt before it.
+ * Runs `work` on every element, at most `atOnce` concurrently, and returns the results in order. After an error, it
+ * starts no more work, waits for the calls in flight, and rejects with the first error. A retry therefore never
+ * overlaps the previous attempt.
  */
 export async function forEachBounded<T, R>(
   elements: readonly T[],

@@ -1,28 +1,28 @@
-/**
- * The names that every folder shares. All are plain values, so that they travel and compare cheaply.
- */
+/** Identifier types shared by all folders. They are plain values, so they are cheap to send and compare. */
 
 /**
- * A Covey process and its data directory; made once, when the directory is formatted. 16 characters: the fingerprint of the
- * directory's key (core/node-key.ts) or, without one, lower-case hex digits.
+ * Identifies a Covey process and its data directory. Generated once, when the directory is formatted. It has 16
+ * characters: the fingerprint of the directory's key (`core/node-key.ts`), or lower-case hex digits if there is no key.
  */
 export type NodeId = string;
 
-/** The identity of one formatted data directory (R16). A node that lost its disk comes back with another one. */
+/** Identifies one formatted data directory (R16). A node that loses its disk comes back with a new store id. */
 export type StoreId = string;
 
-/** The identity of a cluster, agreed once at bootstrap (R34). Everything refuses a foreign one. */
+/** Identifies a cluster. Agreed once, at bootstrap (R34). Every component rejects the id of another cluster. */
 export type ClusterId = string;
 
-/** A fixed range of tokens, numbered from 0 to Q - 1. `Q` itself numbers the system group. */
+/**
+ * Identifies a fixed range of tokens. With Q partitions, ids run from 0 to Q - 1, and Q is the id of the system group.
+ */
 export type PartitionId = number;
 
 /** The version of the topology document, or of one partition's configuration in it. Starts at 1. */
 export type Epoch = number;
 
 /**
- * What a client calls one write over its retries (R11). Ids are kept with the log, so their length is bounded, in
- * characters.
+ * A client-chosen id that stays the same across retries of a write (R11). Ids are stored with the log, so their length
+ * in characters is limited.
  */
 export type OperationId = string;
 export const OPERATION_ID_LENGTH_MAX = 64;
@@ -31,25 +31,34 @@ export const OPERATION_ID_LENGTH_MAX = 64;
 export type LogIndex = number;
 
 /**
- * Tells one start of a node from its other starts (R38). It is random, so a later start may have a lower one: anything
- * counted on disk repeats when a backup is restored. 31 bits, which V8 stores without allocating.
+ * Distinguishes one start of a node from its other starts (R38). It is random because a counter on disk would repeat
+ * after a backup is restored, so a later start may have a lower id. It has 31 bits, which V8 stores without allocating.
  */
 export type BootId = number;
 
-/** Spreads the boot ids over half of the safe integers. A start may use more ids than this. */
+/** Spreads the id ranges of different boots over half of the safe integers. One boot may use more ids than this. */
 const BOOT_SPACING = 2 ** 21;
 
-/** `startId` is the random id of a start. Throws a RangeError unless it begins with eight hex digits. */
+/**
+ * Derives the boot id from the random id that a node generates at startup. Throws a RangeError unless `startId` begins
+ * with eight hex digits.
+ */
 export function bootIdOf(startId: string): BootId {
   return Buffer.from(startId, "hex").readUInt32BE() & 0x7fffffff;
 }
 
-/** Where a start's counters begin, so that a late reply to another start matches none of its requests. Below 2^52. */
+/**
+ * Returns the initial value for a boot's id counters, so that a late reply meant for another boot matches no request.
+ * The value is below 2^52.
+ */
 export function firstIdOf(boot: BootId): number {
   return boot * BOOT_SPACING;
 }
 
-/** Whether a counter gave out `id` as, or shortly before, `latest`. The ids of other starts are far away, on either side. */
+/**
+ * Whether `id` is `latest` or was issued shortly before it by the same counter. Ids from other boots are far above or
+ * below.
+ */
 export function isRecentId(id: number, latest: number): boolean {
   return id <= latest && latest - id < BOOT_SPACING / 2;
 }

@@ -1,6 +1,6 @@
 /**
- * Calls back at regular intervals, all callers together: an interval is over at the multiples of its length, so that a
- * process with many of them wakes once for all that are due. Waking costs far more than most of what is done then.
+ * Runs periodic callbacks from one shared timer. Each interval fires at multiples of its length, so the process wakes
+ * only once for all the intervals that are due. Waking up costs far more than most of the callbacks do.
  */
 import type { Clock } from "./clock.js";
 
@@ -10,10 +10,13 @@ interface Interval {
   dueMs: number;
 }
 
-/** What is due this soon is done at once: timers count whole milliseconds, and fire up to one early. */
+/**
+ * Intervals due within this time run immediately, because timers count whole milliseconds and can fire up to 1 ms
+ * early.
+ */
 const EARLY_MS = 1;
 
-/** The first multiple of `lengthMs`, shifted by `phaseMs`, that is later than `afterMs`. */
+/** Returns the first multiple of `lengthMs`, offset by `phaseMs`, that is later than `afterMs`. */
 export function nextMultiple(afterMs: number, lengthMs: number, phaseMs: number): number {
   return (Math.floor((afterMs - phaseMs) / lengthMs) + 1) * lengthMs + phaseMs;
 }
@@ -24,13 +27,15 @@ export class Intervals {
   readonly #intervals = new Set<Interval>();
   #timer: { readonly dueMs: number; readonly cancel: () => void } | undefined;
 
-  /** `phaseMs` shifts all multiples by so much, so that processes that start together do not wake together. */
+  /** `phaseMs` offsets all due times, so that processes that start together do not wake together. */
   constructor(clock: Pick<Clock, "monotonicMs" | "after">, phaseMs = 0) {
     this.#clock = clock;
     this.#phaseMs = phaseMs;
   }
 
-  /** The first time comes after half an interval at the earliest, and after one and a half at the latest. */
+  /**
+   * Adds an interval and returns a function that cancels it. The first call comes after 0.5 to 1.5 times `lengthMs`.
+   */
   add(lengthMs: number, callback: () => void): () => void {
     const interval = { lengthMs, callback, dueMs: this.#dueAfter(this.#clock.monotonicMs(), lengthMs) };
     this.#intervals.add(interval);
@@ -62,13 +67,16 @@ export class Intervals {
       }
       nextMs = Math.min(nextMs, interval.dueMs);
     }
-    // Before the callbacks: one that throws must not end the others' intervals.
+    // Re-arm first, so that a callback that throws cannot stop the other intervals.
     this.#arm(nextMs);
-    // An earlier one may have ended a later one's.
+    // An earlier callback may have cancelled a later interval.
     for (const interval of due) if (this.#intervals.has(interval)) interval.callback();
   }
 
-  /** The next multiple, or the one after it when that is too close: a process that was frozen is late once, not twice. */
+  /**
+   * Returns the next multiple that is more than half an interval away, so that a callback does not run twice in quick
+   * succession after a process freeze.
+   */
   #dueAfter(nowMs: number, lengthMs: number): number {
     return nextMultiple(nowMs + lengthMs / 2, lengthMs, this.#phaseMs);
   }

@@ -1,12 +1,13 @@
 /**
- * JSON from a disk or a peer, checked by a zod schema. Nothing in it is trusted, and a hostile document costs little: `list`
- * refuses a long list before it reads the entries, and stops at the first bad one, where zod's own would report them all.
+ * Validates untrusted JSON from a disk or a peer against a zod schema. A hostile document is cheap to reject: `list`
+ * checks the length before reading any entries and stops at the first bad one, whereas zod's own array would report
+ * them all.
  */
 import { z } from "zod";
 
-/** A document is not as its schema says: no version of this code writes it. */
+/** Thrown when a document does not match its schema, which means that no version of this code wrote it. */
 export class FormatError extends Error {
-  /** Where in the document, such as `partitions.17.replicas`; empty for all of it. */
+  /** Location of the problem, such as `partitions.17.replicas`. Empty if it concerns the whole document. */
   readonly path: string;
 
   constructor(path: string, problem: string, options?: { cause: unknown }) {
@@ -16,7 +17,7 @@ export class FormatError extends Error {
   }
 }
 
-/** Throws FormatError, and nothing else. */
+/** Parses and validates a JSON document. Throws only FormatError. */
 export function parseDocument<T>(schema: z.ZodType<T>, bytes: Uint8Array, bytesMax: number): T {
   if (bytes.length > bytesMax)
     throw new FormatError("", `${bytes.length} bytes, expected at most ${bytesMax}`);
@@ -32,7 +33,9 @@ export function parseDocument<T>(schema: z.ZodType<T>, bytes: Uint8Array, bytesM
   throw new FormatError(path.join("."), message);
 }
 
-/** Its length is JavaScript's, where zod counts code points. */
+/**
+ * A string schema that measures length in UTF-16 code units, as JavaScript does. zod's own limits count code points.
+ */
 export function text(lengthMin: number, lengthMax: number) {
   return z
     .string()
@@ -58,7 +61,10 @@ export function list<T>(entry: z.ZodType<T>, lengthMin: number, lengthMax: numbe
   });
 }
 
-/** An object that is written as the list of its values, in the order of `shape`; optional ones at its end may be left out. */
+/**
+ * A schema for an object that is stored as an array of its values, in the order of `shape`. Trailing optional values
+ * may be omitted.
+ */
 export function row<Shape extends z.ZodRawShape>(shape: Shape) {
   const names = Object.keys(shape);
   return anyList(0, names.length)

@@ -1,9 +1,10 @@
 /**
- * The key of a data directory. The node's id is the fingerprint of the public half, so everybody who knows the id can check
- * that a statement is the node's own, without a certificate and without having met it before. An id that was made without a
- * key (16 hex digits) proves nothing, and its statements are taken as they are.
+ * The key pair of a data directory. The node id is the fingerprint of the public key, so anyone who knows the id can
+ * verify that a statement came from the node, without a certificate or prior contact. An id generated without a key (16
+ * hex digits) cannot be verified, so its statements are accepted as they are.
  *
- * A proof is the public key and an Ed25519 signature. `purpose` keeps a proof of one thing from passing for another.
+ * A proof consists of the public key and an Ed25519 signature. `purpose` prevents a proof from being reused in another
+ * context.
  */
 import {
   createHash,
@@ -19,10 +20,10 @@ import type { NodeId } from "./ids.js";
 const PUBLIC_KEY_BYTES = 32;
 export const PROOF_BYTES = PUBLIC_KEY_BYTES + 64;
 
-/** What precedes the 32 bytes of an Ed25519 public key in its SubjectPublicKeyInfo (RFC 8410). */
+/** The bytes that precede a 32-byte Ed25519 public key in its SubjectPublicKeyInfo (RFC 8410). */
 const PUBLIC_KEY_PREFIX = Buffer.from("302a300506032b6570032100", "hex");
 
-/** A `k`, which no hex digit is, and 75 bits. */
+/** The letter `k`, which is not a hex digit, followed by 75 bits in base32. */
 const KEYED_ID = /^k[a-z2-7]{15}$/;
 const DIGITS = "abcdefghijklmnopqrstuvwxyz234567";
 
@@ -44,12 +45,12 @@ export class NodeKey {
     return new NodeKey(generateKeyPairSync("ed25519").privateKey);
   }
 
-  /** Throws when `text` is not what `toString` gave. */
+  /** Parses the output of `toString`. Throws on any other text. */
   static parse(text: string): NodeKey {
     return new NodeKey(createPrivateKey({ key: Buffer.from(text, "base64"), format: "der", type: "pkcs8" }));
   }
 
-  /** The secret key, for the node's own disk. */
+  /** Serializes the private key, for storage on the node's own disk. */
   toString(): string {
     return this.#privateKey.export({ format: "der", type: "pkcs8" }).toString("base64");
   }
@@ -59,12 +60,12 @@ export class NodeKey {
   }
 }
 
-/** Whether statements of this node need a proof. */
+/** Whether the id was derived from a key, in which case the node's statements need a proof. */
 export function isKeyed(nodeId: NodeId): boolean {
   return KEYED_ID.test(nodeId);
 }
 
-/** Whether the node with this id has made the statement. */
+/** Verifies that the statement was signed by the node with this id. */
 export function isProven(
   nodeId: NodeId,
   purpose: Purpose,
@@ -87,6 +88,6 @@ function signed(purpose: Purpose, statement: Uint8Array): Buffer {
 
 function fingerprint(publicKey: Uint8Array): NodeId {
   const digest = createHash("sha256").update(publicKey).digest();
-  // Five bits a digit: the low ones of a byte each.
+  // Each digit encodes the low five bits of one byte.
   return `k${Array.from(digest.subarray(0, 15), (byte) => DIGITS[byte % 32]).join("")}`;
 }

@@ -1,21 +1,22 @@
 /**
- * Where in a partition's history a change was made. Positions order the stream records of a partition and what it feeds to
- * global indexes, and no position names two changes: an unsafe recovery, after which log indexes repeat, begins a new era.
+ * The point in a partition's history at which a change was made. Positions order a partition's stream records and its
+ * global index updates. No two changes share a position: log indexes can repeat after an unsafe recovery, but each
+ * recovery starts a new recovery epoch.
  */
 import type { Epoch, LogIndex } from "./ids.js";
 
 export interface Position {
-  /** The partition's configuration epoch at its last unsafe recovery; 0: there was none. */
+  /** The partition's configuration epoch at its last unsafe recovery, or 0 if it has had none. */
   readonly era: Epoch;
-  /** Of the entry that made the change. */
+  /** Index of the log entry that made the change. */
   readonly index: LogIndex;
 }
 
 export const POSITION_BYTES = 10;
-/** Before every change. */
+/** Sorts before every real position. */
 export const POSITION_NONE: Position = Object.freeze({ era: 0, index: 0 });
 
-/** 4 bytes of era and 6 of index: their order is that of the positions. */
+/** Encodes a position as a 4-byte recovery epoch and a 6-byte index, so that byte order matches position order. */
 export function encodePosition({ era, index }: Position): Uint8Array {
   const bytes = Buffer.allocUnsafe(POSITION_BYTES);
   bytes.writeUInt32BE(era, 0);
@@ -23,13 +24,13 @@ export function encodePosition({ era, index }: Position): Uint8Array {
   return bytes;
 }
 
-/** Reads the first bytes of `bytes`. Throws RangeError when there are too few. */
+/** Decodes the position at the start of `bytes`. Throws RangeError if `bytes` is too short. */
 export function decodePosition(bytes: Uint8Array): Position {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   return { era: buffer.readUInt32BE(0), index: buffer.readUIntBE(4, 6) };
 }
 
-/** Negative when `a` is before `b`, 0 when they are the same, positive when `a` is after `b`. */
+/** Returns a negative number if `a` is before `b`, 0 if they are equal, and a positive number if `a` is after `b`. */
 export function comparePositions(a: Position, b: Position): number {
   return a.era - b.era || a.index - b.index;
 }

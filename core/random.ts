@@ -1,17 +1,15 @@
-/**
- * Randomness as an injected dependency: the same seed gives the same run.
- */
+/** An injectable source of randomness, so that the same seed reproduces the same run. */
 export interface Random {
-  /** A uniform number in [0, 1). */
+  /** Returns a uniform number in [0, 1). */
   next(): number;
 }
 
-/** A uniform integer in [0, bound). `bound` must be at least 1. */
+/** Returns a uniform integer in [0, bound). `bound` must be at least 1. */
 export function nextInteger(random: Random, bound: number): number {
   return Math.floor(random.next() * bound);
 }
 
-/** A uniform number in [low, high). */
+/** Returns a uniform number in [low, high). */
 export function nextBetween(random: Random, low: number, high: number): number {
   return low + random.next() * (high - low);
 }
@@ -26,8 +24,8 @@ export function shuffle<T>(random: Random, items: T[]): T[] {
 }
 
 /**
- * A small seeded generator (mulberry32): fast, and good enough for jitter and simulation, not for secrets.
- * `seed` is read as an unsigned 32-bit integer.
+ * A small, fast seeded generator (mulberry32). It is good enough for jitter and simulation, but not for secrets. `seed`
+ * is read as an unsigned 32-bit integer.
  */
 export class SeededRandom implements Random {
   #state: number;

@@ -1,6 +1,6 @@
 /**
- * The first byte of every key in a partition's column family. It keeps the kinds apart in one ordered key space, so that
- * each can be scanned, moved and dropped by itself. Never renumber: these bytes are on disk.
+ * The first byte of every key in a partition's column family. It gives each kind of record its own key range, which can
+ * be scanned, moved and dropped separately. Never renumber these, because they are stored on disk.
  */
 export const RecordKind = {
   /** An item of a table. */
@@ -9,18 +9,18 @@ export const RecordKind = {
   localIndex: 0x02,
   /** An entry of a global secondary index. */
   globalIndex: 0x03,
-  /** When an item expires. */
+  /** The expiry time of an item. */
   expiry: 0x04,
-  /** Says which transaction holds an item; its key is the item's, with this kind. */
+  /** A transaction's lock on an item. Its key is the item's key with the kind byte replaced. */
   lock: 0x05,
-  /** What a partition knows of transactions. */
+  /** A partition's record of a transaction. */
   transaction: 0x06,
   /** A log entry. */
   log: 0x10,
   /** A stream record. */
   stream: 0x11,
-  /** A change that waits to be fed to the partition of a global index. */
+  /** A change waiting to be forwarded to a global index partition. */
   outbox: 0x12,
-  /** Anything with a name of its own. */
+  /** Metadata, keyed by name. */
   meta: 0x20,
 } as const;

@@ -1,20 +1,23 @@
 /**
- * The trace of one request as the layers below the edge see it: they name the parts of their work, and `node` decides what
- * becomes of them. Most requests have none, and cost a comparison with `undefined`.
+ * The tracing interface for the layers below `node`. They name the parts of their work, and `node` decides how to
+ * record them. Most requests are not traced and pay only for an `undefined` check.
  */
 export interface RequestTrace {
-  /** Begins a part of the work. */
+  /** Starts a span for one part of the work. */
   begin(part: string, attributes?: TraceAttributes): TracePart;
-  /** For another node, which goes on with `ContinueTrace`: at most 120 characters of ASCII, without line breaks. */
+  /**
+   * Trace context to send to another node, which passes it to `ContinueTrace`. At most 120 ASCII characters, with no
+   * line breaks.
+   */
   readonly text: string;
 }
 
 export interface TracePart extends RequestTrace {
-  /** To be called once. `problem`: it did not do what it was for. */
+  /** Ends the span. Call it once, and pass `problem` if the work failed. */
   end(problem?: string): void;
 }
 
 export type TraceAttributes = Readonly<Record<string, string | number>>;
 
-/** Undefined: this node does not trace. */
+/** Continues a trace started on another node. Returns undefined if tracing is off on this node. */
 export type ContinueTrace = (text: string) => RequestTrace | undefined;

@@ -1,4 +1,4 @@
-/** AWS Signature Version 4: signing, and the steps that the verifier in access/signatures shares with it. */
+/** Signs requests with AWS Signature Version 4. The verifier in `access/signatures` shares these helpers. */
 import { createHash, createHmac } from "node:crypto";
 
 export const SIGNATURE_ALGORITHM = "AWS4-HMAC-SHA256";
@@ -6,30 +6,30 @@ export const SIGNATURE_ALGORITHM = "AWS4-HMAC-SHA256";
 export interface Credentials {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
-  /** Of temporary credentials. */
+  /** Set only for temporary credentials. */
   readonly sessionToken?: string | undefined;
 }
 
 export interface RequestToSign {
   readonly method: string;
-  /** With the query string, percent-encoded as it is sent. */
+  /** Includes the query string, percent-encoded exactly as sent. */
   readonly path: string;
-  /** With `host`. All of them are signed. */
+  /** Must include `host`. All headers are signed. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array | undefined;
 }
 
 export interface SigningOptions {
   readonly credentials: Credentials;
-  /** `dynamodb`, `iam` or `sts`; `covey` for the admin port. */
+  /** `dynamodb`, `iam`, `sts`, or `covey` for the admin port. */
   readonly service: string;
-  /** Covey accepts any (A4). */
+  /** Covey accepts any region (A4). */
   readonly region: string;
   /** Milliseconds since the epoch. */
   readonly nowMs: number;
 }
 
-/** Returns all headers to send, with names in lower case. They are good for five minutes (A3). */
+/** Returns all the headers to send, with lower-case names. The signature is valid for five minutes (A3). */
 export function signRequest(request: RequestToSign, options: SigningOptions): Record<string, string> {
   const { credentials, service, region } = options;
   const date = signatureDate(options.nowMs);
@@ -54,19 +54,22 @@ export function signRequest(request: RequestToSign, options: SigningOptions): Re
   return headers;
 }
 
-/** Such as `20150830T123600Z`. */
+/** Formats a timestamp like `20150830T123600Z`. */
 export function signatureDate(epochMs: number): string {
   return new Date(epochMs).toISOString().replace(/[-:]|\.\d+/g, "");
 }
 
-/** `scope` is `day/region/service/aws4_request`. */
+/** Derives the signing key for a `scope` of the form `day/region/service/aws4_request`. */
 export function signingKey(secretAccessKey: string, scope: string): Buffer {
   let key: Buffer = Buffer.from(`AWS4${secretAccessKey}`);
   for (const part of scope.split("/")) key = createHmac("sha256", key).update(part).digest();
   return key;
 }
 
-/** Two lines of the canonical request: the path, encoded once more, and the sorted query without the signature. */
+/**
+ * Returns two lines of the canonical request: the double-encoded path, and the sorted query string without the
+ * signature.
+ */
 export function canonicalTarget(target: string): string {
   if (target === "/") return "/\n";
   const queryAt = target.includes("?") ? target.indexOf("?") : target.length;
@@ -79,7 +82,7 @@ export function canonicalTarget(target: string): string {
   return `${path}\n${query.join("&").replaceAll(" ", "=")}`;
 }
 
-/** Without blanks around it, and with one space for each run of blanks inside it. */
+/** Trims the value and collapses each run of spaces and tabs to one space. */
 export function canonicalHeaderValue(value: string): string {
   return value.replace(/[ \t]+/g, " ").replace(/^ | $/g, "");
 }

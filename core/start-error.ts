@@ -1,6 +1,6 @@
 /**
- * A node that cannot start, or go on, for a reason its operator can put right. The process prints the message as one line, without
- * a stack, and ends with a code other than 0. Everything else that goes wrong while starting is a bug and keeps its stack.
+ * Reasons why a node cannot start or keep running that an operator can fix. The process prints the message on one line,
+ * without a stack trace, and exits with a non-zero code. Any other startup failure is a bug and keeps its stack trace.
  */
 export type StartProblem =
   | "configuration"
@@ -21,7 +21,7 @@ export type StartProblem =
 export class StartError extends Error {
   readonly problem: StartProblem;
 
-  /** `message` is one line that names what is wrong and, where there is one, the setting to change. */
+  /** `message` is one line that describes the problem and names the setting to change, if there is one. */
   constructor(problem: StartProblem, message: string, options?: { cause?: unknown }) {
     super(message, options);
     this.name = "StartError";

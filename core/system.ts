@@ -1,6 +1,6 @@
 /**
- * The machine's own clock and randomness: the one place where they enter. Only the composition root (`node`), the
- * client and tests use this file.
+ * The only source of real time and randomness. Only the composition root (`node`), the client and tests import this
+ * file.
  */
 import { randomBytes, randomInt } from "node:crypto";
 import type { Clock } from "./clock.js";
@@ -8,8 +8,8 @@ import { Intervals } from "./intervals.js";
 import { SeededRandom, type Random } from "./random.js";
 
 /**
- * Shifts all intervals of this process. A majority hides the periodic work of one replica, but not that of all of them at
- * the same moment.
+ * Random offset for all intervals in this process. A quorum masks one replica's periodic work, but not when all
+ * replicas do it at the same moment.
  */
 export const PHASE_MS = randomInt(60_000);
 
@@ -38,12 +38,12 @@ export class SystemClock implements Clock {
   }
 }
 
-/** A generator seeded by the operating system. */
+/** Returns a generator seeded by the operating system. */
 export function systemRandom(): Random {
   return new SeededRandom(randomBytes(4).readUInt32LE(0));
 }
 
-/** A new identity: 16 lower-case hex digits from the operating system's generator. */
+/** Returns a new id of 16 lower-case hex digits from the operating system's random generator. */
 export function newId(): string {
   return randomBytes(8).toString("hex");
 }

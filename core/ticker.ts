@@ -1,19 +1,19 @@
 /**
- * Looks at what is under way every few milliseconds, and only twice a second while nothing is: waking so often is
- * most of what an idle node would cost.
+ * Polls every few milliseconds while work is in progress, but only twice a second when idle, because frequent wake-ups
+ * would dominate an idle node's CPU use.
  */
 import type { Clock } from "./clock.js";
 
-/** How often a node at rest looks. Milliseconds. */
+/** Tick interval while idle. */
 const REST_MS = 500;
-/** So long nothing must have been under way before it rests: what is told to other nodes every now and then leaves first. */
+/** How long the node must be idle before ticks slow down, so that periodic messages to other nodes go out first. */
 const QUIET_MS = 500;
 
 export interface TickerOptions {
   readonly clock: Clock;
-  /** While something is under way. Milliseconds. */
+  /** Tick interval while work is in progress. */
   readonly tickMs: number;
-  /** Answers whether something is under way. */
+  /** Returns true if work is in progress. */
   readonly tick: (nowMs: number) => boolean;
 }
 
@@ -39,7 +39,10 @@ export class Ticker {
     this.#stopResting = undefined;
   }
 
-  /** Something has begun, or may have. What ticks themselves begin they also answer for. */
+  /**
+   * Switches to fast ticks because work may have started. Ignored during a tick, which reports its own work through its
+   * return value.
+   */
   hurry(): void {
     if (this.#stopResting === undefined || this.#isTicking) return;
     const { clock, tickMs } = this.#options;

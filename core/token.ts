@@ -1,11 +1,14 @@
 /**
- * The token of a partition key: MurmurHash3 (x86, 32 bits), which spreads short keys well and costs under 100 ns for a
- * key of 20 bytes. Clients compute the same token to go straight to a partition, so it never changes.
+ * The token of a partition key is its MurmurHash3 (x86, 32 bits), which distributes short keys well and takes under 100
+ * ns for a 20-byte key. Clients compute the same token to route directly to a partition, so the function must never
+ * change.
  *
  * Source: Appleby, MurmurHash3_x86_32, public domain reference and its test vectors.
  */
 
-/** An unsigned 32-bit integer. `key` is the order-preserving encoding of the partition key's value. */
+/**
+ * Returns the token as an unsigned 32-bit integer. `key` is the order-preserving encoding of the partition key's value.
+ */
 export function tokenOf(key: Uint8Array, seed = 0): number {
   const blocks = key.length & ~3;
   let hash = seed;
@@ -33,14 +36,14 @@ export function tokenOf(key: Uint8Array, seed = 0): number {
 }
 
 /**
- * The partition that holds `token` in a cluster of `partitionCount` partitions (a power of two): partitions are equal,
- * contiguous ranges of tokens in ascending order.
+ * Returns the partition that holds `token`. Partitions are equal, contiguous token ranges in ascending order, and
+ * `partitionCount` is a power of two.
  */
 export function partitionOfToken(token: number, partitionCount: number): number {
   return Math.floor((token / 4294967296) * partitionCount);
 }
 
-/** The first token of a partition; the last one is the next partition's first minus one. */
+/** Returns the first token of a partition. Its range ends just before the next partition's first token. */
 export function firstTokenOf(partition: number, partitionCount: number): number {
   return partition * (4294967296 / partitionCount);
 }

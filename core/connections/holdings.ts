@@ -1,4 +1,4 @@
-/** How much of a resource each holder has, in groups such as the holders' addresses. */
+/** Tracks how much of a resource each holder uses. Holders are grouped, for example by address. */
 
 interface Group<Holder> {
   total: number;
@@ -11,7 +11,7 @@ export class Holdings<Holder> {
   readonly #groupOf: (holder: Holder) => string;
   #total = 0;
 
-  /** The group of a holder must not change while it holds anything. */
+  /** `groupOf` must keep returning the same group for a holder as long as its amount is above zero. */
   constructor(groupOf: (holder: Holder) => string) {
     this.#groupOf = groupOf;
   }
@@ -20,7 +20,7 @@ export class Holdings<Holder> {
     return this.#total;
   }
 
-  /** A negative amount gives back, but never more than is held. */
+  /** Adds to the holder's amount. A negative `amount` releases the resource, stopping at zero. */
   add(holder: Holder, amount: number): void {
     const name = this.#groupOf(holder);
     const group = this.#groups.get(name) ?? { total: 0, amounts: new Map<Holder, number>() };
@@ -39,7 +39,7 @@ export class Holdings<Holder> {
     if (held !== undefined) this.add(holder, -held);
   }
 
-  /** The oldest holder of the group that holds most. Looks at every group. */
+  /** Returns the oldest holder in the group with the largest total. Scans all groups. */
   firstToGo(): Holder | undefined {
     let largest: Group<Holder> | undefined;
     for (const group of this.#groups.values()) if (group.total > (largest?.total ?? 0)) largest = group;

@@ -1,12 +1,14 @@
 /**
- * The connections to one port that have not authenticated yet (W5, W6). They may use what is free, but are closed when the
- * port runs out of places or they hold too much memory: the oldest of the address that holds most goes first.
+ * Tracks the unauthenticated connections to one port (W5, W6). They may use spare capacity, but are evicted when the
+ * port runs out of connection slots or they use too much memory. Eviction picks the address that uses the most and
+ * closes its oldest connection.
  *
- * Principals cannot keep all places either: beyond their part, the one with most has its oldest treated as a stranger again.
+ * Principals cannot take all the slots either. When they exceed their share, the principal with the most connections
+ * has its oldest one treated as unauthenticated again.
  */
 import { Holdings } from "./holdings.js";
 
-/** Names a connection. The same for a TCP socket and the TLS socket around it. */
+/** Identifies a connection. A TCP socket and the TLS socket that wraps it have the same values. */
 export interface ConnectionEnds {
   readonly localAddress?: string | undefined;
   readonly remoteAddress?: string | undefined;
@@ -27,49 +29,59 @@ interface Place {
   readonly address: string;
   socket: Socket;
   state: "stranger" | "trusted" | "closed";
-  /** Who has authenticated on it: undefined if nobody has, empty if it was no principal. */
+  /** The authenticated principal. Undefined before authentication, and empty if the caller is not a principal. */
   owner: string | undefined;
 }
 
-/** Of all places. */
+/** Fraction of all connection slots that principals may use. */
 const PRINCIPALS_PART = 3 / 4;
 
 export class Strangers {
   readonly #connectionsMax: number;
   readonly #bytesMax: (heldBytes: number) => number;
-  /** By `connectionKey`. */
+  /** Keyed by `connectionKey`. */
   readonly #byKey = new Map<string, Place>();
-  /** Spares every request but the first the building of a key. */
+  /** Caches lookups, so that only a connection's first request has to build a key. */
   readonly #byObject = new WeakMap<ConnectionEnds, Place>();
   readonly #places = new Holdings<Place>(({ address }) => address);
   readonly #bytes = new Holdings<Place>(({ address }) => address);
   readonly #owned = new Holdings<Place>(({ owner = "" }) => owner);
   #trusted = 0;
 
-  /** `connectionsMax` is for all connections to the port, `bytesMax` for the strangers among them, given what they hold. */
+  /**
+   * `connectionsMax` limits all connections to the port. `bytesMax` returns the memory limit for unauthenticated
+   * connections, given their current usage.
+   */
   constructor(connectionsMax: number, bytesMax: (heldBytes: number) => number = () => Infinity) {
     this.#connectionsMax = connectionsMax;
     this.#bytesMax = bytesMax;
   }
 
-  /** The number of open connections that do not give way. */
+  /** The number of open connections that are exempt from eviction. */
   get trusted(): number {
     return this.#trusted;
   }
 
-  /** Sets the server's limit. Call it before the first connection, and after anything that takes over its listeners. */
+  /**
+   * Sets the server's connection limit and starts tracking its connections. Call it before the first connection, and
+   * after any code that replaces the server's listeners.
+   */
   watch(server: Server): void {
     server.maxConnections = this.#connectionsMax;
     server.prependListener("connection", (socket) => this.#accept(socket));
   }
 
-  /** From now on the connection is closed through `socket`, which wraps the one that was accepted. */
+  /**
+   * Registers `socket` as the wrapper of an accepted socket. From now on the connection is closed through the wrapper.
+   */
   wrap(socket: Socket): void {
     const place = this.#find(socket);
     if (place !== undefined) place.socket = socket;
   }
 
-  /** The connection has authenticated, and no longer gives way. `owner` names the principal, if it is one. */
+  /**
+   * Marks the connection as authenticated, which exempts it from eviction. `owner` is the principal, if there is one.
+   */
   trust(connection: ConnectionEnds, owner: string = ""): void {
     const place = this.#find(connection);
     if (place?.state !== "stranger") return;
@@ -79,17 +91,20 @@ export class Strangers {
       this.#move(this.#owned.firstToGo()!, "stranger");
   }
 
-  /** Whether it ever has. */
+  /** Whether the connection has ever authenticated, even if it is no longer trusted. */
   hasAuthenticated(connection: ConnectionEnds): boolean {
     return this.#find(connection)?.owner !== undefined;
   }
 
-  /** As given to `trust`; undefined if the connection has not authenticated. */
+  /** Returns the owner passed to `trust`, or undefined if the connection has not authenticated. */
   ownerOf(connection: ConnectionEnds): string | undefined {
     return this.#find(connection)?.owner;
   }
 
-  /** Counts bytes that are kept for a connection; negative ones are given back. May close this connection or others. */
+  /**
+   * Charges buffered bytes to a connection, or releases them if `bytes` is negative. May close this connection or
+   * others.
+   */
   hold(connection: ConnectionEnds, bytes: number): void {
     const place = this.#find(connection);
     if (place?.state !== "stranger") return;
@@ -113,7 +128,7 @@ export class Strangers {
   }
 
   #accept(socket: Socket): void {
-    // The last place stays free: a full server drops new connections without asking.
+    // Keep the last slot free, because a full server drops new connections before we can evict one.
     if (this.#trusted + this.#places.total + 1 >= this.#connectionsMax) this.#closeOne(this.#places);
     const key = connectionKey(socket);
     const place: Place = { address: socket.remoteAddress ?? "", socket, state: "stranger", owner: undefined };

@@ -1,4 +1,7 @@
-/** For TLS with a node, Kubernetes or a sink's receiver: forward secrecy and authenticated encryption only, so no CBC (C6). */
+/**
+ * TLS settings for connections with nodes, Kubernetes and sink receivers. They require forward secrecy and
+ * authenticated encryption, which rules out CBC (C6).
+ */
 export const TLS_SETTINGS = {
   minVersion: "TLSv1.2",
   ciphers:

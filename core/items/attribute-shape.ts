@@ -1,11 +1,11 @@
 /**
- * The JSON types of attribute values. The service unmarshals a whole request before it looks at anything in it, and
- * answers a wrong JSON type with a SerializationException whose words come from its unmarshaller.
+ * Checks the JSON types of attribute values. DynamoDB unmarshals the whole request before validating it, and responds
+ * to a wrong JSON type with a SerializationException. The messages here match those of its unmarshaller.
  */
 import { base64Problem } from "./base64.js";
 import { serializationError, type CoveyError } from "../errors.js";
 
-/** Deeper values are refused for their depth; looking further would only cost stack. */
+/** Deeper values are rejected by the nesting limit anyway, so checking them would only use up stack. */
 const DEPTH_MAX = 64;
 
 const STRUCTURE = "Start of structure or map found where not expected";
@@ -15,7 +15,10 @@ const FALSE_WORDS = new Set(["FALSE", "0", "NO"]);
 
 type JsonObject = Record<string, unknown>;
 
-/** A map: an item, a key, the content of a map, or one of the request's own with values of `javaType`. */
+/**
+ * Requires a JSON map: an item, a key, the content of an `M` value, or a request parameter whose values have type
+ * `javaType`.
+ */
 export function requireMap(value: unknown, javaType = ATTRIBUTE_VALUE): JsonObject {
   if (typeof value !== "object") throw serializationError("Unexpected field type");
   if (Array.isArray(value)) {
@@ -24,13 +27,15 @@ export function requireMap(value: unknown, javaType = ATTRIBUTE_VALUE): JsonObje
   return (value ?? {}) as JsonObject;
 }
 
-/** A list, of which the elements are looked at by the caller. */
+/** Requires a JSON list. The caller checks the elements. */
 export function requireList(value: unknown): unknown[] {
   if (Array.isArray(value)) return value;
   throw serializationError(typeof value === "object" ? STRUCTURE : "Unexpected field type");
 }
 
-/** The object that holds one typed value, as the element of a map or list. `null` is an object without a type. */
+/**
+ * Requires the JSON object that wraps one typed value in a map or list. `null` is treated as an object with no type.
+ */
 export function requireStructure(value: unknown): JsonObject {
   if (typeof value !== "object") throw serializationError("Unexpected value type in payload");
   if (Array.isArray(value)) throw serializationError(`Unrecognized collection type class ${ATTRIBUTE_VALUE}`);
@@ -42,7 +47,7 @@ export function requireString(value: unknown): string {
   throw notConvertible(value, "String");
 }
 
-/** Strings that mean true or false are taken for booleans. */
+/** Requires a boolean. Also accepts strings such as "true", "yes" and "0". */
 export function requireBoolean(value: unknown): boolean {
   if (typeof value === "boolean") return value;
   if (typeof value !== "string") throw notConvertible(value, "Boolean");
@@ -52,7 +57,7 @@ export function requireBoolean(value: unknown): boolean {
   throw serializationError("Unexpected token received from parser");
 }
 
-/** Valid base64 text. */
+/** Requires valid base64 text. */
 export function requireBinary(value: unknown): string {
   if (typeof value === "string") {
     const problem = base64Problem(value);
@@ -65,13 +70,13 @@ export function requireBinary(value: unknown): string {
   throw serializationError("only base-64-encoded strings are convertible to bytes");
 }
 
-/** Checks every JSON type of an item and nothing else. */
+/** Checks all JSON types in an item, without validating the values. */
 export function checkItemShape(input: unknown, depth = 1): void {
   const map = requireMap(input);
   for (const name in map) checkValueShape(map[name], depth);
 }
 
-/** Checks every JSON type of one value and nothing else. */
+/** Checks all JSON types in an attribute value, without validating the contents. */
 export function checkValueShape(input: unknown, depth = 1): void {
   if (depth > DEPTH_MAX) return;
   const structure = requireStructure(input);
@@ -109,12 +114,15 @@ function checkContentShape(type: string, content: unknown, depth: number): void 
   }
 }
 
-/** `null` passes here: a set that contains it is well formed, and invalid. */
+/** Allows `null`, because a null set member is a validation error rather than a serialization error. */
 function requireElement(element: unknown, require: (element: unknown) => unknown): void {
   if (element !== null) require(element);
 }
 
-/** What is wrong with a value that is no string, boolean or number of `type`, the service's name for it. */
+/**
+ * Creates DynamoDB's error for a value that is not the expected string, boolean or number. `type` is DynamoDB's name
+ * for the expected type.
+ */
 export function notConvertible(value: unknown, type: string): CoveyError {
   if (Array.isArray(value)) return serializationError(`Unrecognized collection type class java.lang.${type}`);
   switch (typeof value) {

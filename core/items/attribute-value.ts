@@ -1,12 +1,15 @@
 /**
- * Attribute values in memory: the DynamoDB JSON wire shape, exactly one member whose name is the type. One shape from
- * the request to the disk and back means that nothing is converted on the way.
+ * In memory, attribute values have DynamoDB's JSON wire format: an object with exactly one property, named after the
+ * type. Requests, storage and responses all use this format, so values are never converted.
  *
- * Attribute names are the client's and may be `__proto__` or `constructor`. An item is a plain object, so it is read
- * with `attributeOf` (own properties only) and written with `setAttribute`; `{ ...item }` copies safely.
+ * Clients choose attribute names, which may be `__proto__` or `constructor`. Items are plain objects, so read them with
+ * `attributeOf` (own properties only) and write them with `setAttribute`. Copying with `{ ...item }` is safe.
  */
 
-/** What each type carries. Numbers are decimal text, binaries are base64 text; sets have no order and no duplicates. */
+/**
+ * The content of each type. Numbers are decimal text and binaries are base64 text. Sets are unordered and have no
+ * duplicates.
+ */
 interface Contents {
   readonly S: string;
   readonly N: string;
@@ -24,31 +27,31 @@ export type AttributeType = keyof Contents;
 /** The types that a key attribute can have. */
 export type KeyType = "S" | "N" | "B";
 
-/** The value of one type; the other members are declared absent, so that `value.S !== undefined` tells types apart. */
+/** A value of one type. The other properties are declared absent, so that `value.S !== undefined` narrows the type. */
 export type ValueOf<T extends AttributeType> = { readonly [P in T]: Contents[P] } & {
   readonly [P in Exclude<AttributeType, T>]?: never;
 };
 
 export type AttributeValue = { [T in AttributeType]: ValueOf<T> }[AttributeType];
 
-/** Attributes by name. Also a key, and the content of a map. */
+/** Attributes keyed by name. Also used for keys and for the content of maps. */
 export type Item = Readonly<Record<string, AttributeValue>>;
 
 /** An item under construction. */
 export type MutableItem = Record<string, AttributeValue>;
 
-/** The type of a valid value. */
+/** Returns the type of a valid attribute value. */
 export function typeOf(value: AttributeValue): AttributeType {
   for (const type in value) return type as AttributeType;
   throw new Error("attribute value has no type");
 }
 
-/** The attribute's value, or `undefined` when the item has no attribute of that name. */
+/** Returns the attribute's value, or `undefined` if the item has no such attribute. */
 export function attributeOf(item: Item, name: string): AttributeValue | undefined {
   return Object.hasOwn(item, name) ? item[name] : undefined;
 }
 
-/** Sets an attribute; plain assignment would lose one named `__proto__`. */
+/** Sets an attribute. Plain assignment would lose an attribute named `__proto__`. */
 export function setAttribute<Value>(item: Record<string, Value>, name: string, value: Value): void {
   if (name === "__proto__") {
     Object.defineProperty(item, name, { value, enumerable: true, configurable: true, writable: true });

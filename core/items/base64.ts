@@ -1,22 +1,24 @@
 /**
- * Base64 as DynamoDB takes it: the standard alphabet, padded, and with no bits set beyond the last byte. Binaries stay
- * in this text form everywhere; canonical text is equal exactly when the bytes are.
+ * Base64 in the form that DynamoDB accepts: standard alphabet, padded, and with no bits set after the last byte.
+ * Binaries stay in this text form everywhere, and two canonical texts are equal exactly when their bytes are equal.
  */
 const PADDING = 0x3d;
-/** One padding character leaves 2 bits of the last character unused, two leave 4. */
+/**
+ * With one padding character, the last 2 bits of the data are unused and must be zero. With two, the last 4 bits are.
+ */
 const VALID = /^[A-Za-z0-9+/]*(?:[AQgw]==|[AEIMQUYcgkosw048]=)?$/;
 
-/** By character code, the 6 bits that a character stands for, plus one. Padding is 0. */
+/** Maps a character code to its 6-bit value plus one. Padding maps to 0. */
 const RANKS = new Uint8Array(128);
 for (const [i, code] of Buffer.from(
   "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/",
 ).entries())
   RANKS[code] = i + 1;
 
-/** The service's one message for any character out of place, its spelling included. */
+/** DynamoDB's message for any invalid character. The misspelling is in the original. */
 const BAD_CHARACTER = "Invalid last non-pad Base64 character dectected";
 
-/** What is wrong with the text, in the service's words, or `undefined`. */
+/** Returns DynamoDB's error message for invalid base64, or `undefined` if the text is valid. */
 export function base64Problem(text: string): string | undefined {
   const length = text.length;
   if (length % 4 !== 0) {
@@ -25,12 +27,12 @@ export function base64Problem(text: string): string | undefined {
   return VALID.test(text) ? undefined : BAD_CHARACTER;
 }
 
-/** The number of bytes that valid text stands for. */
+/** Returns the decoded size of valid base64 text, in bytes. */
 export function base64Size(text: string): number {
   return (text.length / 4) * 3 - paddingOf(text);
 }
 
-/** Negative, 0 or positive as the bytes of `a` come before, with or after those of `b`. Both must be valid. */
+/** Compares two valid base64 texts by their decoded bytes. Returns a negative number, 0 or a positive number. */
 export function compareBase64(a: string, b: string): number {
   const length = Math.min(a.length, b.length);
   let i = 0;

@@ -1,6 +1,6 @@
 /**
- * The canonical form of a set: its members in order, strings and binaries by their bytes, numbers by value. A set is
- * brought into it when it is written, so that reading one costs nothing.
+ * A canonical set has sorted members: strings and binaries by their bytes, numbers by value. Sets are sorted on write,
+ * so reads cost nothing extra.
  */
 import { compareBase64 } from "./base64.js";
 import { compareNumbers } from "./decimal.js";
@@ -15,7 +15,7 @@ const ORDERS: Readonly<Record<SetType, (a: string, b: string) => number>> = {
   BS: compareBase64,
 };
 
-/** Sorts the members, each of them canonical, in place. Throws ValidationException when one stands twice. */
+/** Sorts canonical members in place. Throws ValidationException if there are duplicates. */
 export function sortSet(type: SetType, members: string[]): void {
   const compare = ORDERS[type];
   if (isAscending(members, compare)) return;
@@ -23,7 +23,7 @@ export function sortSet(type: SetType, members: string[]): void {
   members.sort(compare);
 }
 
-/** The members of both sets. */
+/** Returns the sorted union of two sets. */
 export function uniteSets(type: SetType, a: readonly string[], b: readonly string[]): readonly string[] {
   return [...new Set([...a, ...b])].sort(ORDERS[type]);
 }
@@ -33,7 +33,9 @@ function isAscending(members: readonly string[], compare: (a: string, b: string)
   return true;
 }
 
-/** The service lists what it had sorted when it met the first repetition, then the rest as sent. */
+/**
+ * DynamoDB's message lists the members before the first duplicate in sorted order, and then the rest in request order.
+ */
 function duplicates(type: SetType, members: readonly string[]): Error {
   const seen = new Set<string>();
   const repetition = members.findIndex((member) => seen.size === seen.add(member).size);

@@ -1,16 +1,17 @@
 /**
- * DynamoDB numbers: decimals of up to 38 significant digits, magnitudes from 1E-130 to 9.99…E+125, never floating point.
+ * DynamoDB numbers are exact decimals with up to 38 significant digits and magnitudes from 1E-130 to 9.99…E+125.
  *
- * A number is held as its canonical text, the form in which the service returns it: expanded, without exponent, plus
- * sign, or zeros that do not count ("-0.5", "1200"). Canonical texts are equal exactly when the numbers are, so most of
- * the program treats numbers as strings. Nearly all numbers arrive canonical, which one scan without allocation settles.
+ * A number is stored as its canonical text, which is the form that DynamoDB returns: no exponent, plus sign or
+ * redundant zeros ("-0.5", "1200"). Canonical texts are equal exactly when the numbers are equal, so most of the code
+ * treats numbers as strings. Nearly all numbers are already canonical on arrival, and one allocation-free scan confirms
+ * that.
  *
- * Source: the service's answers, as the public conformance captures record them (forms accepted, stored form, messages).
+ * Source: DynamoDB's responses in the public conformance captures (accepted forms, stored form, messages).
  */
 import { CoveyError, validationError } from "../errors.js";
 
 export const SIGNIFICANT_DIGITS_MAX = 38;
-/** Exponents of the first significant digit. */
+/** Limits on the exponent of the first significant digit. */
 export const EXPONENT_MAX = 125;
 export const EXPONENT_MIN = -130;
 
@@ -22,7 +23,10 @@ const TOO_PRECISE = "Attempting to store more than 38 significant digits in a Nu
 
 /** Integers of up to 15 digits add exactly as JavaScript integers. */
 const SMALL_INTEGER_LENGTH = 15;
-/** The service reads exponents as 64-bit integers: what is beyond them is no number, whatever its mantissa. */
+/**
+ * DynamoDB parses exponents as 64-bit integers. Text with a larger exponent is rejected as non-numeric, whatever its
+ * mantissa.
+ */
 const WRITTEN_EXPONENT_MAX = "9223372036854775807";
 
 const MINUS = 0x2d;
@@ -32,8 +36,8 @@ const ZERO = 0x30;
 const NINE = 0x39;
 
 /**
- * A number as sign, significant digits and exponent: `d.ddd × 10^exponent`. `digits` has no zero at either end; it is
- * empty for zero, which is never negative, and whose exponent is the one that it was written with.
+ * A number split into sign, significant digits and exponent: `d.ddd × 10^exponent`. `digits` has no leading or trailing
+ * zeros. Zero has empty `digits`, is never negative, and keeps the exponent it was written with.
  */
 export interface Decimal {
   readonly negative: boolean;
@@ -41,11 +45,11 @@ export interface Decimal {
   readonly exponent: number;
 }
 
-/** A number that is too large or too small. */
+/** Thrown for a number whose magnitude is too large or too small. */
 export class NumberRangeError extends CoveyError {
-  /** As it was written. */
+  /** The number as the client wrote it. */
   readonly text: string;
-  /** Of its first significant digit. */
+  /** Exponent of the first significant digit. */
   readonly exponent: number;
 
   constructor(text: string, exponent: number) {
@@ -56,8 +60,8 @@ export class NumberRangeError extends CoveyError {
 }
 
 /**
- * The canonical text of a number in any form the service accepts ("+1", ".5", "5.", "1e+2").
- * Throws ValidationException in the service's words.
+ * Returns the canonical text of a number given in any form that DynamoDB accepts ("+1", ".5", "5.", "1e+2"). Throws
+ * ValidationException with DynamoDB's message.
  */
 export function normalizeNumber(text: string): string {
   if (isCanonical(text)) return text;
@@ -69,14 +73,14 @@ export function normalizeNumber(text: string): string {
   return formatDecimal(decimal);
 }
 
-/** The parts of a canonical number. */
+/** Splits a canonical number into sign, digits and exponent. */
 export function parseDecimal(canonical: string): Decimal {
   const decimal = scan(canonical);
   if (decimal === undefined) throw new Error(`not a canonical number: ${canonical}`);
   return decimal;
 }
 
-/** The canonical text: the inverse of `parseDecimal`. */
+/** Returns the canonical text of a decimal. The inverse of `parseDecimal`. */
 export function formatDecimal({ negative, digits, exponent }: Decimal): string {
   if (digits === "") return "0";
   const sign = negative ? "-" : "";
@@ -86,7 +90,10 @@ export function formatDecimal({ negative, digits, exponent }: Decimal): string {
   return `${sign}${digits.slice(0, integerLength)}.${digits.slice(integerLength)}`;
 }
 
-/** Negative, 0 or positive as `a` is less than, equal to or greater than `b`; both canonical. */
+/**
+ * Compares two canonical numbers. Returns a negative number if `a` is less than `b`, 0 if equal, and a positive number
+ * if greater.
+ */
 export function compareNumbers(a: string, b: string): number {
   if (a === b) return 0;
   const aNegative = a.charCodeAt(0) === MINUS;
@@ -95,15 +102,15 @@ export function compareNumbers(a: string, b: string): number {
 }
 
 /**
- * The canonical sum of two canonical numbers. Throws ValidationException when it is out of range, or needs more than 38
- * digits: the service does not round, and calls that an overflow too.
+ * Returns the canonical sum of two canonical numbers. Throws ValidationException if the sum is out of range or needs
+ * more than 38 digits. DynamoDB does not round, and reports too many digits as an overflow.
  */
 export function addNumbers(a: string, b: string): string {
   if (isSmallInteger(a) && isSmallInteger(b)) return String(Number(a) + Number(b));
   return addDecimals(parseDecimal(a), parseDecimal(b));
 }
 
-/** The canonical difference; throws as `addNumbers` does. */
+/** Returns the canonical difference. Throws the same errors as `addNumbers`. */
 export function subtractNumbers(a: string, b: string): string {
   if (isSmallInteger(a) && isSmallInteger(b)) return String(Number(a) - Number(b));
   const subtrahend = parseDecimal(b);
@@ -111,8 +118,9 @@ export function subtractNumbers(a: string, b: string): string {
 }
 
 /**
- * The bytes that a canonical number counts in an item: one, and one for each pair of significant digits begun on either
- * side of the point, and one when negative. (The developer guide's formula is wrong when digits straddle the point.)
+ * Returns the DynamoDB size of a canonical number: 1 byte, plus 1 per pair of significant digits (rounded up separately
+ * on each side of the decimal point), plus 1 if negative. The developer guide's formula is wrong when digits straddle
+ * the point.
  */
 export function numberSize(canonical: string): number {
   if (canonical === "0") return 1;
@@ -132,7 +140,10 @@ export function numberSize(canonical: string): number {
   return 1 + start + ((integerDigits + 1) >> 1) + ((canonical.length - firstFraction + 1) >> 1);
 }
 
-/** True when the text is canonical and has at most 38 digits in all; false says only that a closer look is needed. */
+/**
+ * Returns true if the text is canonical and has at most 38 digits in total. False only means that a full parse is
+ * needed.
+ */
 function isCanonical(text: string): boolean {
   const length = text.length;
   const start = text.charCodeAt(0) === MINUS ? 1 : 0;
@@ -149,7 +160,10 @@ function isCanonical(text: string): boolean {
   return point === start + 1 || length === 1;
 }
 
-/** Reads any accepted form; `undefined` when the text is no number. Checks no range but that of the exponent's digits. */
+/**
+ * Parses any accepted form, or returns `undefined` if the text is not a number. The only range check is that the
+ * written exponent fits in 64 bits.
+ */
 function scan(text: string): Decimal | undefined {
   let at = 0;
   const negative = text.charCodeAt(0) === MINUS;
@@ -174,7 +188,7 @@ function scan(text: string): Decimal | undefined {
   return { negative, digits: digits.slice(first, end), exponent: integerLength - 1 + written - first };
 }
 
-/** The exponent that stands from `at` to the end of the text: "e5", "E+5", "e-12". */
+/** Parses an exponent such as "e5", "E+5" or "e-12" that runs from `at` to the end of the text. */
 function scanExponent(text: string, at: number): number | undefined {
   if ((text.charCodeAt(at) | 0x20) !== 0x65) return undefined;
   let start = at + 1;
@@ -199,8 +213,8 @@ function skipDigits(text: string, from: number): number {
 }
 
 /**
- * Compares two canonical texts from `start` as magnitudes: the longer integer part is greater, and texts with equally
- * long ones order as strings.
+ * Compares the magnitudes of two canonical texts, beginning at `start`. The longer integer part is greater. If the
+ * lengths are equal, string order decides.
  */
 function compareMagnitudes(a: string, b: string, start: number): number {
   const aPoint = a.indexOf(".", start);
@@ -229,12 +243,12 @@ function addDecimals(a: Decimal, b: Decimal): string {
   return formatDecimal({ negative, digits, exponent });
 }
 
-/** The power of ten of the last significant digit; 0 for zero. */
+/** Returns the power of ten of the last significant digit, or 0 for zero. */
 function lastPlace({ digits, exponent }: Decimal): number {
   return digits === "" ? 0 : exponent - digits.length + 1;
 }
 
-/** The number divided by 10^scale, which must be an integer. */
+/** Returns the number divided by 10^scale. The result must be an integer. */
 function scaled(decimal: Decimal, scale: number): bigint {
   if (decimal.digits === "") return 0n;
   const magnitude = BigInt(decimal.digits + "0".repeat(lastPlace(decimal) - scale));

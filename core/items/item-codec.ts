@@ -1,11 +1,11 @@
 /**
- * From what a client sent to what is stored: one walk over an item validates it as the service does, brings its numbers
- * and sets into canonical form and measures it; its canonical DynamoDB JSON is then the item's form on disk, between nodes and in
- * answers, where nobody needs to look into it.
+ * Converts a client's item to its stored form. A single pass validates the item as DynamoDB does, normalises its
+ * numbers and sets, and measures its size. The resulting canonical DynamoDB JSON is used unchanged on disk, between
+ * nodes and in responses, with no need to parse it again.
  *
- * The walk works on the request's own parsed JSON, which the codec owns from then on: nearly every item is already in
- * canonical form and is not copied. The bytes come from one native `JSON.stringify` at the end, which measured faster
- * than building them piece by piece during the walk.
+ * The codec takes ownership of the request's parsed JSON and modifies it in place. Nearly every item is already
+ * canonical, so nothing is copied. The bytes come from one native `JSON.stringify` at the end, which benchmarked faster
+ * than building them during the pass.
  */
 import type { AttributeValue, Item } from "./attribute-value.js";
 import {
@@ -26,7 +26,7 @@ import { DOCUMENT_OVERHEAD, ELEMENT_OVERHEAD, utf8Size } from "./item-size.js";
 
 export { checkItemShape } from "./attribute-shape.js";
 
-/** An attribute's own value stands on level 1. */
+/** The value of a top-level attribute is at level 1. */
 export const NESTING_LEVELS_MAX = 32;
 export const ATTRIBUTE_NAME_BYTES_MAX = 65_535;
 export const EMPTY_NAME = "Empty attribute name";
@@ -42,15 +42,16 @@ export const TOO_DEEP =
 
 export interface CanonicalItem {
   readonly item: Item;
-  /** The canonical DynamoDB JSON, UTF-8. */
+  /** The canonical DynamoDB JSON, in UTF-8. */
   readonly json: Buffer;
-  /** DynamoDB size: names and values, bytes. */
+  /** DynamoDB size of the names and values, in bytes. */
   readonly size: number;
 }
 
 /**
- * Validates, normalises, measures and encodes a client's item. `input` is parsed JSON; the codec may change it, and the
- * result shares it. Throws SerializationException for wrong JSON types, ValidationException for the rest.
+ * Validates, normalises, measures and encodes a client's item. `input` is parsed JSON, which may be modified and
+ * becomes part of the result. Throws SerializationException for wrong JSON types and ValidationException for other
+ * problems.
  */
 export function canonicalItem(input: unknown): CanonicalItem {
   const size = normalizeItem(input);
@@ -58,13 +59,13 @@ export function canonicalItem(input: unknown): CanonicalItem {
   return { item, json: encodeItem(item), size };
 }
 
-/** As `canonicalItem`, without bytes and size: for keys. */
+/** Like `canonicalItem`, but returns only the attributes. Used for keys. */
 export function canonicalAttributes(input: unknown): Item {
   normalizeItem(input);
   return input as Item;
 }
 
-/** As `canonicalAttributes`, for one value: of expressions, conditions and updates. */
+/** Like `canonicalAttributes`, but for a single value in an expression, condition or update. */
 export function canonicalValue(input: unknown): AttributeValue {
   try {
     normalizeValue(input, 1);
@@ -74,17 +75,20 @@ export function canonicalValue(input: unknown): AttributeValue {
   return input as AttributeValue;
 }
 
-/** The stored bytes of an item that is already canonical, such as the result of an update. */
+/** Encodes an item that is already canonical, such as the result of an update. */
 export function encodeItem(item: Item): Buffer {
   return Buffer.from(JSON.stringify(item), "utf8");
 }
 
-/** The item in stored bytes, which are trusted. */
+/** Decodes a stored item. The bytes are trusted and not validated. */
 export function decodeItem(json: Uint8Array): Item {
   return JSON.parse(Buffer.from(json.buffer, json.byteOffset, json.byteLength).toString("utf8")) as Item;
 }
 
-/** Refuses an item nested too deeply, such as the result of an update that set a document inside a document. */
+/**
+ * Throws ValidationException if the item is nested too deeply, for example after an update that puts one document
+ * inside another.
+ */
 export function checkNesting(item: Item): void {
   for (const name in item) checkValueNesting(item[name]!, 1);
 }
@@ -106,20 +110,20 @@ function normalizeItem(input: unknown): number {
   }
 }
 
-/** Wrong JSON types anywhere come before an invalid value that stands in front of them. */
+/** A wrong JSON type anywhere in the input takes precedence over a validation error, even one found earlier. */
 function afterShapeCheck(error: unknown, checkShape: () => void): unknown {
   if (error instanceof CoveyError && error.code === "ValidationException") checkShape();
   return error;
 }
 
-/** These return the DynamoDB size of what they have normalised. */
+/** This and the other `normalize` functions return the DynamoDB size of their input. */
 function normalizeMap(map: Record<string, unknown>, level: number): number {
   let size = 0;
   for (const name in map) size += attributeNameSize(name) + normalizeValue(map[name], level);
   return size;
 }
 
-/** The UTF-8 bytes of an attribute's name. Throws ValidationException when it is empty or too long. */
+/** Returns the UTF-8 size of an attribute name. Throws ValidationException if the name is empty or too long. */
 export function attributeNameSize(name: string): number {
   const size = utf8Size(name);
   if (size === 0) throw validationError(EMPTY_NAME);
@@ -146,7 +150,7 @@ function normalizeValue(input: unknown, level: number): number {
   return size;
 }
 
-/** The size of a content whose type the service does not know, and therefore does not see. */
+/** Returned instead of a size for an unknown type, which DynamoDB ignores. */
 const UNKNOWN = -1;
 
 function normalizeContent(

@@ -1,17 +1,17 @@
 /**
- * Sizes as DynamoDB counts them: in bytes, names and values in UTF-8, whatever the bytes that Covey stores. Limits,
- * capacity units and the megabyte of a page are all in this measure.
+ * Computes sizes as DynamoDB does, in bytes with names and strings in UTF-8, regardless of how Covey stores the item.
+ * Limits, capacity units and the 1 MB page size all use this measure.
  */
 import type { AttributeValue, Item } from "./attribute-value.js";
 import { base64Size } from "./base64.js";
 import { numberSize } from "./decimal.js";
 
-/** The greatest size of an item. Callers check it: each write path has its own message. */
+/** The maximum item size. Callers check it, because each write path has its own error message. */
 export const ITEM_BYTES_MAX = 409_600;
 
-/** What a list or map counts besides its content. */
+/** Bytes that a list or map adds to the size of its content. */
 export const DOCUMENT_OVERHEAD = 3;
-/** What each element of a list or map counts besides its value (and name). */
+/** Bytes that each element of a list or map adds to the size of its value and name. */
 export const ELEMENT_OVERHEAD = 1;
 
 export function itemSize(item: Item): number {
@@ -20,7 +20,7 @@ export function itemSize(item: Item): number {
   return size;
 }
 
-/** Without the attribute's name. */
+/** Returns the DynamoDB size of a value, excluding the attribute name. */
 export function valueSize(value: AttributeValue): number {
   if (value.S !== undefined) return utf8Size(value.S);
   if (value.N !== undefined) return numberSize(value.N);
@@ -33,9 +33,9 @@ export function valueSize(value: AttributeValue): number {
   return sum(value.BS, base64Size);
 }
 
-/** The UTF-8 bytes of a string. */
+/** Returns the UTF-8 size of a string, in bytes. */
 export function utf8Size(text: string): number {
-  // Short strings are nearly always ASCII, and looping over them costs less than crossing into native code.
+  // Short strings are nearly always ASCII, and looping over them is cheaper than a native call.
   if (text.length > 40) return Buffer.byteLength(text, "utf8");
   for (let i = 0; i < text.length; i++) {
     if (text.charCodeAt(i) > 0x7f) return Buffer.byteLength(text, "utf8");

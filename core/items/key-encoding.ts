@@ -1,12 +1,13 @@
 /**
- * Keys as bytes: the bytes of two values of one type compare (unsigned, a prefix first) exactly as the values do.
+ * Encodes key values so that, within one type, byte order (unsigned, prefix first) matches value order.
  *
- * Strings are their UTF-8, binaries themselves. A number begins with a byte for its sign (below, at, above 0x80), then
- * comes its exponent, then its digits in pairs, two to a byte, shifted left to make room for a bit that is set while
- * more follow. A negative number has everything behind the sign inverted. The last bit makes a number end by itself, so
- * that one number's bytes are never the beginning of another's, whatever stands behind them in a composed key.
+ * Strings are encoded as UTF-8, and binaries as their raw bytes. A number starts with a sign byte (0x7f for negative,
+ * 0x80 for zero, 0x81 for positive), followed by the exponent and then the digits, two per byte. Each digit pair is
+ * shifted left to make room for a continuation bit, which is set if more pairs follow. In a negative number, all bytes
+ * after the sign are inverted. The continuation bit makes numbers self-delimiting, so one encoded number is never a
+ * prefix of another, whatever follows it in a composite key.
  *
- * Source for the numbers: the key encoding of SQLite4 ("Numeric values"), reduced to one form of exponent.
+ * Source for the numbers: the key encoding of SQLite4 ("Numeric values"), reduced to a single exponent format.
  */
 import type { AttributeValue, KeyType } from "./attribute-value.js";
 import { EXPONENT_MIN, formatDecimal, parseDecimal } from "./decimal.js";
@@ -19,8 +20,8 @@ const POSITIVE_SIGN = 0x81;
 const DIGIT_ZERO = 0x30;
 
 /**
- * `value` is the content of a valid value: text, canonical number, or base64. The result belongs to the caller and is
- * never empty, unless the text or binary is.
+ * Encodes the content of a valid key value: a string, a canonical number or base64 text. The caller owns the result,
+ * which is empty only for an empty string or binary.
  */
 export function encodeKeyValue(type: KeyType, value: string): Uint8Array {
   switch (type) {
@@ -33,7 +34,7 @@ export function encodeKeyValue(type: KeyType, value: string): Uint8Array {
   }
 }
 
-/** The inverse of `encodeKeyValue`. Throws Error on bytes that it cannot have made. */
+/** The inverse of `encodeKeyValue`. Throws Error if the bytes are not a valid encoding. */
 export function decodeKeyValue(type: KeyType, bytes: Uint8Array): AttributeValue {
   switch (type) {
     case "S":

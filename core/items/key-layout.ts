@@ -1,15 +1,15 @@
-/** What the row cache must know about the keys in partitions. */
+/** Describes the structure of the storage keys in a partition, for use by the row cache. */
 export interface KeyLayout {
-  /** The first bytes of the keys that are worth caching. Writing others costs nothing. */
+  /** First bytes of the keys to cache. Writes to other keys bypass the cache. */
   readonly kinds: readonly number[];
   /**
-   * The length of the prefix that names the key's collection, or 0 if it has none. It must be the same for all keys with
-   * that prefix. Only ranges within one collection are cached.
+   * Returns the length of the prefix that identifies the key's collection, or 0 if the key is in no collection. The
+   * result must be the same for all keys with that prefix. Only ranges within one collection are cached.
    */
   collectionLength(key: Uint8Array): number;
 }
 
-/** Whether all keys of a range, which is not empty, belong to the same collection. */
+/** Whether all keys in a non-empty range belong to the same collection. */
 export function isInOneCollection(
   layout: KeyLayout,
   { gte, lt }: { readonly gte: Uint8Array; readonly lt: Uint8Array },
@@ -18,12 +18,12 @@ export function isInOneCollection(
   if (length === 0) return false;
   const shared = sharedLength(gte, lt);
   if (shared >= length) return true;
-  // Otherwise it must end at the first key behind the prefix.
+  // Otherwise the range must end at the first key after the prefix.
   for (let i = shared + 1; i < length; i++) if (gte[i] !== 0xff) return false;
   return lt.length === shared + 1 && lt[shared] === gte[shared]! + 1;
 }
 
-/** The length of the longest prefix of both. */
+/** Returns the length of the longest common prefix of `a` and `b`. */
 export function sharedLength(a: Uint8Array, b: Uint8Array): number {
   let length = 0;
   while (length < a.length && length < b.length && a[length] === b[length]) length++;

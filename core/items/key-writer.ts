@@ -1,7 +1,7 @@
 /**
- * Composed keys. A component in the middle of a key, whose order counts, is terminated: its zero bytes become 00 ff and
- * 00 01 ends it. As 01 sorts below ff, a value sorts before every longer one that it begins, and no terminated value is
- * the beginning of another.
+ * Encodes composite keys. An ordered component in the middle of a key is escaped and terminated: each zero byte becomes
+ * `00 ff`, and `00 01` marks the end. Because 01 sorts below ff, a value sorts before any longer value that starts with
+ * it, and no terminated value is a prefix of another.
  */
 import { ByteWriter } from "../byte-writer.js";
 
@@ -16,12 +16,15 @@ export class KeyWriter extends ByteWriter {
     super(64);
   }
 
-  /** Numeric order is byte order. A signed integer counts as the unsigned one with the same bits. */
+  /** Writes big-endian, so that byte order matches numeric order. A signed integer is reinterpreted as unsigned. */
   override uint32(value: number): this {
     return super.uint32(value >>> 0);
   }
 
-  /** Escaped and terminated: order-preserving and prefix-free, for components before the last one. */
+  /**
+   * Writes an escaped, terminated component, which is order-preserving and prefix-free. Use it for components other
+   * than the last.
+   */
   terminated(bytes: Uint8Array): this {
     this.reserve(2 * bytes.length + 2);
     for (let i = 0; i < bytes.length; i++) {
@@ -34,22 +37,24 @@ export class KeyWriter extends ByteWriter {
     return this;
   }
 
-  /** Two bytes of length, then the bytes (at most 65,535): for components whose order does not matter. */
+  /**
+   * Writes a two-byte length and then the bytes (at most 65,535). Use it for components whose order does not matter.
+   */
   lengthPrefixed(bytes: Uint8Array): this {
     if (bytes.length > LENGTH_MAX)
       throw new Error(`key component has ${bytes.length} bytes, more than ${LENGTH_MAX}`);
     return this.uint16(bytes.length).raw(bytes);
   }
 
-  /** The key; it belongs to the caller, and the writer must not be used again. */
+  /** Returns the key, which the caller then owns. The writer must not be used again. */
   key(): Uint8Array {
     return new Uint8Array(this.buffer.buffer, this.buffer.byteOffset, this.used);
   }
 }
 
 /**
- * Reads what `KeyWriter` wrote, in the same order. Results share the key's memory, except those of `terminated`. Throws
- * Error when the key ends early.
+ * Reads components in the order that `KeyWriter` wrote them. Results share memory with the key, except those of
+ * `terminated`. Throws Error if the key is truncated.
  */
 export class KeyReader {
   readonly #bytes: Uint8Array;
@@ -73,7 +78,7 @@ export class KeyReader {
     return ((four[0]! << 24) | (four[1]! << 16) | (four[2]! << 8) | four[3]!) >>> 0;
   }
 
-  /** `length` bytes, or all that is left. */
+  /** Reads `length` bytes, or by default the rest of the key. */
   raw(length: number = this.#bytes.length - this.#at): Uint8Array {
     return this.#take(length);
   }

@@ -1,6 +1,6 @@
 /**
- * Comparing values as DynamoDB does: equal whatever the order of sets and map members; ordered only within one scalar
- * type: numbers by value, strings by their UTF-8 bytes, binaries by unsigned bytes.
+ * Compares values as DynamoDB does. Equality ignores the order of set and map members. Ordering is defined only within
+ * one scalar type: numbers by value, strings by UTF-8 bytes, and binaries by unsigned bytes.
  */
 import { attributeOf, type AttributeValue, type Item } from "./attribute-value.js";
 import { compareBase64 } from "./base64.js";
@@ -11,8 +11,8 @@ const FIRST_SURROGATE = 0xd800;
 const AFTER_SURROGATES = 0xe000;
 
 /**
- * True when both are values of one type and equal. Both must be canonical. To compare many values with one `b`, pass the
- * same empty `sizes` each time: it keeps the number of members of the maps in `b`. Throws if `work` runs out.
+ * Whether two canonical values have the same type and are equal. When comparing many values with one `b`, pass the same
+ * initially empty `sizes` each time, to cache the sizes of the maps in `b`. Throws if `work` is exhausted.
  */
 export function sameValue(
   a: AttributeValue,
@@ -40,8 +40,8 @@ export function sameText(a: string, b: string | undefined, work: WorkBudget | un
 }
 
 /**
- * Negative, 0 or positive as `a` comes before, with or after `b`; `undefined` when they have no order: two types, or a
- * type without one.
+ * Returns a negative number if `a` sorts before `b`, 0 if they are equal, and a positive number otherwise. Returns
+ * `undefined` if the types differ or the type has no order.
  */
 export function compareValues(a: AttributeValue, b: AttributeValue): number | undefined {
   if (a.S !== undefined) return b.S === undefined ? undefined : compareStrings(a.S, b.S);
@@ -51,8 +51,8 @@ export function compareValues(a: AttributeValue, b: AttributeValue): number | un
 }
 
 /**
- * Compares strings as their UTF-8 bytes compare. UTF-16 agrees with that but for the surrogates, which stand for the
- * highest code points and yet sort below U+E000 to U+FFFF.
+ * Compares strings by their UTF-8 bytes. UTF-16 order is the same except for surrogates, which encode the highest code
+ * points but sort below U+E000 to U+FFFF.
  */
 export function compareStrings(a: string, b: string): number {
   if (a === b) return 0;
@@ -91,11 +91,11 @@ function sameList(
   return a.length === b.length && a.every((element, index) => sameValue(element, b[index]!, work, sizes));
 }
 
-/** Members are canonical texts and each stands once. */
+/** The members must be canonical and unique. */
 function sameSet(a: readonly string[], b: readonly string[], work?: WorkBudget): boolean {
   if (a.length !== b.length) return false;
   work?.spend(a.reduce((units, member) => units + Cost.value + member.length * Cost.equalCharacter, 0));
-  // These three lines decide for sorted sets, as stored ones are.
+  // These three lines are enough for sorted sets, and stored sets are always sorted.
   const differs = a.findIndex((member, i) => member !== b[i]);
   if (differs < 0) return true;
   if (!b.includes(a[differs]!, differs) || !a.includes(b[differs]!, differs)) return false;

@@ -1,15 +1,17 @@
 /**
- * Counts the work of evaluating expressions, so that no request holds the event loop for long. The count depends only on
- * the request and the item, never on a clock, so every replica comes to the same result. A unit is about a nanosecond.
+ * Counts the work of evaluating expressions, so that no request blocks the event loop for long. The count depends only
+ * on the request and the item, never on a clock, so every replica gets the same result. One unit is about a nanosecond.
  */
 import { CoveyError } from "../errors.js";
 
-/** For one page, one write, or all writes of a batch or transaction together. */
+/** Budget for one page, one write, or all the writes of a batch or transaction combined. */
 export const REQUEST_WORK_MAX = 24_000_000;
 
-/** For parsing items and evaluating expressions in one partition of a transaction, which cannot pause in between. */
+/**
+ * Budget for parsing items and evaluating expressions in one partition of a transaction. That work cannot be paused.
+ */
 const TRANSACTION_WORK_MAX = 64_000_000;
-/** Parsing one item never counts as more, so that any item can be part of a transaction. */
+/** Caps the cost of parsing one item, so that any item can be part of a transaction. */
 const PARSE_WORK_MAX = 56_000_000;
 
 export const Cost = {
@@ -24,15 +26,18 @@ export const Cost = {
   equalCharacter: 1 / 16,
   /** Merging a member into a set, or removing one. */
   setMember: 64,
-  /** Parsing a stored value or set member, and encoding it again. */
+  /** Parsing and re-encoding a stored value or set member. */
   parsedValue: 512,
 } as const;
 
-/** Each item adds this much to the budget per stored byte: enough to walk it once, however the budget is shared. */
+/**
+ * Extra budget per stored byte of an item. It is enough to traverse the item once, no matter how many items share the
+ * budget.
+ */
 const WORK_PER_ITEM_BYTE = 8;
 
 const COMMA = 0x2c;
-/** A value's JSON is at least so much longer than its DynamoDB size. */
+/** A value's JSON is at least this many bytes longer than its DynamoDB size. */
 const JSON_BYTES_PER_VALUE_MIN = 3;
 
 export class WorkExceededError extends CoveyError {
@@ -41,7 +46,7 @@ export class WorkExceededError extends CoveyError {
   }
 }
 
-/** The work of all actions of a transaction in one partition. Its methods throw WorkExceededError. */
+/** The work budget shared by all of a transaction's actions in one partition. Its methods throw WorkExceededError. */
 export class TransactionBudget {
   #spent = 0;
 
@@ -53,7 +58,9 @@ export class TransactionBudget {
     );
   }
 
-  /** Call it before parsing an item of `size` DynamoDB bytes. Values are estimated by the commas between them. */
+  /**
+   * Call this before parsing an item whose DynamoDB size is `size`. Estimates the number of values by counting commas.
+   */
   spendOnParsing(json: Uint8Array, size: number): void {
     this.spend(json.length);
     const valuesMax = Math.min(
@@ -72,13 +79,16 @@ export class WorkBudget {
   readonly #transaction: TransactionBudget | undefined;
   spent = 0;
 
-  /** For an item of `itemBytes` stored bytes, in a request whose budget is shared equally by `sharedBy` items. */
+  /**
+   * Creates the budget for an item of `itemBytes` stored bytes. The request's budget is split equally among `sharedBy`
+   * items.
+   */
   constructor(itemBytes = 0, sharedBy = 1, transaction?: TransactionBudget) {
     this.#transaction = transaction;
     this.#max = REQUEST_WORK_MAX / sharedBy + WORK_PER_ITEM_BYTE * itemBytes;
   }
 
-  /** Call it before doing the work. Throws WorkExceededError. */
+  /** Call this before doing the work. Throws WorkExceededError. */
   spend(units: number): void {
     this.spent += units;
     if (this.spent > this.#max) {
