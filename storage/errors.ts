@@ -1,23 +1,23 @@
 /**
- * Everything that can be wrong with a data directory or a store. Match `code`, never the message. None of these is a
- * client's concern: they end the process or keep it from starting.
+ * The errors of a data directory or store. Match on `code`, never on the message. These errors are not meant for
+ * clients. They stop the process or prevent it from starting.
  */
 export type StorageErrorCode =
   /** Another process has the directory open. */
   | "DirectoryInUse"
-  /** The directory cannot be made, read or written by this user, or the file system is read-only. */
+  /** This user cannot create, read or write the directory, or the file system is read-only. */
   | "DirectoryNotWritable"
-  /** The directory holds files, and they are not Covey's. */
+  /** The directory contains files that do not belong to Covey. */
   | "ForeignDirectory"
-  /** The directory was made by a version of Covey whose format this one does not know. */
+  /** The directory's data format is not supported by this version of Covey. */
   | "UnknownFormat"
-  /** What is stored contradicts itself: a checksum, or a write-ahead log that ends before the tables it belongs to. */
+  /** The stored data is inconsistent. For example, a checksum is wrong or the write-ahead log is behind its tables. */
   | "StoreCorrupt"
-  /** The database has more partitions than the cluster: it belongs to another one. */
+  /** The database has more partitions than the cluster, so it belongs to another cluster. */
   | "StoreForeign"
-  /** Another node remembers a later state of the store: the next start goes on without a vote (R16). */
+  /** Another node remembers a later state of the store. After a restart, the node runs without a vote (R16). */
   | "StoreOutdated"
-  /** A write or a sync failed; nothing is accepted any more (R15). `cause` says what happened. */
+  /** A write or sync failed, and the store rejects all further calls (R15). `cause` has the underlying error. */
   | "StoreFailed"
   /** The store was closed before the call. */
   | "StoreClosed";
@@ -92,27 +92,27 @@ export class StoreClosedError extends StorageError {
   }
 }
 
-/** What RocksDB says of stored bytes that contradict themselves; its bindings pass on the words, and no status. */
+/** Matches RocksDB's corruption messages. The bindings expose only the message, not the status code. */
 const CORRUPTION = /checksum mismatch|corrupt|bad block|bad entry|truncated|ahead of WALs/i;
 
 /**
- * Whether a read failed because of the bytes that are stored where it looked. A store that has failed as a whole is
- * another matter, also when that was the cause (R15).
+ * Whether a read failed because it hit corrupt data. Returns false if the whole store has failed, even if corruption
+ * was the cause (R15).
  */
 export function isCorruption(error: unknown): boolean {
   return !(error instanceof StorageError) && CORRUPTION.test(messageOf(error));
 }
 
-/** What the operating system says of a disk that fails: passed on by Node.js in codes, by RocksDB in words. */
+/** Matches the operating system's disk errors, which Node.js reports as codes and RocksDB as text. */
 const DISK_FAILURE =
   /input\/output error|i\/o error|\bEIO\b|no space left|read-only file system|stale file handle/i;
 
-/** Whether something failed because of the disk, reading included, and not because of what is stored or of a bug. */
+/** Whether a read or write failed because of the disk, as opposed to corrupt data or a bug. */
 export function isDiskFailure(error: unknown): boolean {
   return DISK_FAILURE.test(messageOf(error));
 }
 
-/** The message of the innermost cause: the one that the operating system or RocksDB gave. */
+/** Returns the message of the innermost cause, which is the one from the operating system or RocksDB. */
 export function messageOf(error: unknown): string {
   let innermost = error;
   while (innermost instanceof Error && innermost.cause !== undefined) innermost = innermost.cause;

@@ -1,12 +1,13 @@
 /**
- * A map of byte strings in a fixed amount of memory, which evicts entries to make room. All of it lies in a few typed
- * arrays: the garbage collector has nothing to trace, nothing is ever rehashed, and the budget is exact.
+ * A fixed-size map of byte strings that evicts entries to make room. Everything is stored in a few typed arrays, so the
+ * garbage collector has nothing to trace, nothing is ever rehashed, and the memory budget is exact.
  *
- * Eviction is S3-FIFO (Yang et al., "FIFO Queues Are All You Need for Cache Eviction", 2023). New entries pass through a
- * small queue. Only those that are used there, or that return soon after they left it, enter the main queue. So keys that
- * are touched once displace nothing but each other.
+ * Eviction uses S3-FIFO (Yang et al., "FIFO Queues Are All You Need for Cache Eviction", 2023). New entries go into a
+ * small queue. They are promoted to the main queue only if they are used while there, or are inserted again soon after
+ * eviction. Keys that are accessed only once therefore evict only each other.
  *
- * The index has buckets of a fixed size, and a full bucket evicts: keys that were chosen to collide cost no time.
+ * The index has fixed-size buckets, and a full bucket evicts an entry, so deliberately colliding keys cannot slow it
+ * down.
  */
 import { Ring } from "./ring.js";
 
@@ -14,38 +15,38 @@ import { Ring } from "./ring.js";
 export type EntryAddress = number;
 export const NO_ENTRY: EntryAddress = 0;
 
-// An entry's header, in words. Its key and its value follow.
+// Word offsets within an entry's header. The key and value follow the header.
 const SIZE = 0;
 const SLOT = 1;
 const SPACE = 2;
 const KEY_BYTES = 3;
 const VALUE_BYTES = 4;
 const USES = 5;
-/** A 64-bit float, which is why all sizes and addresses are even. */
+/** The stamp is a 64-bit float, which is why all sizes and addresses are even. */
 const STAMP = 6;
 const HEADER = 8;
-/** As a slot: the entry was removed. As a length: it has no value. */
+/** In `SLOT`, marks a removed entry. In `VALUE_BYTES`, marks an entry without a value. */
 const NONE = -1;
 
-/** Eight slots, each a hash and an entry: one line of the processor's cache. */
+/** A bucket has eight slots, each holding a hash and an entry address, and fills one CPU cache line. */
 const BUCKET_WORDS = 16;
 const BUDGET_BYTES_PER_BUCKET = 1_024;
 const GHOSTS_PER_BUCKET = 2;
 const SMALL_SHARE = 0.1;
 const USES_MAX = 3;
-/** One `set` gives at most so much another round in the main queue, which bounds its time. */
+/** Limits how many words one `set` requeues in the main queue, which bounds its running time. */
 const REQUEUED_WORDS_MAX = 128 * 1_024;
-/** An entry that has outgrown its place gets room to grow further. */
+/** Headroom given to an entry when it is resized, so that it can keep growing. */
 const GROWTH = 1.125;
 
-/** FNV-1a of a space and the first `length` bytes of a key; 30 bits. */
+/** Returns a 30-bit FNV-1a hash of the key space and the first `length` bytes of the key. */
 function hashOf(space: number, key: Uint8Array, length: number): number {
   let hash = Math.imul(space + 1, 0x9e3779b1);
   for (let i = 0; i < length; i++) hash = Math.imul(hash ^ key[i]!, 0x01000193);
   return (hash ^ (hash >>> 15)) & 0x3fffffff;
 }
 
-/** Identifies an entry: the first `length` bytes of `bytes`, in one of many key spaces. */
+/** The key of an entry, consisting of a key space and the first `length` bytes of `bytes`. */
 export class Name {
   readonly space: number;
   readonly bytes: Uint8Array;
@@ -61,9 +62,9 @@ export class Name {
 }
 
 export class Arena {
-  /** Entries that had to make room. */
+  /** Number of entries evicted so far. */
   evictions = 0;
-  /** What the entries take, with their headers. */
+  /** Total size of the entries, including their headers. */
   usedBytes = 0;
   readonly #memory: ArrayBuffer;
   readonly #bytes: Uint8Array;
@@ -71,14 +72,14 @@ export class Arena {
   readonly #floats: Float64Array;
   readonly #bucketCount: number;
   readonly #index: Int32Array;
-  /** Hashes of entries that left the small queue unused. */
+  /** Hashes of entries that were evicted from the small queue without being used. */
   readonly #ghosts: Int32Array;
   readonly #small: Ring;
   readonly #main: Ring;
   readonly #sizeMax: number;
   #requeuedWords = 0;
 
-  /** At most 4 GiB. The operating system provides the pages when they are first used. */
+  /** `budgetBytes` is at most 4 GiB. The operating system allocates the pages on first use. */
   constructor(budgetBytes: number) {
     this.#bucketCount = Math.max(1, Math.floor(budgetBytes / BUDGET_BYTES_PER_BUCKET));
     this.#index = new Int32Array(this.#bucketCount * BUCKET_WORDS);
@@ -94,7 +95,7 @@ export class Arena {
     this.#main = new Ring(first + this.#sizeMax, this.#words.length);
   }
 
-  /** NO_ENTRY if there is none. It does not count as a use. */
+  /** Returns the entry's address, or `NO_ENTRY` if it is absent. Does not count as a use. */
   find(name: Name): EntryAddress {
     const index = this.#index;
     const bucket = this.#bucketOf(name);
@@ -106,7 +107,7 @@ export class Arena {
     return NO_ENTRY;
   }
 
-  /** Makes the entry stay longer. */
+  /** Records a use, which delays the entry's eviction. */
   use(entry: EntryAddress): void {
     if (this.#words[entry + USES]! < USES_MAX) this.#words[entry + USES]!++;
   }
@@ -115,12 +116,12 @@ export class Arena {
     return this.#floats[(entry + STAMP) >> 1]!;
   }
 
-  /** Not a copy: valid until the next `set`. */
+  /** Returns a view of the key that is valid until the next `set`. */
   keyOf(entry: EntryAddress): Uint8Array {
     return new Uint8Array(this.#memory, (entry + HEADER) * 4, this.#words[entry + KEY_BYTES]);
   }
 
-  /** Not a copy: valid until the next `set`. */
+  /** Returns a view of the value that is valid until the next `set`. */
   valueOf(entry: EntryAddress): Uint8Array | undefined {
     const length = this.#words[entry + VALUE_BYTES]!;
     if (length === NONE) return undefined;
@@ -128,8 +129,8 @@ export class Arena {
   }
 
   /**
-   * Copies name and value, which must not lie in this arena. `stamp` is any number. An entry that is larger than the small
-   * queue is not kept, and the one that it replaces is gone all the same.
+   * Stores a copy of the name and value, which must not point into this arena. `stamp` can be any number. An entry
+   * larger than the small queue is not stored, but still removes any existing entry with that name.
    */
   set(name: Name, value: Uint8Array | undefined, stamp: number): void {
     const size = HEADER + wordsFor(name.length + (value?.length ?? 0));
@@ -146,7 +147,10 @@ export class Arena {
     if (value !== undefined) this.#bytes.set(value, (entry + HEADER) * 4 + name.length);
   }
 
-  /** Does nothing for NO_ENTRY. The memory is reused when the entry's queue gets there. */
+  /**
+   * Removes an entry, or does nothing for `NO_ENTRY`. The memory is reclaimed when the entry reaches the head of its
+   * queue.
+   */
   remove(entry: EntryAddress): void {
     if (entry === NO_ENTRY) return;
     this.#index[this.#words[entry + SLOT]! + 1] = NO_ENTRY;
@@ -193,14 +197,14 @@ export class Arena {
     return entry;
   }
 
-  /** If the bucket is full, one of its least used entries goes. */
+  /** Returns a free slot, evicting one of the least used entries if the bucket is full. */
   #freeSlot(bucket: number): number {
     const index = this.#index;
     for (let slot = bucket; slot < bucket + BUCKET_WORDS; slot += 2)
       if (index[slot + 1] === NO_ENTRY) return slot;
     let victim = NO_ENTRY;
     for (let i = 0; i < BUCKET_WORDS; i += 2) {
-      // The search starts at another slot each time, or two new keys would keep evicting each other.
+      // Start at a different slot each time, or two new keys would keep evicting each other.
       const entry = index[bucket + ((2 * this.evictions + i) % BUCKET_WORDS) + 1]!;
       if (victim === NO_ENTRY || this.#words[entry + USES]! < this.#words[victim + USES]!) victim = entry;
     }
@@ -251,7 +255,7 @@ export class Arena {
   }
 }
 
-/** An even number of words that holds so many bytes. */
+/** Converts bytes to words, rounded up to an even number. */
 function wordsFor(bytes: number): number {
   return 2 * Math.ceil(bytes / 8);
 }

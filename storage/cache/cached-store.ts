@@ -1,6 +1,6 @@
 /**
- * A store that keeps recently used rows in memory. All writes to the store behind it must pass through here. Snapshots
- * bypass memory, so scrubs and transfers read what is on disk.
+ * A store that caches recently used rows in memory. All writes to the underlying store must go through it. Snapshots
+ * bypass the cache, so scrubs and transfers read the data on disk.
  */
 import type { Family, Mutation, Range, Row, Snapshot, Store, Sync } from "../store.js";
 import { MISS, RowCache, type RowCacheOptions } from "./row-cache.js";
@@ -9,7 +9,7 @@ export class CachedStore implements Store {
   readonly partitionCount: number;
   readonly nodeFamily: Family;
   readonly systemFamily: Family;
-  /** For reads that need no promise. To be stopped if the store fails outside of a write. */
+  /** Exposed for synchronous reads. The owner must stop it if the store fails outside a write. */
   readonly cache: RowCache;
   readonly #store: Store;
 
@@ -55,7 +55,7 @@ export class CachedStore implements Store {
   write(mutations: readonly Mutation[], options: { readonly sync: Sync }): Promise<void> {
     const number = this.cache.writing(mutations);
     const written = this.#store.write(mutations, options);
-    // The cache hears of the outcome before the caller does.
+    // Attach these handlers first, so that the cache sees the outcome before the caller does.
     written.then(
       () => this.cache.written(number),
       () => this.cache.stop(),

@@ -1,8 +1,9 @@
 /**
- * Which keys of one collection exist, as far as that is known (M4). The rows themselves are cached one by one.
+ * Records which keys exist in the known ranges of one collection (M4). The rows themselves are cached individually.
  *
- * A list is a sorted sequence of marks. Each says what lies between its key, included, and the next mark or the end of the
- * collection. Nothing is known before the first. Keys are given without the prefix that the collection's keys share.
+ * A list is a sorted sequence of marks. Each mark describes the range from its key (inclusive) to the next mark or the
+ * end of the collection. The range before the first mark is unknown. Keys are stored without the collection's common
+ * prefix.
  *
  *     mark   kind (1 byte) · length of the key (2) · key
  */
@@ -10,26 +11,26 @@ import { ByteWriter } from "../../core/byte-writer.js";
 
 const Kind = {
   unknown: 0,
-  /** No row. */
+  /** The range contains no rows. */
   empty: 1,
-  /** A row with the mark's key, and no other. */
+  /** The range contains exactly one row, at the mark's key. */
   row: 2,
 } as const;
 const HEADER_BYTES = 3;
 
-/** A range within a collection that is not empty. */
+/** A non-empty key range within a collection. */
 export interface Span {
   readonly gte: Uint8Array;
-  /** Undefined: to the end of the collection. */
+  /** Undefined means the end of the collection. */
   readonly lt: Uint8Array | undefined;
 }
 
 export class KeyList {
   readonly #bytes: Uint8Array;
-  /** Where each mark begins, and where the last one ends. */
+  /** The start offset of each mark, followed by the end offset of the last one. */
   readonly #offsets = [0];
 
-  /** Reads `bytes` in place. Default: nothing is known. */
+  /** Wraps `bytes` without copying. By default the list is empty, so every range is unknown. */
   constructor(bytes: Uint8Array = new Uint8Array(0)) {
     this.#bytes = bytes;
     for (let at = 0; at < bytes.length;) {
@@ -38,7 +39,10 @@ export class KeyList {
     }
   }
 
-  /** The marks of the span's first or last `limit` rows, in the order of reading; undefined if a gap is in the way. */
+  /**
+   * Returns the marks of the span's first `limit` rows (or last, if `reverse`) in scan order. Returns undefined if the
+   * scan reaches an unknown range.
+   */
   rowsIn({ gte, lt }: Span, limit: number, reverse: boolean): number[] | undefined {
     const first = this.#markOver(gte);
     const last = this.#countBelow(lt) - 1;
@@ -52,7 +56,7 @@ export class KeyList {
     return marks;
   }
 
-  /** Copies a mark's key into `target` from `start` on, and returns where it ends. */
+  /** Copies a mark's key into `target` at offset `start`, and returns the end offset. */
   copyKey(mark: number, target: Uint8Array, start: number): number {
     let to = start;
     const end = this.#offsets[mark + 1]!;
@@ -60,7 +64,7 @@ export class KeyList {
     return to;
   }
 
-  /** The list after a row was written or deleted; undefined if it stays the same. */
+  /** Returns the list updated for a written or deleted row, or undefined if it is unchanged. */
   withWrite(key: Uint8Array, exists: boolean): Uint8Array | undefined {
     const mark = this.#markOver(key);
     const kind = this.#kindOf(mark);
@@ -73,7 +77,7 @@ export class KeyList {
     return this.#finishFrom(mark + 1, writer);
   }
 
-  /** The list that also knows that the span has exactly these keys, which are in ascending order. */
+  /** Returns the list updated to record that the span contains exactly `keys`, which must be in ascending order. */
   withSpan({ gte, lt }: Span, keys: readonly Uint8Array[]): Uint8Array {
     const before = this.#countBelow(gte);
     const after = this.#countBelow(lt);
@@ -94,7 +98,7 @@ export class KeyList {
     return mark < 0 ? Kind.unknown : this.#bytes[this.#offsets[mark]!]!;
   }
 
-  /** The mark that speaks for a key; -1 if the key lies before all. */
+  /** Returns the mark whose range contains the key, or -1 if the key precedes all marks. */
   #markOver(key: Uint8Array): number {
     const below = this.#countBelow(key);
     return this.#isAt(below, key) ? below : below - 1;

@@ -1,10 +1,13 @@
-/** A queue of pieces of memory between two addresses. It only hands out addresses; a piece never wraps around the end. */
+/**
+ * A FIFO allocator over a range of addresses. It tracks only addresses, not data. A block never wraps around the end of
+ * the range.
+ */
 export class Ring {
   readonly #start: number;
   readonly #end: number;
   #head: number;
   #tail: number;
-  /** Where the older pieces end while newer ones lie before them; otherwise 0. */
+  /** End address of the older blocks after the tail has wrapped around, and otherwise 0. */
   #wrappedAt = 0;
 
   constructor(start: number, end: number) {
@@ -12,7 +15,7 @@ export class Ring {
     this.#end = end;
   }
 
-  /** The address of the oldest piece, if there is any. */
+  /** The address of the oldest block. Meaningless if the ring is empty. */
   get oldest(): number {
     return this.#head;
   }
@@ -26,7 +29,7 @@ export class Ring {
     return this.#tail + size <= this.#end || this.#start + size <= this.#head;
   }
 
-  /** Adds a piece that fits, and returns its address. */
+  /** Allocates a block and returns its address. The caller must check `fits` first. */
   push(size: number): number {
     if (this.#tail + size > this.#end) {
       this.#wrappedAt = this.#tail;
@@ -36,7 +39,7 @@ export class Ring {
     return this.#tail - size;
   }
 
-  /** Removes the oldest piece, which has this size. Another one of the same size fits afterwards. */
+  /** Frees the oldest block, whose size must be `size`. A block of the same size is guaranteed to fit afterwards. */
   shift(size: number): void {
     this.#head += size;
     if (this.#head === this.#wrappedAt) {

@@ -1,8 +1,10 @@
 /**
- * Rows of a store in memory. A hit is exactly what the store would return at that moment (M1 to M5 in docs/protocol.md).
+ * An in-memory cache of a store's rows. A hit returns exactly what the store would return at that moment (M1 to M5 in
+ * docs/protocol.md).
  *
- * Mutations are numbered in the order in which they are given to the store, and every entry is stamped with the number as
- * of which it is true. An entry counts only if the store is known to show that mutation, and no range deletion came later.
+ * Mutations are numbered in the order they are submitted to the store, and each entry is stamped with the mutation
+ * number as of which it is correct. An entry is served only if that mutation is known to be visible in the store and no
+ * later range deletion affects it.
  */
 import { compareBytes } from "../../core/bytes.js";
 import type { Family, Mutation, Range, Row } from "../store.js";
@@ -10,50 +12,56 @@ import { Arena, Name, NO_ENTRY, type EntryAddress } from "./arena.js";
 import { isInOneCollection, sharedLength, type KeyLayout } from "../../core/items/key-layout.js";
 import { KeyList, type Span } from "./key-list.js";
 
-/** Memory does not know; the store must be asked. */
+/** Returned when the result is not cached and must be read from the store. */
 export const MISS = Symbol("miss");
 
 export interface RowCacheOptions {
-  /** 0 turns the cache off; at most 4 GiB. */
+  /** At most 4 GiB. 0 disables the cache. */
   readonly budgetBytes: number;
   readonly layout: KeyLayout;
 }
 
 export interface CacheFigures {
-  /** Of keys and ranges that may be cached. */
+  /** Hits and misses count only cacheable keys and ranges. */
   readonly hits: number;
   readonly misses: number;
   readonly evictions: number;
   readonly bytes: number;
 }
 
-/** Bounds what a write to a cached collection has to copy. */
+/** Limits how much data a write to a cached collection has to copy. */
 const LIST_BYTES_MAX = 32 * 1_024;
-/** Keys share these slots by their hash; a collision only keeps a read from being cached. */
+/** Keys are hashed into this many slots. A collision only prevents a read from being cached. */
 const WRITTEN_SLOTS = 8_192;
 const NOTES_SPACE = 0;
 const rowSpace = (family: Family): number => 2 * family + 1;
 const listSpace = (family: Family): number => 2 * family + 2;
 
-/** Holds the keys of a range, one after another: a prefix, and a key of a list. Neither is longer than a list. */
+/**
+ * Scratch buffer for building row keys during a scan. It holds a collection prefix and a key from a list, each at most
+ * `LIST_BYTES_MAX` long.
+ */
 const rowKey = new Uint8Array(2 * LIST_BYTES_MAX);
 
 export class RowCache {
-  /** Whether the row or collection with this key may be in memory. The answer may change at any time. */
+  /** Whether the row or collection with this key may be cached. The result may change at any time. */
   admits: (key: Uint8Array) => boolean = () => true;
   readonly #arena: Arena;
   readonly #layout: KeyLayout;
   readonly #partitionCount: number;
-  /** By kind, if that is cached, and by family: the last range deletion. */
+  /**
+   * Mutation number of the last range deletion, indexed by record kind and then family. Undefined for kinds that are
+   * not cached.
+   */
   readonly #clearedAt: (Float64Array | undefined)[];
-  /** By the hash of a row or collection: the last mutation. */
+  /** Number of the last mutation, indexed by the hash of the row or collection. */
   readonly #writtenAt = new Float64Array(WRITTEN_SLOTS);
   #lastMutation = 0;
   #visible = 0;
   #isOn: boolean;
   #hits = 0;
   #misses = 0;
-  /** While memory is lent: the notes that wait to be stored. */
+  /** Notes to store when the current `lend` call returns. Undefined outside `lend`. */
   #lateNotes: Row[] | undefined;
 
   constructor(partitionCount: number, { budgetBytes, layout }: RowCacheOptions) {
@@ -71,20 +79,23 @@ export class RowCache {
     return { hits: this.#hits, misses: this.#misses, evictions, bytes: usedBytes };
   }
 
-  /** The store has failed or is closed: everything misses from now on (M5). */
+  /** Disables the cache after the store has failed or closed, so that every later read misses (M5). */
   stop(): void {
     this.#isOn = false;
   }
 
-  // Reading.
+  // Reads
 
-  /** As `Reader.get`. */
+  /** Like `Reader.get`, but returns `MISS` if the row is not cached. */
   get(family: Family, key: Uint8Array): Uint8Array | undefined | typeof MISS {
     const values = this.getMany(family, [key]);
     return values === MISS ? MISS : values[0];
   }
 
-  /** As `Reader.getMany`. All or none, so that the values are of one moment. */
+  /**
+   * Like `Reader.getMany`, but returns `MISS` unless all keys are cached, so that the values are from a single point in
+   * time.
+   */
   getMany(family: Family, keys: readonly Uint8Array[]): (Uint8Array | undefined)[] | typeof MISS {
     if (!this.#isOn) return MISS;
     const entries: EntryAddress[] = [];
@@ -98,7 +109,7 @@ export class RowCache {
     return entries.map((entry) => this.#valueOf(entry));
   }
 
-  /** As `Reader.scan`. */
+  /** Like `Reader.scan`, but returns `MISS` if any part of the result is not cached. */
   scan(family: Family, range: Range): Row[] | typeof MISS {
     const place = this.#placeOf(family, range);
     if (place === undefined) return MISS;
@@ -122,8 +133,8 @@ export class RowCache {
   }
 
   /**
-   * While `read` runs, the cache hands out its own memory instead of copies. `read` must not change those bytes, keep or
-   * return them, write to the store, or call `lend`.
+   * Runs `read` in zero-copy mode, in which the cache returns views of its own memory. `read` must not modify, keep or
+   * return those bytes, write to the store, or call `lend`.
    */
   lend<T>(read: () => T): T {
     const notes: Row[] = (this.#lateNotes = []);
@@ -135,8 +146,8 @@ export class RowCache {
     }
   }
 
-  // Notes: what a layer above has computed from a row. They share the budget, but writes leave them alone, so the reader
-  // must check that a note belongs to the row that it has.
+  // A note is a value that a higher layer derived from a row. Notes share the cache's budget, but writes do not
+  // invalidate them, so the reader must check that a note matches its version of the row.
 
   noteOf(key: Uint8Array): Uint8Array | undefined {
     const entry = this.#arena.find(new Name(NOTES_SPACE, key));
@@ -145,21 +156,21 @@ export class RowCache {
     return this.#valueOf(entry);
   }
 
-  /** `note` must not be lent memory. */
+  /** Caches a note. `note` must not be a view obtained inside `lend`. */
   setNote(key: Uint8Array, note: Uint8Array): void {
     if (!this.#isOn || !this.admits(key)) return;
     if (this.#lateNotes === undefined) this.#arena.set(new Name(NOTES_SPACE, key), note, 0);
     else this.#lateNotes.push({ key: copyOf(key), value: note });
   }
 
-  // Following the store.
+  // Keeping in sync with the store
 
-  /** The store shows all mutations up to this number. */
+  /** All mutations up to this number are visible in the store. */
   get visible(): number {
     return this.#visible;
   }
 
-  /** The store is given these mutations now (M1). Returns the number for `written`. */
+  /** Records mutations as they are submitted to the store (M1). Returns the number to pass to `written`. */
   writing(mutations: readonly Mutation[]): number {
     for (const { family, key, value, end } of mutations) {
       if (value === undefined && end !== undefined) this.#clear(family, key, end);
@@ -168,12 +179,12 @@ export class RowCache {
     return this.#lastMutation;
   }
 
-  /** The store shows that write, and so all before it. */
+  /** Records that this write, and therefore every earlier one, is visible in the store. */
   written(number: number): void {
     this.#visible = Math.max(this.#visible, number);
   }
 
-  /** The store has returned this value, to a read that began when `visible` was `asOf`. */
+  /** Caches a value read from the store. `asOf` is the value of `visible` when the read began. */
   keep(family: Family, key: Uint8Array, value: Uint8Array | undefined, asOf: number): void {
     if (!this.#isWanted(family, key)) return;
     this.#misses++;
@@ -181,7 +192,7 @@ export class RowCache {
     if (!this.#isOvertaken(family, name, asOf)) this.#arena.set(name, value, asOf);
   }
 
-  /** The same for a scan. */
+  /** Like `keep`, but for the result of a scan. */
   keepRange(family: Family, range: Range, rows: readonly Row[], asOf: number): void {
     const place = this.#placeOf(family, range);
     if (place === undefined) return;
@@ -216,7 +227,9 @@ export class RowCache {
     else arena.set(collection, list, number);
   }
 
-  /** Voids all of the family's entries of the kinds that the range touches, without visiting them (M3). */
+  /**
+   * Invalidates all of the family's entries for each record kind that the range overlaps, without visiting them (M3).
+   */
   #clear(family: Family, gte: Uint8Array, lt: Uint8Array): void {
     if (family >= this.#partitionCount) return;
     for (const kind of this.#layout.kinds) {
@@ -242,14 +255,17 @@ export class RowCache {
     return this.#clearedAt[bytes[0]!]![family]! > number;
   }
 
-  /** The entry as it will be when all writes are done. */
+  /** Finds an entry, even if it reflects a write that is still in flight. */
   #latest(family: Family, name: Name): EntryAddress {
     const entry = this.#arena.find(name);
     if (entry === NO_ENTRY) return NO_ENTRY;
     return this.#isClearedAfter(family, name, this.#arena.stampOf(entry)) ? NO_ENTRY : entry;
   }
 
-  /** The entry for a read. While its write is under way, only the store knows whether it shows it (M1). */
+  /**
+   * Finds an entry to serve a read. An entry whose write is in flight is a miss, because the write may or may not be
+   * visible in the store yet (M1).
+   */
   #current(family: Family, name: Name): EntryAddress {
     const entry = this.#latest(family, name);
     if (entry === NO_ENTRY) return NO_ENTRY;
@@ -262,7 +278,7 @@ export class RowCache {
     return entry === NO_ENTRY ? undefined : new KeyList(this.#arena.valueOf(entry));
   }
 
-  /** Undefined if the range is not one to be cached. */
+  /** Splits a range into its collection and span. Returns undefined if the range is not cacheable. */
   #placeOf(family: Family, range: Range): { collection: Name; span: Span } | undefined {
     const { gte, lt, limit } = range;
     if (limit < 1 || !this.#isWanted(family, gte) || compareBytes(gte, lt) >= 0) return undefined;
@@ -287,7 +303,7 @@ export class RowCache {
   }
 }
 
-/** The part of a span that a scan has seen when it stopped at its limit. `keys` are in ascending order. */
+/** Returns the part of a span that a scan covered before it hit its limit. `keys` must be in ascending order. */
 function cutShort({ gte, lt }: Span, keys: readonly Uint8Array[], reverse: boolean): Span {
   return reverse ? { gte: keys[0]!, lt } : { gte, lt: Buffer.concat([keys.at(-1)!, Uint8Array.of(0)]) };
 }

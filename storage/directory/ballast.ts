@@ -1,11 +1,11 @@
 /**
- * A file that only takes room, so that a node on a full disk can come back.
+ * The ballast is a file that reserves disk space, so that a node can restart after its disk fills up.
  *
- * RocksDB needs room to open: it writes what its log holds to table files before it lets go of the log. When a write
- * fails because the disk is full, the ballast is removed; the process ends (R15), and its next start finds that room.
- * The start after that which finds twice the room makes the ballast again.
+ * RocksDB needs free space to open, because it flushes its log to table files before deleting the log. When a write
+ * fails on a full disk, the ballast is deleted and the process exits (R15), which leaves room for the next start. The
+ * ballast is recreated by the first start that finds twice its size free.
  *
- * The bytes are random, because a file system may store zeros, or a hole, in no room at all.
+ * The contents are random, because a file system may not allocate any space for zeros or holes.
  */
 import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";
@@ -16,7 +16,10 @@ import { unlessMissing } from "./missing-file.js";
 const FILE_NAME = "ballast";
 const BLOCK_BYTES = 1024 * 1024;
 
-/** Sees to it that `directory` has a ballast file of `bytes`, if there is room for two. 0 bytes: none is made. */
+/**
+ * Creates a ballast file of `bytes` in `directory`, unless one exists or less than twice that much space is free. Does
+ * nothing if `bytes` is 0.
+ */
 export async function ensureBallast(directory: string, bytes: number): Promise<void> {
   const path = join(directory, FILE_NAME);
   if (bytes === 0 || (await unlessMissing(stat(path))) !== undefined) return;
@@ -37,15 +40,15 @@ export async function ensureBallast(directory: string, bytes: number): Promise<v
 }
 
 /**
- * Gives the room back. Nothing happens when there is no ballast. At once: whoever hears of the failure ends the process,
- * and a removal that is under way ends with it.
+ * Deletes the ballast, if there is one. This is synchronous because the process exits as soon as the failure is
+ * reported, which would abort an asynchronous delete.
  */
 export function dropBallast(directory: string): void {
   rmSync(join(directory, FILE_NAME), { force: true });
   rmSync(join(directory, `${FILE_NAME}.new`), { force: true });
 }
 
-/** Whether a failure means that the disk is full, as Node or RocksDB tells it. */
+/** Whether an error from Node or RocksDB means that the disk is full. */
 export function isDiskFull(error: unknown): boolean {
   for (let cause = error; cause instanceof Error; cause = cause.cause) {
     if ((cause as NodeJS.ErrnoException).code === "ENOSPC" || /no space left/i.test(cause.message))

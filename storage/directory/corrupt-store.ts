@@ -1,9 +1,9 @@
 /**
- * What becomes of a database that contradicts itself: it is never opened again, and kept beside the new one until
- * everything in it was rebuilt from other nodes (R15, R16).
+ * Handles a corrupt database. It is never opened again, but is kept next to the new one until all its data has been
+ * rebuilt from other nodes (R15, R16).
  *
- * A corrupt block is found anew by every compaction that reads it, so the next start would end like this one: the failure
- * is remembered in a file, which the next start finds before it opens the database.
+ * Every compaction that reads a corrupt block fails again, so a restart would crash the same way. The failure is
+ * therefore recorded in a marker file, which the next start checks before opening the database.
  */
 import { rmSync, writeFileSync } from "node:fs";
 import { mkdir, readdir, readFile, rename, rm } from "node:fs/promises";
@@ -17,30 +17,33 @@ export const JOURNAL_NAME = "journal";
 const ASIDE_NAME = "rocksdb.corrupt";
 const FOREIGN_NAME = "foreign";
 
-/** Remembers that the database in `directory` is corrupt. At once: whoever hears of the failure ends the process. */
+/**
+ * Marks the database in `directory` as corrupt. This is synchronous because the process exits as soon as the failure is
+ * reported.
+ */
 export function markCorrupt(directory: string, reason: string): void {
   writeFileSync(join(directory, MARK_NAME), `${reason}\n`);
 }
 
-/** Why the database in `directory` must not be opened; undefined when it may. */
+/** Returns the reason that the database in `directory` was marked as corrupt, or undefined if it was not. */
 export async function corruptionMark(directory: string): Promise<string | undefined> {
   return (await unlessMissing(readFile(join(directory, MARK_NAME), "utf8")))?.trim();
 }
 
-/** Moves the database out of the way, in the place of one that was moved before, so that the next open makes a new one. */
+/** Moves the database aside, replacing any that was set aside earlier, so that the next open creates a new one. */
 export async function setAside(directory: string, sync: FileSync): Promise<void> {
   const aside = join(directory, ASIDE_NAME);
   await rm(aside, { recursive: true, force: true });
   await rename(join(directory, DATABASE_NAME), aside);
-  // It has the newest writes, and the new store would overwrite them.
+  // Move the journal too. It holds the latest writes, and the new store would overwrite them.
   await unlessMissing(rename(join(directory, JOURNAL_NAME), join(aside, JOURNAL_NAME)));
   await syncDirectory(directory, sync);
   rmSync(join(directory, MARK_NAME), { force: true });
 }
 
 /**
- * Moves another node's store, all of it, into a directory below. It may be the only copy of something, so nothing here
- * ever removes it. `number` was not used before. Resolves to where the store is now.
+ * Moves another node's entire store into a subdirectory and returns the new path. It may hold the only copy of some
+ * data, so it is never deleted automatically. `number` must not have been used before.
  */
 export async function setForeignAside(directory: string, number: number, sync: FileSync): Promise<string> {
   const aside = join(directory, `${FOREIGN_NAME}-${number}`);
@@ -52,7 +55,7 @@ export async function setForeignAside(directory: string, number: number, sync: F
   return aside;
 }
 
-/** Removes what was set aside: everything in it was rebuilt. */
+/** Deletes the database that was set aside. Call it once all its data has been rebuilt. */
 export async function removeSetAside(directory: string): Promise<void> {
   await rm(join(directory, ASIDE_NAME), { recursive: true, force: true });
 }

@@ -1,13 +1,13 @@
 /**
- * A data directory and the identity in it (R16): who this node is, which store this is, how often it was started.
+ * Manages a data directory and its identity (R16): the node id, the store id and the boot count.
  *
- * The identity is a small JSON file, replaced as a whole and synced at every open. It comes before the store: Q, which
- * the store needs, is only known once the cluster is formed.
+ * The identity is a small JSON file that is replaced atomically and synced on every open. It is kept outside the store,
+ * because opening the store requires the partition count, which is known only after the cluster has formed.
  *
- * A store that may have forgotten acknowledged writes is *distrusted*: its node must not promise, accept or answer
- * quorum reads until it is rebuilt. This file remembers that for ever, and is where one cause of it is found: with
- * `os` durability, a machine that stopped while the node was running (R14). Another one is found by comparing the store's
- * edition with the one remembered here (store-keeper.ts).
+ * A store that may have lost acknowledged writes is *distrusted*. Its node must not promise, accept or serve quorum
+ * reads until it has been rebuilt. The identity file records this across restarts. This module detects one cause, a
+ * machine crash while running with `os` durability (R14). `store-keeper.ts` detects another, by comparing the store
+ * generation with the one recorded here.
  */
 import { chmod, readdir, readFile, rm, type FileHandle } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -30,44 +30,55 @@ import type { Durability } from "../store.js";
 
 export const DATA_FORMAT = 7;
 
-/** `hasDamagedTail`, in words for operators. */
+/** The operator-facing message for `hasDamagedTail`. */
 export const DAMAGED_TAIL = "the journal's last record is damaged";
 
-/** Kept when a retired directory is emptied: the rest of the cluster may have no other copy (K4, K5). */
+/** This file is kept when a retired directory is emptied, because the cluster may have no other copy (K4, K5). */
 export const SECRET_FILE_NAME = "cluster-secret";
 const FILE_NAME = "covey.json";
 const STORE_NAME = "store";
 const BYTES_MAX = 64 * 1024;
 
-/** What may stand in a directory before its identity does: an interrupted format, the root of a file system, a secret. */
+/**
+ * Entries allowed in a directory that has no identity yet: leftovers from an interrupted format, a file system's
+ * `lost+found`, and the secret.
+ */
 const NOT_FOREIGN = new Set([LOCK_NAME, `${FILE_NAME}.new`, "lost+found", SECRET_FILE_NAME]);
 
 const identitySchema = z.object({
   format: z.literal(DATA_FORMAT),
   nodeId: z.string().min(1),
-  /** The secret key that the node id is made of; a copy of the directory has it too. Absent: the id is made of none. */
+  /** The private key that the node id was derived from, if any. A copy of the directory has the same key. */
   key: z.string().optional(),
   storeId: z.string().min(1),
-  /** How often the directory was opened, this time included: an older copy of it repeats numbers (R38). */
+  /**
+   * How many times the directory has been opened, including this time. Numbers repeat after an older copy is restored
+   * (R38).
+   */
   bootCount: z.int().min(1),
-  /** Absent until the node is in a cluster. */
+  /** Absent until the node joins a cluster. */
   cluster: z.object({ clusterId: z.string().min(1), partitionCount: z.int().min(1) }).optional(),
-  /** Of the cluster secrets that the node last had (K3). */
+  /** Fingerprints of the node's most recent cluster secrets (K3). */
   secretFingerprints: z.array(z.string()).readonly().optional(),
-  /** The edition of the store when it was last opened; 0 until it is. */
+  /** The last recorded store generation, or 0 if the store has never been opened. */
   storeEdition: z.int().min(0),
-  /** Why the store may have forgotten something; absent when it has not. */
+  /** The reason that the store may have lost writes. Absent if the store is trusted. */
   distrusted: z.string().optional(),
-  /** The journal's last record was damaged, and some replicas have not compared their logs with their peers' yet (R39). */
+  /**
+   * The journal's last record was damaged, and some replicas have not yet compared their logs with their peers (R39).
+   */
   damagedTail: z.literal(true).optional(),
-  /** The node has left its cluster for good, and all its data are elsewhere: the next open begins with an empty directory. */
+  /**
+   * The node has left its cluster permanently and all its data has moved elsewhere. The next open empties the
+   * directory.
+   */
   retired: z.literal(true).optional(),
-  /** An operator accepts what the store lacks: the next open takes it as it is. */
+  /** An operator has accepted the store's data loss, so the next open uses the store as it is. */
   lossAccepted: z.literal(true).optional(),
-  /** How the newest run was started and whether it was stopped in order. */
+  /** How the latest run was started, and whether it shut down cleanly. */
   run: z.object({
     durability: z.enum(["fsync", "os"]),
-    /** The machine's own boot, as `/proc` names it; absent where the system does not say. */
+    /** The machine's boot id from `/proc`, if available. */
     machineBoot: z.string().optional(),
     stopped: z.boolean(),
   }),
@@ -76,31 +87,33 @@ const identitySchema = z.object({
 type Identity = z.infer<typeof identitySchema>;
 
 export interface DataDirectoryOptions {
-  /** Made when it is not there. */
+  /** Created if it does not exist. */
   readonly path: string;
   /** The durability that the store will be opened with. */
   readonly durability: Durability;
-  /** Makes the identities of a new directory. */
+  /** Generates random ids for the node, the store and each start. */
   readonly newId: () => string;
-  /** Makes the key of a new directory, whose node id is the key's. Default: it has no key. */
+  /**
+   * Generates the key of a new directory, from which the node id is then derived. By default the directory has no key.
+   */
   readonly newKey?: () => NodeKey;
   readonly fileSync?: FileSync;
-  /** Names the machine's current boot, or `undefined` when that is not known. Default: Linux's `boot_id`. */
+  /** Returns an id for the machine's current boot, or `undefined` if it is unknown. Defaults to Linux's `boot_id`. */
   readonly machineBoot?: () => Promise<string | undefined>;
 }
 
 export class DataDirectory implements StoreKeeper {
   readonly path: string;
-  /** Unique to this start. */
+  /** Unique to this start of the node. */
   readonly startId: string;
   readonly isLossAccepted: boolean;
   readonly #sync: FileSync;
   readonly #lock: FileHandle;
   #identity: Identity;
-  /** May be ahead of what is on disk: the store remembers it too. */
+  /** May be ahead of the identity file, which is safe because the store records it too. */
   #storeEdition: number;
   #startEdition = 0;
-  /** Changes reach the disk one after another. */
+  /** Serializes writes to the identity file. */
   #work: Promise<void> = Promise.resolve();
 
   private constructor(
@@ -119,10 +132,10 @@ export class DataDirectory implements StoreKeeper {
   }
 
   /**
-   * Opens the directory, or formats an empty one; counts the start, durably.
+   * Opens the directory, formatting it if it is empty, and durably increments the boot count.
    *
-   * Throws `DirectoryInUseError`, `DirectoryNotWritableError`, `ForeignDirectoryError`, `UnknownFormatError` or
-   * `StoreCorruptError` (an identity file that cannot be read).
+   * Throws `DirectoryInUseError`, `DirectoryNotWritableError`, `ForeignDirectoryError`, `UnknownFormatError`, or
+   * `StoreCorruptError` if the identity file is invalid.
    */
   static async open(options: DataDirectoryOptions): Promise<DataDirectory> {
     const { path, durability, fileSync = systemFileSync, machineBoot = linuxBoot } = options;
@@ -161,7 +174,7 @@ export class DataDirectory implements StoreKeeper {
     return this.#identity.nodeId;
   }
 
-  /** What proves that this is the node of that id; absent in directories that were made without one. */
+  /** The key that proves this node's identity. Undefined if the directory was formatted without one. */
   get key(): NodeKey | undefined {
     const { key } = this.#identity;
     return key === undefined ? undefined : NodeKey.parse(key);
@@ -175,22 +188,22 @@ export class DataDirectory implements StoreKeeper {
     return this.#identity.bootCount;
   }
 
-  /** Absent until `joinCluster`, in this run or an earlier one. */
+  /** Undefined until `joinCluster` has been called, in this run or an earlier one. */
   get cluster(): { readonly clusterId: ClusterId; readonly partitionCount: number } | undefined {
     return this.#identity.cluster;
   }
 
-  /** Why the store may have forgotten acknowledged writes; absent when it has not. */
+  /** The reason that the store may have lost acknowledged writes. Undefined if the store is trusted. */
   get distrusted(): string | undefined {
     return this.#identity.distrusted;
   }
 
-  /** Whether replicas must compare their logs with their peers' before they vote (R39). */
+  /** Whether replicas must compare their logs with their peers before they vote (R39). */
   get hasDamagedTail(): boolean {
     return this.#identity.damagedTail === true;
   }
 
-  /** Of the cluster secrets that the node last had. */
+  /** Fingerprints of the node's most recent cluster secrets. */
   get secretFingerprints(): readonly string[] {
     return this.#identity.secretFingerprints ?? [];
   }
@@ -199,17 +212,19 @@ export class DataDirectory implements StoreKeeper {
     return this.#storeEdition;
   }
 
-  /** What this start found in the store; 0 until it is open. */
+  /** The store generation found at startup, or 0 until the store is open. */
   get startEdition(): number {
     return this.#startEdition;
   }
 
-  /** Where the store is opened. */
   get storePath(): string {
     return join(this.path, STORE_NAME);
   }
 
-  /** Records, durably and for ever, the cluster that this directory belongs to. The same again changes nothing. */
+  /**
+   * Permanently records the cluster that this directory belongs to. Idempotent for the same cluster, and throws for a
+   * different one.
+   */
   async joinCluster(cluster: {
     readonly clusterId: ClusterId;
     readonly partitionCount: number;
@@ -223,44 +238,47 @@ export class DataDirectory implements StoreKeeper {
     }
   }
 
-  /** Records, durably, that the store may have forgotten something. The first reason stays. */
+  /** Durably records that the store may have lost writes. If it is already distrusted, the first reason is kept. */
   async distrust(reason: string): Promise<void> {
     if (this.distrusted === undefined) await this.#change({ distrusted: reason });
   }
 
-  /** Records, durably, that the journal's last record was damaged. */
+  /** Durably records that the journal's last record was damaged. */
   async noteDamagedTail(): Promise<void> {
     await this.#change({ damagedTail: true });
   }
 
-  /** Records, durably, that every replica has recovered from the damaged record. */
+  /** Durably records that every replica has recovered from the damaged record. */
   async clearDamagedTail(): Promise<void> {
     await this.#change({ damagedTail: undefined });
   }
 
-  /** Records, durably, which cluster secrets the node has. */
+  /** Durably records the fingerprints of the node's cluster secrets. */
   async recordSecrets(secretFingerprints: readonly string[]): Promise<void> {
     await this.#change({ secretFingerprints });
   }
 
-  /** Ends distrust, durably: every replica in the store was rebuilt. */
+  /** Durably marks the store as trusted again, once all its replicas have been rebuilt. */
   async trust(): Promise<void> {
     await this.#change({ distrusted: undefined });
   }
 
-  /** Records, durably, that nothing in the directory is needed any more. */
+  /** Durably records that the directory's contents are no longer needed. */
   async retire(): Promise<void> {
     await this.#change({ retired: true });
   }
 
-  /** Ends distrust, durably, and has the next open take the store as it is: an operator accepts the loss (R33). */
+  /**
+   * Durably records that an operator has accepted the data loss (R33). The store is trusted again, and the next open
+   * uses it as it is.
+   */
   async acceptLoss(): Promise<void> {
     await this.#change({ distrusted: undefined, damagedTail: undefined, lossAccepted: true });
   }
 
   /**
-   * Records, durably, that the store was opened: it had `startEdition`, and has the next one now. A loss that was accepted
-   * for this start is not accepted for the next one.
+   * Durably records that the store was opened at generation `startEdition` and is now at the next one. Also clears an
+   * accepted loss, which applies to only one start.
    */
   async recordStart(startEdition: number): Promise<void> {
     this.#storeEdition = startEdition + 1;
@@ -268,30 +286,35 @@ export class DataDirectory implements StoreKeeper {
     this.#startEdition = startEdition;
   }
 
-  /** The store has reached this edition, durably. It is recorded here with the next change. */
+  /**
+   * Notes a generation that is already durable in the store. It is written to the identity file with the next change.
+   */
   noteEdition(edition: number): void {
     this.#storeEdition = edition;
   }
 
-  /** This start, durably, counts as one that came after start number `bootCount`. */
+  /** Durably raises this start's boot count above `bootCount`, if it is not already higher. */
   async startAfter(bootCount: number): Promise<void> {
     if (bootCount >= this.bootCount) await this.#change({ bootCount: bootCount + 1 });
   }
 
-  /** After the store was closed in order: records that, and lets another process have the directory. */
+  /** Records a clean shutdown and releases the lock. Call it after the store has closed cleanly. */
   async close(): Promise<void> {
     await this.#change({ run: { ...this.#identity.run, stopped: true } });
     await this.#lock.close();
   }
 
-  /** Lets another process have the directory, after a store that failed: as if this process had been killed. */
+  /**
+   * Releases the lock without recording a clean shutdown, as if the process had been killed. Use it after a store
+   * failure.
+   */
   async abandon(): Promise<void> {
     await this.#lock.close();
   }
 
   #change(change: Partial<Identity>): Promise<void> {
     const changed = this.#work.then(() => this.#replace(change));
-    this.#work = changed.catch(() => undefined); // the caller has the rejection
+    this.#work = changed.catch(() => undefined); // the caller handles the rejection
     return changed;
   }
 
@@ -307,7 +330,7 @@ export class DataDirectory implements StoreKeeper {
   }
 }
 
-/** Makes the directory, or sees to it that what is there is ours. */
+/** Creates the directory, or checks that an existing one belongs to Covey. */
 async function prepare(path: string, sync: FileSync): Promise<void> {
   let entries: string[];
   try {
@@ -320,12 +343,15 @@ async function prepare(path: string, sync: FileSync): Promise<void> {
   const foreign = entries.find((entry) => !NOT_FOREIGN.has(entry));
   if (foreign !== undefined && !entries.includes(FILE_NAME)) throw new ForeignDirectoryError(path, foreign);
   await chmod(path, 0o700).catch((cause: NodeJS.ErrnoException) => {
-    // The root of a mounted volume may belong to another user. The store's directory in it is private anyway.
+    // The root of a mounted volume may belong to another user. The store's subdirectory is private anyway.
     if (cause.code !== "EPERM") throw new DirectoryNotWritableError(path, cause);
   });
 }
 
-/** Leaves the lock, which is held, and the identity, which is replaced last: until then the directory stays retired. */
+/**
+ * Empties a retired directory. Keeps the lock, which we hold, and the identity file, so that the directory stays
+ * retired until that file is replaced.
+ */
 async function empty(path: string): Promise<void> {
   const entries = (await readdir(path)).filter((entry) => !NOT_FOREIGN.has(entry) && entry !== FILE_NAME);
   await Promise.all(entries.map((entry) => rm(join(path, entry), { recursive: true, force: true })));
@@ -362,7 +388,10 @@ function setKey(identity: Identity, key: NodeKey): void {
   identity.key = key.toString();
 }
 
-/** Whether a machine that stopped may have lost writes that the operating system had and acknowledged (R14). */
+/**
+ * Whether the machine may have crashed and lost acknowledged writes that were still in the operating system's cache
+ * (R14).
+ */
 function mayHaveForgotten({ run }: Identity, machineBoot: string | undefined): boolean {
   if (run.stopped || run.durability === "fsync") return false;
   return machineBoot === undefined || machineBoot !== run.machineBoot;

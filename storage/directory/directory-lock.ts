@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { tryLock } from "fs-native-extensions";
 import { DirectoryInUseError, DirectoryNotWritableError } from "../errors.js";
 
-/** Its name in the data directory. */
+/** The lock's name in the data directory. */
 export const LOCK_NAME = "lock";
 
 /**

@@ -1,10 +1,12 @@
 /**
- * Notices a disk that hangs: a few bytes are written and synced once a second, and whoever asks is told for how long the
- * disk has not answered.
+ * Detects a hung disk by writing and syncing a few bytes every second, and reports how long the current write has been
+ * pending.
  *
- * A disk that fails says so; one that hangs says nothing, and neither does the node: its gossip and its event loop go on,
- * so that others still count on it (gray failure). Watching the store's own writes instead would say nothing about a
- * node that nobody writes to. Source: Huang et al., "Gray Failure: The Achilles' Heel of Cloud-Scale Systems", HotOS 2017.
+ * A failing disk returns errors, but a hung disk does not. Gossip and the event loop keep running, so other nodes still
+ * rely on this one (a gray failure). Monitoring the store's own writes would miss this on a node that receives no
+ * writes.
+ *
+ * Source: Huang et al., "Gray Failure: The Achilles' Heel of Cloud-Scale Systems", HotOS 2017.
  */
 import { constants } from "node:fs";
 import { open, type FileHandle } from "node:fs/promises";
@@ -20,10 +22,10 @@ const INTERVAL_MS = 1_000;
 const BEAT = Buffer.from("covey\n");
 
 export interface DiskHeartbeatOptions {
-  /** Where the file is made. */
+  /** The directory in which to create the heartbeat file. */
   readonly directory: string;
   readonly clock: Clock;
-  /** Called once, when the disk answers with a failure: it is not to be trusted any more (R15). */
+  /** Called once if a write fails, after which the disk must not be trusted (R15). */
   readonly onFailure: (cause: unknown) => void;
   readonly fileSync?: Pick<FileSync, "writeDurably">;
 }
@@ -33,7 +35,7 @@ export class DiskHeartbeat {
   readonly #sync: Pick<FileSync, "writeDurably">;
   readonly #file: FileHandle;
   #cancel: () => void;
-  /** Since when the disk owes an answer; undefined when it owes none. */
+  /** Start time of the pending write, or undefined if there is none. */
   #askedMs: number | undefined;
   #beat: Promise<void> = Promise.resolve();
 
@@ -44,7 +46,7 @@ export class DiskHeartbeat {
     this.#cancel = options.clock.every(INTERVAL_MS, () => this.#ask());
   }
 
-  /** Throws `DirectoryNotWritableError`. */
+  /** Opens the file and starts the heartbeat. Throws `DirectoryNotWritableError`. */
   static async start(options: DiskHeartbeatOptions): Promise<DiskHeartbeat> {
     try {
       return new DiskHeartbeat(options, await open(join(options.directory, FILE_NAME), FLAGS, 0o600));
@@ -53,12 +55,12 @@ export class DiskHeartbeat {
     }
   }
 
-  /** For how long the disk has not answered, in milliseconds; 0 when nothing was asked of it. */
+  /** How long the current write has been pending, or 0 if there is none. */
   get silentMs(): number {
     return this.#askedMs === undefined ? 0 : this.#options.clock.monotonicMs() - this.#askedMs;
   }
 
-  /** Waits for the answer that the disk owes. */
+  /** Stops the heartbeat and waits for any pending write. */
   async stop(): Promise<void> {
     this.#cancel();
     await this.#beat;
@@ -72,7 +74,7 @@ export class DiskHeartbeat {
       .writeDurably(this.#file.fd, BEAT, 0)
       .finally(() => (this.#askedMs = undefined))
       .catch((cause: unknown) => {
-        // That is an answer too: the file system may need room even to write the same bytes again.
+        // A full disk is still responsive. Some file systems need free space even to overwrite the same bytes.
         if (isDiskFull(cause)) return;
         this.#cancel();
         this.#options.onFailure(cause);

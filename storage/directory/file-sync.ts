@@ -1,6 +1,6 @@
 /**
- * Bringing bytes to stable storage: the three calls that a durable file needs, behind an interface so that a test can
- * count them, delay them or let them fail; and the one recipe for replacing a small file.
+ * The three calls that flush files to stable storage, behind an interface so that tests can count, delay or fail them.
+ * This module also implements atomic replacement of small files.
  *
  * Source: Pillai et al., "All File Systems Are Not Created Equal", OSDI 2014, section 4 (atomic replacement).
  */
@@ -10,18 +10,21 @@ import { dirname } from "node:path";
 import { promisify } from "node:util";
 
 export interface FileSync {
-  /** Waits until the file's data, and what is needed to read it back, is on stable storage. */
+  /** Waits until the file's data, and the metadata needed to read it back, are on stable storage. */
   fdatasync(descriptor: number): Promise<void>;
-  /** The same for all of a file's metadata; for a directory: the names in it. */
+  /** Like `fdatasync`, but includes all metadata. For a directory, syncs its entries. */
   fsync(descriptor: number): Promise<void>;
   /** Writes to a file that was opened with `DURABLE_WRITES`, and waits until the bytes are on stable storage. */
   writeDurably(descriptor: number, bytes: Uint8Array, position: number): Promise<void>;
 }
 
-/** A flag for `open`. Only on Linux is O_DSYNC known to be as good as fdatasync; on macOS it leaves the drive's cache alone. */
+/**
+ * Flag for `open`. O_DSYNC is known to be equivalent to fdatasync only on Linux. On macOS it does not flush the drive's
+ * cache.
+ */
 export const DURABLE_WRITES = process.platform === "linux" ? fs.constants.O_DSYNC : 0;
 
-/** The operating system's own. */
+/** The implementation that makes real system calls. */
 export const systemFileSync: FileSync = {
   fdatasync: promisify(fs.fdatasync),
   fsync: promisify(fs.fsync),
@@ -30,7 +33,7 @@ export const systemFileSync: FileSync = {
       fs.write(descriptor, bytes, 0, bytes.length, position, (error, written) => {
         if (error !== null) reject(error);
         else if (written === 0) reject(new Error(`wrote none of ${bytes.length} bytes`));
-        // A short write names no reason. Writing the rest does, as when a copy-on-write file system is full.
+        // A short write reports no error. Writing the rest reveals the cause, such as a full copy-on-write file system.
         else if (written < bytes.length)
           resolve(systemFileSync.writeDurably(descriptor, bytes.subarray(written), position + written));
         else resolve(DURABLE_WRITES === 0 ? systemFileSync.fdatasync(descriptor) : undefined);
@@ -38,7 +41,7 @@ export const systemFileSync: FileSync = {
     }),
 };
 
-/** Makes the names in a directory durable. */
+/** Makes a directory's entries durable. */
 export async function syncDirectory(path: string, sync: Pick<FileSync, "fsync">): Promise<void> {
   const directory = await open(path, "r");
   try {
@@ -48,7 +51,10 @@ export async function syncDirectory(path: string, sync: Pick<FileSync, "fsync">)
   }
 }
 
-/** Replaces or makes the file: after a crash it holds either its old content or all of the new. Durable when it resolves. */
+/**
+ * Atomically creates or replaces a file, so that after a crash it has either the old or the new content. The file is
+ * durable when the promise resolves.
+ */
 export async function replaceFile(path: string, content: string | Uint8Array, sync: FileSync): Promise<void> {
   const temporary = `${path}.new`;
   const file = await open(temporary, "w", 0o600);

@@ -3,13 +3,14 @@ import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 
 /**
- * Makes a directory and its parents, for their owner only.
- * Returns the topmost directory that was missing; undefined when all were there. `mkdir`
- * with `recursive` never returns where a file system refuses a directory with ENOENT although its parent exists, as /proc
- * does (Node 20).
+ * Creates a directory and any missing parents with owner-only permissions. Returns the topmost directory created, or
+ * undefined if all existed.
+ *
+ * We avoid `mkdir` with `recursive` because, in Node 20, it hangs if the file system returns ENOENT even though the
+ * parent exists, as /proc does.
  */
 export async function makeDirectories(path: string): Promise<string | undefined> {
-  // Looked up first: another node may make the parent right after `mkdir` has missed it.
+  // Check first, because another node may create the parent just after `mkdir` fails.
   const hasParent = existsSync(dirname(path));
   try {
     await mkdir(path, { mode: 0o700 });

@@ -1,4 +1,4 @@
-/** Resolves to what `access` gives; to undefined when the file or directory does not exist. */
+/** Resolves to the result of `access`, or to undefined if the file or directory does not exist. */
 export async function unlessMissing<T>(access: Promise<T>): Promise<T | undefined> {
   try {
     return await access;

@@ -1,10 +1,10 @@
 /**
- * Which store this is, and how new: the record that every store carries inside, and what a wrong one means (R16).
+ * The record that identifies a store and its generation, and the checks on that record (R16).
  *
- * A store can be lost while the rest of its data directory stays: a mount did not come up, or a backup was put back. What
- * is found then looks sound by itself and lacks promises and log entries that others count on. So a store has an
- * *edition*, a number that grows with every open and about once a second while the store is written. Whatever remembers a
- * greater one than the store has, covey.json or another node, shows that the store lacks something.
+ * A store can be lost or rolled back while the rest of its data directory survives, for example if a mount fails or a
+ * backup is restored. The resulting store looks consistent, but lacks promises and log entries that other nodes rely
+ * on. To detect this, each store has a *generation*, which increases on every open and about once a second during
+ * writes. If covey.json or another node has recorded a higher generation than the store's, the store has lost data.
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { StoreId } from "../../core/ids.js";
@@ -14,15 +14,15 @@ export interface StoreEdition {
   readonly edition: number;
 }
 
-/** What a store turns out to be. All but `sound` cost it its vote until it is rebuilt. */
+/** The result of checking a store. Unless it is `sound`, the store cannot vote until it has been rebuilt. */
 export type StoreFinding = "sound" | "missing" | "foreign" | "older";
 
-/** In the node's own family. */
+/** Key of the generation record in the node's column family. */
 export const EDITION_KEY = new TextEncoder().encode("edition");
 
 /**
- * Judges what was found in a store by what something else remembers of it. A remembered edition of 0 says that the store
- * was never opened, so that nothing can be missing.
+ * Compares the record found in a store with the one remembered outside it. A remembered generation of 0 means that the
+ * store was never opened, so nothing can be missing.
  */
 export function judgeStore(found: StoreEdition | undefined, remembered: StoreEdition): StoreFinding {
   if (found === undefined) return remembered.edition === 0 ? "sound" : "missing";
@@ -30,21 +30,27 @@ export function judgeStore(found: StoreEdition | undefined, remembered: StoreEdi
   return found.edition < remembered.edition ? "older" : "sound";
 }
 
-/** One start of a node, and what its store was then. */
+/** One start of a node, and the state of its store at that time. */
 export interface StoreStart {
   readonly storeId: StoreId;
-  /** Unique: a copy of a data directory goes on with the same editions and the same boot count as the original did. */
+  /**
+   * Unique to this start. Generations and boot counts are not unique, because a copy of the data directory repeats
+   * them.
+   */
   readonly startId: string;
-  /** The edition that the start found. */
+  /** The store generation found at this start. */
   readonly startEdition: number;
 }
 
-/** The newest edition that another node has heard of, and the start that had it. */
+/** The latest store generation that another node has seen, and the start that reported it. */
 export interface RememberedEdition extends StoreEdition {
   readonly startId: string;
 }
 
-/** Whether a start found less than a store had in an earlier one: the data directory is an older copy of itself. */
+/**
+ * Whether this start found a lower generation than an earlier start had reached, which means that the data directory is
+ * an older copy.
+ */
 export function isOutdated(start: StoreStart, remembered: RememberedEdition | undefined): boolean {
   if (remembered?.storeId !== start.storeId || remembered.startId === start.startId) return false;
   return remembered.edition > start.startEdition;
@@ -54,7 +60,7 @@ export function encodeEdition({ storeId, edition }: StoreEdition): Uint8Array {
   return new ByteWriter(8 + storeId.length).uint48(edition).string(storeId).finish();
 }
 
-/** Throws MalformedRecordError. */
+/** Decodes a generation record. Throws MalformedRecordError. */
 export function decodeEdition(bytes: Uint8Array): StoreEdition {
   const reader = new ByteReader(bytes);
   const edition = reader.uint48();

@@ -1,18 +1,20 @@
 /**
- * Whether the store that a node finds is the one that it had (R16), decided at every open before anything else is written.
+ * Checks on every open, before anything else is written, that the store is the one that the node last used (R16).
  *
- * Two places remember the store's edition: a record in the store itself, and covey.json beside it. The order of the writes
- * makes every crash between them harmless:
+ * The store generation is recorded both in the store itself and in covey.json. The writes happen in this order, so that
+ * a crash between any two steps is harmless:
  *
- *   1. covey.json: the store is distrusted, when it is not sound.
- *   2. the store: this node's store id and an edition above all that are known, synced.
- *   3. covey.json: that edition, synced.
- *   4. Only then may a replica vote.
+ *   1. covey.json: mark the store as distrusted if it is not sound.
+ *   2. The store: write this node's store id and a generation above all known ones, and sync.
+ *   3. covey.json: write that generation, and sync.
+ *   4. Only now may replicas vote.
  *
- * No false alarm: covey.json never names an edition that the store did not have first (2 before 3). After a crash between
- * 2 and 3 the store is ahead of covey.json, which is sound; so it is for the very first open, when covey.json names none.
- * No missed one: a store that had a vote is named in covey.json (3 before 4), so it is missed when it is gone. And what is
- * wrong is remembered (1) before the record hides it (2).
+ * There are no false alarms, because covey.json never has a generation before the store does (2 before 3). A crash
+ * between 2 and 3 leaves the store ahead of covey.json, which counts as sound. So does the very first open, when
+ * covey.json has no generation yet.
+ *
+ * No loss goes unnoticed either. Any store that has voted is recorded in covey.json (3 before 4), so its absence is
+ * detected. And a problem is recorded (1) before the new generation hides it (2).
  */
 import type { StoreId } from "../../core/ids.js";
 import {
@@ -25,22 +27,28 @@ import {
 } from "./store-edition.js";
 import type { Store } from "../store.js";
 
-/** What remembers a store from outside: the data directory. Every promise resolves when it is on stable storage. */
+/**
+ * Tracks a store's state outside the store. Implemented by the data directory. Every returned promise resolves once the
+ * change is on stable storage.
+ */
 export interface StoreKeeper extends StoreStart {
-  /** The edition of the store; before it is opened, the newest that is known; 0 when it never was. */
+  /**
+   * The current store generation. Before the store is opened, this is the latest known generation, or 0 for a new
+   * store.
+   */
   readonly storeEdition: number;
-  /** Numbers the node's starts. */
+  /** How many times the node has started. */
   readonly bootCount: number;
-  /** For this start an operator accepts what the store lacks: only another node's store is wrong. */
+  /** True if an operator has accepted data loss for this start, in which case only another node's store is rejected. */
   readonly isLossAccepted: boolean;
-  /** Why the store has no vote; undefined when it has. */
+  /** The reason that the store may not vote, or undefined if it may. */
   readonly distrusted: string | undefined;
   distrust(reason: string): Promise<void>;
-  /** This start found, or now stands for, all up to `startEdition`, and the store has the next edition. */
+  /** Records that this start covers all generations up to `startEdition`, and that the store is now at the next one. */
   recordStart(startEdition: number): Promise<void>;
-  /** The same, but not on stable storage: the store itself remembers it. */
+  /** Notes a new generation without syncing it, since the store has already recorded it. */
   noteEdition(edition: number): void;
-  /** This start counts as one after that number, which gossip and peers may remember. */
+  /** Raises this start's boot count above `bootCount`, which gossip and peers may remember. */
   startAfter(bootCount: number): Promise<void>;
 }
 
@@ -51,8 +59,8 @@ const REASONS: Readonly<Record<Exclude<StoreFinding, "sound">, string>> = {
 };
 
 /**
- * Judges the store and makes it this node's own, without a vote when it is not sound. One that is foreign is left as it is:
- * the caller puts an empty one in its place and calls again. Throws MalformedRecordError.
+ * Checks the store and claims it for this node, marking it as distrusted if it is not sound. A foreign store is left
+ * untouched, and the caller must replace it with an empty one and call again. Throws MalformedRecordError.
  */
 export async function admitStore(store: Store, keeper: StoreKeeper): Promise<StoreFinding> {
   const { storeId, storeEdition: edition } = keeper;
@@ -66,14 +74,18 @@ export async function admitStore(store: Store, keeper: StoreKeeper): Promise<Sto
   return finding;
 }
 
-/** Another node remembers a later edition than this start found: the whole data directory is an older copy. */
+/**
+ * Distrusts the store when another node remembers a later generation than this start found, which means that the whole
+ * data directory is an older copy.
+ */
 export async function distrustOlderCopy(keeper: StoreKeeper): Promise<void> {
   await keeper.distrust(REASONS.older);
 }
 
 /**
- * Goes on as a start and an edition after those that another node remembers, so that neither counts as older again. Only
- * for a store that has no vote, or had none when this start began, or whose loss is accepted.
+ * Advances the boot count and store generation past the values that another node remembers, so that this node no longer
+ * looks like an older copy. Use it only if the store is distrusted, was distrusted at startup, or has had its loss
+ * accepted.
  */
 export async function outgrow(
   store: Store,
@@ -84,14 +96,14 @@ export async function outgrow(
   await beginAfter(store, keeper, remembered.edition);
 }
 
-/** An edition never goes down: a node that remembers a greater one would take the store for an older copy. */
+/** The generation must never decrease, or a node that remembers a higher one would treat the store as an older copy. */
 async function beginAfter(store: Store, keeper: StoreKeeper, known: number): Promise<void> {
   const edition = Math.max(known, keeper.storeEdition);
   await writeEdition(store, keeper.storeId, edition + 1);
   await keeper.recordStart(edition);
 }
 
-/** Resolves when the edition, and with it every earlier write, is on stable storage. */
+/** Writes the generation record. Resolves when it and all earlier writes are on stable storage. */
 export function writeEdition(store: Store, storeId: StoreId, edition: number): Promise<void> {
   const value = encodeEdition({ storeId, edition });
   return store.write([{ family: store.nodeFamily, key: EDITION_KEY, value }], { sync: "always" });

@@ -1,4 +1,6 @@
-/** A promise that its maker settles. Nobody has to wait for it: a store reports its failure once, elsewhere. */
+/**
+ * A promise that is settled externally. Its rejection may go unhandled, because the store reports failures separately.
+ */
 export class Completion {
   resolve!: () => void;
   reject!: (error: Error) => void;

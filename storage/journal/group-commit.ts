@@ -1,10 +1,10 @@
 /**
- * Group commit: writes are numbered, and all that have gathered become durable together. Usually one record of the
- * journal does that. When the journal cannot take them, a checkpoint does: it applies all writes to the database and
- * syncs that. A write waits for at most the rest of one sync and one of its own, however many others there are.
+ * Group commit. Writes are numbered, and all pending writes become durable together, usually in one journal record. If
+ * they do not fit in the journal, a checkpoint is used instead, which applies all writes to the database and syncs it.
+ * A write waits for at most the sync in progress plus its own, no matter how many other writes there are.
  *
- * Invariant (J1): every write before `#unsynced` is durable, in the one group that is being synced, or left to a
- * checkpoint. No record is written before that checkpoint has ended.
+ * Invariant (J1): every write before `#unsynced` is either durable, in the group being synced, or deferred to a
+ * checkpoint. No record is written until that checkpoint has finished.
  *
  * Source: DeWitt et al., "Implementation Techniques for Main Memory Database Systems", SIGMOD 1984, section 5.2.
  */
@@ -14,7 +14,10 @@ import type { Journal } from "./journal.js";
 import { Rounds } from "./rounds.js";
 import { WriteBehind, type BatchTarget } from "./write-behind.js";
 
-/** So many bytes start a checkpoint though no write waits for one: 600 MB of unsynced log made the next syncs crawl. */
+/**
+ * Start a checkpoint after this many bytes, even if no write is waiting for one. Letting 600 MB of unsynced log build
+ * up made later syncs very slow.
+ */
 const CHECKPOINT_BYTES = 8 * 1024 * 1024;
 
 const DONE = Promise.resolve();
@@ -22,33 +25,33 @@ const DONE = Promise.resolve();
 export interface CommitTarget extends BatchTarget {
   /** Removes the previous run's salt from the database. Called once, before `apply`. */
   releaseJournal(): Promise<void>;
-  /** Makes everything that was applied before the call durable. One call at a time. */
+  /** Makes all previously applied writes durable. Calls must not overlap. */
   sync(): Promise<void>;
 }
 
 export interface GroupCommitOptions {
   readonly target: CommitTarget;
   readonly journal: Journal;
-  /** New writes are numbered after this. */
+  /** New writes are numbered starting after this value. */
   readonly sequence: number;
-  /** Called once, when applying or syncing failed. */
+  /** Called once if an apply or sync fails. */
   readonly onFailure: (cause: unknown) => void;
 }
 
 export class GroupCommit {
-  /** Reads go through it. */
+  /** Reads must go through this buffer to see pending writes. */
   readonly behind: WriteBehind;
   readonly #options: GroupCommitOptions;
   #sequence: number;
   #checkpointed: number;
   #bytesSinceCheckpoint = 0;
-  /** The newest writes, in order. */
+  /** Writes that have not been passed to a sync yet, in order. */
   #unsynced: (readonly Mutation[])[] = [];
-  /** The newest write that was left to a checkpoint. */
+  /** Sequence number of the latest write that was deferred to a checkpoint. */
   #leftToCheckpoint = 0;
   readonly #syncs = new Rounds(() => this.#sync(), this.fail.bind(this));
   readonly #checkpoints = new Rounds(() => this.#checkpoint(), this.fail.bind(this));
-  /** Later writes wait for it too, so that they resolve in order. */
+  /** Later writes also wait for this promise, so that writes resolve in order. */
   #backPressure = DONE;
   #hasBegun = false;
   #closed = false;
@@ -62,7 +65,7 @@ export class GroupCommit {
     this.behind = new WriteBehind(target, (cause) => this.fail(cause));
   }
 
-  /** The number of the newest write. */
+  /** Sequence number of the latest write. */
   get sequence(): number {
     return this.#sequence;
   }
@@ -71,12 +74,15 @@ export class GroupCommit {
     return this.#failure !== undefined;
   }
 
-  /** What every call is refused with, once there is something. */
+  /** The error to reject calls with once the store has failed or closed. Undefined until then. */
   get refusal(): Error | undefined {
     return this.#failure ?? (this.#closed ? new StoreClosedError() : undefined);
   }
 
-  /** Resolves when reads see the write, when the database has it, or when it and all before it are durable. */
+  /**
+   * Submits a write. Depending on `until`, resolves when it is visible to reads, applied to the database, or durable
+   * along with all earlier writes.
+   */
   write(mutations: readonly Mutation[], until: "visible" | "applied" | "durable"): Promise<void> {
     const refusal = this.refusal;
     if (refusal !== undefined) return Promise.reject(refusal);
@@ -91,12 +97,12 @@ export class GroupCommit {
     return this.#backPressure;
   }
 
-  /** Starts a checkpoint that no write waits for. */
+  /** Starts a checkpoint in the background. */
   checkpointSoon(): void {
     if (this.#failure === undefined) void this.#checkpoints.next();
   }
 
-  /** Ends the store for ever: all that waits, and all that comes, is rejected. Later calls change nothing. */
+  /** Fails the store permanently, rejecting all pending and future calls. Idempotent. */
   fail(cause: unknown): void {
     if (this.#failure !== undefined) return;
     this.#failure = new StoreFailedError(cause);
@@ -104,7 +110,10 @@ export class GroupCommit {
     this.#options.onFailure(cause);
   }
 
-  /** Refuses new writes. Resolves when all others are settled and, unless the store has failed, checkpointed. */
+  /**
+   * Rejects new writes. Resolves when all pending writes have settled and, unless the store has failed, been
+   * checkpointed.
+   */
   async close(): Promise<void> {
     this.#closed = true;
     this.checkpointSoon();
@@ -117,8 +126,9 @@ export class GroupCommit {
   }
 
   /**
-   * In this order, the database never has a salt that the journal lacks (J6). Not before the first write: until then,
-   * the next open must still find that the journal was lost.
+   * Starts this run's journal. The order of the steps ensures that the database never has a salt that is missing from
+   * the journal (J6). This is delayed until the first write, so that until then a reopen can still detect a lost
+   * journal.
    */
   async #begin(): Promise<void> {
     const { target, journal } = this.#options;
@@ -128,7 +138,10 @@ export class GroupCommit {
     await journal.begin();
   }
 
-  /** Keeping the writes for the journal would take memory without bound while a sync stalls. */
+  /**
+   * Defers the pending writes to a checkpoint. Keeping them for the journal would use unbounded memory while a sync is
+   * stalled.
+   */
   #leaveToCheckpoint(): void {
     this.#unsynced = [];
     this.#leftToCheckpoint = this.#sequence;
@@ -146,8 +159,9 @@ export class GroupCommit {
   }
 
   /**
-   * The database drops a damaged end of its log silently. An empty record after the checkpoint turns that loss into a
-   * gap in the journal (J8). It always fits, because the checkpoint has freed both halves.
+   * Makes the writes durable with a checkpoint, then appends an empty record. The database silently drops a damaged log
+   * tail, and the empty record makes that loss show up as a gap in the journal (J8). The record always fits, because
+   * the checkpoint has freed both halves.
    */
   async #syncByCheckpoint(): Promise<void> {
     await this.#checkpoints.next();

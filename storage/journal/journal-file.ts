@@ -1,6 +1,6 @@
 /**
- * The journal's file. All its blocks are written once when it is made, so that a later write changes no metadata that
- * the file system would have to sync.
+ * The journal file. All its blocks are written when it is created, so that later writes change no metadata that the
+ * file system would have to sync.
  */
 import { constants } from "node:fs";
 import { open, readFile, stat, type FileHandle } from "node:fs/promises";
@@ -11,7 +11,7 @@ import { unlessMissing } from "../directory/missing-file.js";
 import type { JournalMedium } from "./journal.js";
 import { blankSectors, hasDamagedSector } from "./sectors.js";
 
-/** At full load, half of it lasts for a quarter of a second: time enough for a checkpoint. */
+/** At full load, each half fills in a quarter of a second, which is enough time for a checkpoint. */
 const FILE_BYTES = 8 * 1024 * 1024;
 /** For larger groups, writing their bytes twice costs more than a checkpoint. */
 const RECORD_BYTES_MAX = 512 * 1024;
@@ -32,13 +32,16 @@ export class JournalFile implements JournalMedium {
     return this.#handle !== undefined;
   }
 
-  /** All of it; undefined when it is missing or has the wrong size. */
+  /** Reads the whole file. Returns undefined if it is missing or has the wrong size. */
   async read(): Promise<Buffer | undefined> {
     const size = (await unlessMissing(stat(this.#path)))?.size;
     return size === FILE_BYTES ? readFile(this.#path) : undefined;
   }
 
-  /** Opens it for writing. First replaces a file that is missing or damaged, so that old damage raises no alarm later. */
+  /**
+   * Opens the file for writing. A missing or damaged file is replaced first, so that old damage does not cause a false
+   * alarm later.
+   */
   async open(): Promise<void> {
     const file = await this.read();
     if (file === undefined || hasDamagedSector(file))

@@ -1,14 +1,16 @@
 /**
- * The journal's disk format. A record holds consecutive writes and takes whole blocks, so that a torn write damages no
- * earlier record. Its bytes are spread over checksummed sectors (sectors.ts). Integers are big-endian.
+ * The journal's disk format. A record holds consecutive writes and occupies whole blocks, so that a torn write cannot
+ * damage an earlier record. Its bytes are split across checksummed sectors (`sectors.ts`). Integers are big-endian.
  *
  *     record   = salt (8 bytes) | CRC-32 of body (4) | length of body (4) | body | zeros up to the end of the block
  *     body     = sequence number of the first write (6) | write*
  *     write    = number of mutations (varint) | mutation*
  *     mutation = kind (1) | family (varint) | key | value or end of range, if any
  *
- * The salt is random for each run of the store. Neither a record of an earlier run nor a user's item that imitates a
- * record has it. Source: SQLite's file format, section 4.1 (the salt of the write-ahead log).
+ * Each run of the store picks a random salt. This distinguishes its records from those of earlier runs, and from user
+ * data that imitates a record.
+ *
+ * Source: SQLite's file format, section 4.1 (the salt of the write-ahead log).
  */
 import { crc32 } from "node:zlib";
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
@@ -18,34 +20,37 @@ import { hasDamagedSector, payloadBytesIn, payloadOf, sectorBytesFor, spreadOver
 export const BLOCK_BYTES = 4096;
 export const SALT_BYTES = 8;
 const HEAD_BYTES = SALT_BYTES + 8;
-/** More than a record, a write or a mutation takes beyond its keys and values. */
+/** Upper bound on the size of a record, write or mutation, excluding keys and values. */
 const OVERHEAD_BYTES_MAX = 32;
 
 const Kind = { put: 0, delete: 1, deleteRange: 2 } as const;
 
 export interface JournalRecord {
-  /** The sequence number of the first write; the others follow it. */
+  /** Sequence number of the first write. The other writes are numbered consecutively. */
   readonly first: number;
   readonly writes: readonly (readonly Mutation[])[];
 }
 
 export interface FoundRecord extends JournalRecord {
-  /** The file offset after its last block. */
+  /** The file offset just past the record's last block. */
   readonly end: number;
 }
 
-/** Encodes one record at a time into the same memory. */
+/** Encodes one record at a time, reusing the same buffer. */
 export class JournalRecordWriter extends ByteWriter {
   readonly #salt: Uint8Array;
 
-  /** `memory` is a whole number of blocks. */
+  /** The size of `memory` must be a whole number of blocks. */
   constructor(salt: Uint8Array, memory: Buffer) {
     super(0);
     this.buffer = memory;
     this.#salt = salt;
   }
 
-  /** Whole blocks, valid until the next call. Undefined: the record does not fit the memory. */
+  /**
+   * Returns the record as whole blocks, which are valid until the next call. Returns undefined if it does not fit in
+   * the buffer.
+   */
   encode({ first, writes }: JournalRecord): Buffer | undefined {
     this.truncate(0);
     this.raw(this.#salt).uint32(0).uint32(0).uint48(first);
@@ -73,7 +78,7 @@ export class JournalRecordWriter extends ByteWriter {
   }
 }
 
-/** Every intact record with this salt, wherever it is in the file, oldest first. */
+/** Scans the whole file and returns every intact record with this salt, oldest first. */
 export function findRecords(file: Buffer, salt: Uint8Array): FoundRecord[] {
   const records: FoundRecord[] = [];
   for (let at = 0; at + BLOCK_BYTES <= file.length; at += BLOCK_BYTES) {
@@ -83,13 +88,13 @@ export function findRecords(file: Buffer, salt: Uint8Array): FoundRecord[] {
     const body = payloadOf(file.subarray(at, end)).subarray(HEAD_BYTES, HEAD_BYTES + length);
     if (length > 0 && crc32(body) === checksum) records.push({ ...decodeBody(new ByteReader(body)), end });
   }
-  // An empty record precedes the record with the same first number.
+  // An empty record sorts before a non-empty one with the same `first`.
   return records.sort((a, b) => a.first - b.first || a.writes.length - b.writes.length);
 }
 
-/** Whether a record with this salt may have been written completely at the file offset `at`, and damaged later (J7). */
+/** Whether file offset `at` may hold a record with this salt that was fully written and later damaged (J7). */
 export function mayBeDamagedRecord(file: Buffer, at: number, salt: Uint8Array): boolean {
-  // Without a readable head, only the first sector can tell.
+  // If the header is unreadable, the length is unknown, so check only the first sector.
   const end = headAt(file, at, salt)?.end ?? at + sectorBytesFor(HEAD_BYTES);
   return hasDamagedSector(file.subarray(at, end));
 }

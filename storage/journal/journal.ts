@@ -1,10 +1,12 @@
 /**
- * The journal makes a group of writes durable with one write to a file of fixed size (ADR 0011). It needs to hold a
+ * The journal makes a group of writes durable with a single write to a fixed-size file (ADR 0011). It has to keep a
  * write only until a checkpoint has made it durable in the database.
  *
- * The two halves of the file are filled in turn. Invariant: a half is overwritten only when all its writes are
- * checkpointed (J2), and no write is recorded before a checkpoint has stored this run's salt (J3). After `begin`, the
- * file always holds an intact record with that salt, because no record overwrites the one before it (J6).
+ * The two halves of the file are filled alternately. Invariants:
+ * - A half is overwritten only after all its writes have been checkpointed (J2).
+ * - No write is recorded until a checkpoint has stored this run's salt (J3).
+ * - After `begin`, the file always holds an intact record with that salt, because a record never overwrites its
+ *   predecessor (J6).
  */
 import type { Mutation } from "../store.js";
 import {
@@ -14,13 +16,15 @@ import {
   type JournalRecord,
 } from "./journal-record.js";
 
-/** Where records go. */
+/** The storage that records are written to. */
 export interface JournalMedium {
-  /** Its size: an even number of blocks. */
+  /** Total size, which must be an even number of blocks. */
   readonly bytes: number;
-  /** To encode records in; at most half of `bytes`. */
+  /** Buffer for encoding records, at most half the size of `bytes`. */
   readonly memory: Buffer;
-  /** Called once, before the first write. Afterwards every sector is valid, and earlier records may be gone. */
+  /**
+   * Called once, before the first write. Afterwards every sector is valid, but earlier records may have been erased.
+   */
   open(): Promise<void>;
   /** Resolves when the blocks are on stable storage. */
   write(blocks: Buffer, position: number): Promise<void>;
@@ -29,10 +33,10 @@ export interface JournalMedium {
 export class Journal {
   readonly #medium: JournalMedium;
   readonly #writer: JournalRecordWriter;
-  /** Where the half in use begins, and how much of it is used. Bytes. */
+  /** Start offset of the active half, and the number of bytes used in it. */
   #start = 0;
   #used = 0;
-  /** The sequence number of the newest write in the half in use, and in the other half. */
+  /** Sequence numbers of the latest write in the active half and in the other half. */
   #newest = 0;
   #newestInOther = 0;
   /** Undefined before the first checkpoint of this run. */
@@ -43,12 +47,15 @@ export class Journal {
     this.#writer = new JournalRecordWriter(salt, medium.memory);
   }
 
-  /** True while the other half may not be overwritten. */
+  /** True while the inactive half holds writes that have not been checkpointed. */
   get needsCheckpoint(): boolean {
     return this.#newestInOther > (this.#checkpointed ?? 0);
   }
 
-  /** Writes the opening record, which holds no writes (J6). Call it first, once no earlier run's records are needed. */
+  /**
+   * Writes an empty opening record (J6). Call it before any other method, once the records of earlier runs are no
+   * longer needed.
+   */
   async begin(): Promise<void> {
     await this.#medium.open();
     const blocks = this.#writer.encode({ first: 0, writes: [] })!;
@@ -56,12 +63,15 @@ export class Journal {
     await this.#medium.write(blocks, 0);
   }
 
-  /** The salt and all writes up to `sequence` are durable in the database. */
+  /** Records that the salt and all writes up to `sequence` are durable in the database. */
   checkpointed(sequence: number): void {
     this.#checkpointed = sequence;
   }
 
-  /** Resolves when the record is durable; one call at a time. Undefined: the journal cannot take it. */
+  /**
+   * Appends a record and resolves when it is durable. Returns undefined if the caller must checkpoint instead. Calls
+   * must not overlap.
+   */
   append(record: JournalRecord): Promise<void> | undefined {
     if (this.#checkpointed === undefined) return undefined;
     const blocks = this.#writer.encode(record);
@@ -81,18 +91,21 @@ export class Journal {
 }
 
 export interface Replay {
-  /** The writes that the database lacks, in order. */
+  /** The writes missing from the database, in order. */
   readonly writes: readonly (readonly Mutation[])[];
-  /** Writes that had been durable are lost. */
+  /** True if durable writes have been lost. */
   readonly hasGap: boolean;
-  /** The record after the last intact one is damaged. It may have been torn, or durable and acknowledged (J7). */
+  /**
+   * True if the record after the last intact one is damaged. It may be a torn write, or it may have been durable and
+   * acknowledged (J7).
+   */
   readonly hasDamagedTail: boolean;
 }
 
 /**
- * What a journal adds to a database that has all writes up to `sequence` (J4). A record is written only when every
- * write before it is durable, so a crash cannot leave a gap: only damage can. The same goes for a file without any
- * record of the run (J6).
+ * Returns the journal's writes to replay on a database that has all writes up to `sequence` (J4). A record is written
+ * only after all earlier writes are durable, so a gap indicates damage, never just a crash. A file with no records from
+ * the run also indicates damage (J6).
  */
 export function replayOf(file: Buffer, salt: Uint8Array, sequence: number): Replay {
   const records = findRecords(file, salt);
@@ -104,9 +117,9 @@ export function replayOf(file: Buffer, salt: Uint8Array, sequence: number): Repl
     if (record.first > next) return { writes, hasGap: true, hasDamagedTail: false };
     for (const mutations of record.writes.slice(next - record.first)) writes.push(mutations);
   }
-  // The next record follows the last one, or begins the other half.
+  // The next record would be either right after the last one or at the start of the other half.
   const halfBytes = file.length / 2;
-  // Empty records can share a number, and then any of them may be the last.
+  // Empty records can share a sequence number, in which case any of them may be the last.
   const places = records
     .filter((record) => record.first === last.first && record.writes.length === last.writes.length)
     .flatMap(({ end }) => [end, end <= halfBytes ? halfBytes : 0]);

@@ -1,4 +1,4 @@
-/** Runs one kind of work, one round at a time. All who ask while a round runs share the next one. */
+/** Runs a task one round at a time. All requests made during a round share the next round. */
 import { Completion } from "./completion.js";
 
 export class Rounds {
@@ -8,7 +8,7 @@ export class Rounds {
   #next: Completion | undefined;
   #running: Promise<void> | undefined;
 
-  /** `onFailure` gets what `work` rejected with, and must call `abort`. */
+  /** `onFailure` receives the error if `work` rejects, and must call `abort`. */
   constructor(work: () => Promise<void>, onFailure: (cause: unknown) => void) {
     this.#work = work;
     this.#onFailure = onFailure;
@@ -18,21 +18,21 @@ export class Rounds {
     return this.#running === undefined;
   }
 
-  /** Resolves at the end of a round that begins after the call. */
+  /** Requests a round. Resolves when a round that started after this call has finished. */
   next(): Promise<void> {
     this.#next ??= new Completion();
     this.#running ??= Promise.resolve().then(() => this.#run());
     return this.#next.promise;
   }
 
-  /** Rejects whoever waits, and cancels the next round. */
+  /** Rejects all waiters and cancels the next round. */
   abort(failure: Error): void {
     this.#current?.reject(failure);
     this.#next?.reject(failure);
     this.#next = undefined;
   }
 
-  /** Resolves when no round runs or waits. */
+  /** Resolves when no round is running or pending. */
   async idle(): Promise<void> {
     await this.#running;
   }

@@ -3,9 +3,11 @@
  *
  *     sector = payload (508 bytes) | CRC-32 of the payload (4)
  *
- * A power cut leaves each sector of a write either old or new, so every checksum still holds. A sector whose checksum
- * fails was damaged, possibly after its write was acknowledged. Source: Alagappan et al., "Protocol-Aware Recovery for
- * Consensus-Based Storage", FAST 2018, section 3.3 (telling crashes from corruption).
+ * A power failure leaves each sector either entirely old or entirely new, so all checksums stay valid. A bad checksum
+ * therefore means that the sector was damaged, possibly after its write was acknowledged.
+ *
+ * Source: Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018, section 3.3
+ * (distinguishing crashes from corruption).
  */
 import { crc32 } from "node:zlib";
 
@@ -15,22 +17,22 @@ const PAYLOAD_BYTES = SECTOR_BYTES - 4;
 const BLANK_SECTOR = Buffer.alloc(SECTOR_BYTES);
 addChecksum(BLANK_SECTOR, 0);
 
-/** `bytes` of valid sectors with a payload of zeros. */
+/** Returns a buffer of size `bytes`, filled with valid sectors whose payload is all zeros. */
 export function blankSectors(bytes: number): Buffer {
   return Buffer.alloc(bytes, BLANK_SECTOR);
 }
 
-/** How many bytes of payload fit into `bytes` of sectors. */
+/** Returns the payload capacity of sectors with a total size of `bytes`. */
 export function payloadBytesIn(bytes: number): number {
   return (bytes / SECTOR_BYTES) * PAYLOAD_BYTES;
 }
 
-/** The size of the sectors that hold `payloadBytes`. */
+/** Returns the total size of the sectors needed to hold `payloadBytes`. */
 export function sectorBytesFor(payloadBytes: number): number {
   return Math.ceil(payloadBytes / PAYLOAD_BYTES) * SECTOR_BYTES;
 }
 
-/** Spreads the first `payloadBytes` of `buffer` over sectors, in place, and fills the rest with blank sectors. */
+/** Splits the first `payloadBytes` of `buffer` into sectors, in place, and fills the rest with blank sectors. */
 export function spreadOverSectors(buffer: Buffer, payloadBytes: number): void {
   const end = sectorBytesFor(payloadBytes);
   buffer.fill(0, payloadBytes, payloadBytesIn(end));
@@ -42,7 +44,7 @@ export function spreadOverSectors(buffer: Buffer, payloadBytes: number): void {
   buffer.fill(BLANK_SECTOR, end);
 }
 
-/** A copy of the payloads, joined. Does not verify them. */
+/** Returns a copy of the concatenated payloads, without verifying their checksums. */
 export function payloadOf(sectors: Buffer): Buffer {
   const payload = Buffer.allocUnsafe(payloadBytesIn(sectors.length));
   for (let at = 0; at < sectors.length; at += SECTOR_BYTES)

@@ -1,11 +1,11 @@
-/** Writes that wait to be applied together, with an index for reads. Of several mutations of one key, the last is kept. */
+/** A batch of pending writes, indexed for reads. If a key is mutated several times, only the last mutation is kept. */
 import { compareBytes } from "../../core/bytes.js";
 import type { Family, Mutation, Range } from "../store.js";
 
 export class WriteBatch {
-  /** In order; undefined where a later one has the same key. */
+  /** In write order. An entry is undefined if a later mutation replaced it. */
   readonly #mutations: (Mutation | undefined)[] = [];
-  /** The position of the newest put or delete, by the hash of its key. A string for each key would cost five times as much. */
+  /** Position of the latest put or delete, keyed by the hash of its key. String keys would cost five times as much. */
   readonly #positions = new Map<number, number>();
   readonly #rangeDeletions: Mutation[] = [];
 
@@ -27,7 +27,10 @@ export class WriteBatch {
     this.#mutations.push(mutation);
   }
 
-  /** The put or delete that decides the key's value. Undefined: the batch leaves the key alone. */
+  /**
+   * Returns the latest put or delete of the key, or undefined if the batch does not affect it. Returns "unknown" if a
+   * range deletion or hash collision is involved.
+   */
   find(family: Family, key: Uint8Array): Mutation | "unknown" | undefined {
     for (const range of this.#rangeDeletions)
       if (range.family === family && isWithin(key, range.key, range.end!)) return "unknown";
@@ -37,7 +40,7 @@ export class WriteBatch {
     return hasKey(mutation, family, key) ? mutation : "unknown";
   }
 
-  /** Whether the batch may change a row of the range. */
+  /** Whether the batch may change any row in the range. */
   touches(family: Family, { gte, lt }: Pick<Range, "gte" | "lt">): boolean {
     for (const mutation of this.#mutations) {
       if (mutation?.family !== family) continue;
@@ -56,7 +59,7 @@ function isWithin(key: Uint8Array, gte: Uint8Array, lt: Uint8Array): boolean {
   return compareBytes(gte, key) <= 0 && compareBytes(key, lt) < 0;
 }
 
-/** FNV-1a, cut to a small integer. A collision only makes a read wait for the batch. */
+/** FNV-1a, truncated to a small integer. A collision only makes a read wait for the batch. */
 function hashOf(family: Family, key: Uint8Array): number {
   let hash = Math.imul(0x811c9dc5 ^ family, 0x01000193);
   for (let i = 0; i < key.length; i++) hash = Math.imul(hash ^ key[i]!, 0x01000193);

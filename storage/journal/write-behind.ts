@@ -1,31 +1,34 @@
 /**
- * Holds writes back, so that the database gets them in few large batches, and hides that from readers (J5): a read gets
- * its rows from the writes that wait, or waits until they are applied. A batch is applied when it is full or when
- * somebody needs it; checkpoints need it about once a second.
+ * Buffers writes so that the database receives a few large batches. Readers cannot see the delay (J5), because a read
+ * is either served from the pending writes or waits until they are applied. A batch is applied when it is full or when
+ * a flush is requested, which checkpoints do about once a second.
  */
 import type { Family, Mutation, Range, Reader, Row } from "../store.js";
 import { Completion } from "./completion.js";
 import { WriteBatch } from "./write-batch.js";
 
-/** Handing a batch to the database takes the main thread about a microsecond for each mutation. */
+/** Passing a batch to the database blocks the main thread for about a microsecond per mutation. */
 const BATCH_MUTATIONS_MAX = 1024;
 const BATCH_BYTES_MAX = 1024 * 1024;
-/** With more batches in the queue, writers wait for the database. */
+/** Writers wait for the database when more than this many batches are queued. */
 const BATCHES_MAX = 8;
 
 export interface BatchTarget {
-  /** Sees what was applied. */
+  /** Reads the writes that have been applied. */
   readonly reader: Reader;
-  /** Applies the mutations in order, atomically, and records that it has all writes up to `sequence`. One call at a time. */
+  /**
+   * Applies the mutations atomically and in order, and records that the database has all writes up to `sequence`. Calls
+   * must not overlap.
+   */
   apply(mutations: readonly Mutation[], sequence: number): Promise<void>;
 }
 
 class QueuedBatch extends WriteBatch {
-  /** Of its newest write. */
+  /** Sequence number of the batch's latest write. */
   sequence = 0;
   count = 0;
   bytes = 0;
-  /** It takes no more writes. */
+  /** A closed batch accepts no more writes. */
   isClosed = false;
   isDue = false;
   readonly applied = new Completion();
@@ -35,7 +38,7 @@ class QueuedBatch extends WriteBatch {
 export class WriteBehind implements Reader {
   readonly #target: BatchTarget;
   readonly #onFailure: (cause: unknown) => void;
-  /** Oldest first. A batch stays until it is applied. */
+  /** Oldest first. A batch stays queued until it has been applied. */
   readonly #queue: QueuedBatch[] = [];
   #applying: Promise<void> | undefined;
 
@@ -45,12 +48,12 @@ export class WriteBehind implements Reader {
     this.#onFailure = onFailure;
   }
 
-  /** The database does not keep up. */
+  /** Whether the database is falling behind. */
   get isBacklogged(): boolean {
     return this.#queue.length > BATCHES_MAX;
   }
 
-  /** Reads see the write from now on. `bytes` is its size. */
+  /** Queues a write of size `bytes`. It is visible to reads immediately. */
   add(mutations: readonly Mutation[], sequence: number, bytes: number): void {
     let batch = this.#queue.at(-1);
     if (batch === undefined || batch.isClosed) this.#queue.push((batch = new QueuedBatch()));
@@ -63,7 +66,7 @@ export class WriteBehind implements Reader {
     void this.flush();
   }
 
-  /** Resolves when every write so far is applied. */
+  /** Resolves when all writes queued so far have been applied. */
   flush(): Promise<void> {
     const batch = this.#queue.at(-1);
     if (batch === undefined) return Promise.resolve();
@@ -72,7 +75,7 @@ export class WriteBehind implements Reader {
     return batch.applied.promise;
   }
 
-  /** Calls `take` at the moment when the database has every write so far and no later one. */
+  /** Calls `take` at the moment when the database has all writes queued so far and no later ones. */
   async atThisPoint<T>(take: () => T): Promise<T> {
     const batch = this.#queue.at(-1);
     if (batch === undefined) return take();
@@ -83,7 +86,7 @@ export class WriteBehind implements Reader {
     return taken;
   }
 
-  /** Applies nothing more, and rejects whoever waits. */
+  /** Discards the queued batches and rejects all waiters. */
   abort(failure: Error): void {
     for (const batch of this.#queue.splice(0)) batch.applied.reject(failure);
   }
@@ -101,7 +104,7 @@ export class WriteBehind implements Reader {
     return Promise.resolve(valueOf(found));
   }
 
-  /** All values come from one source, so that they show no write in part. */
+  /** Reads all values from one source, either the queue or the database, so that a partial write is never visible. */
   getMany(family: Family, keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
     const { reader } = this.#target;
     const found = keys.map((key) => this.#find(family, key));
@@ -140,7 +143,7 @@ export class WriteBehind implements Reader {
   }
 }
 
-/** A copy: what a store hands out belongs to the caller. */
+/** Returns a copy, because the caller owns any bytes that a store returns. */
 function valueOf({ value }: Mutation): Uint8Array | undefined {
   return value && Buffer.from(value);
 }

@@ -1,23 +1,24 @@
 /**
- * Keeps RocksDB's information log small.
+ * Limits the size of RocksDB's info log.
  *
- * RocksDB writes what it does to a file LOG, some kilobytes for every flush and half a megabyte of statistics every ten
- * minutes for 130 families, and rocksdb-native cannot bound it. So the file is cut to nothing when it takes too much room:
- * RocksDB goes on writing where it was, which leaves a hole that takes none. (`ls -l` shows the hole, `du` does not.)
+ * RocksDB logs its activity to a file named LOG: a few kilobytes per flush, plus half a megabyte of statistics every
+ * ten minutes for 130 families. rocksdb-native has no option to limit this, so we truncate the file when it gets too
+ * large. RocksDB keeps writing at its old offset, which leaves a hole that uses no disk space. (`ls -l` counts the
+ * hole, but `du` does not.)
  */
 import { open, readdir, rm, stat, truncate } from "node:fs/promises";
 import { join } from "node:path";
 
 const LOG_BYTES_MAX = 16 * 1024 * 1024;
 
-/** RocksDB begins a new log at every open and would keep a thousand old ones. */
+/** RocksDB starts a new log on every open and would otherwise keep a thousand old ones. */
 const OLD_LOGS_KEPT = 2;
 
-/** How much of the log's end is searched for what went wrong. */
+/** How much of the end of the log to search for errors. */
 const TAIL_BYTES = 256 * 1024;
 const BACKGROUND_ERROR = /Background IO error (.+?)(?:, reason \d+)?$/;
 
-/** The unit of `blocks` in what `stat` answers. */
+/** The unit of `blocks` in the result of `stat`. */
 const STAT_BLOCK_BYTES = 512;
 
 export async function removeOldInfoLogs(database: string): Promise<void> {
@@ -25,13 +26,13 @@ export async function removeOldInfoLogs(database: string): Promise<void> {
   for (const name of old.slice(0, -OLD_LOGS_KEPT)) await rm(join(database, name));
 }
 
-/** Cuts the log if it takes more than `bytesMax` on disk. */
+/** Truncates the log if it uses more than `bytesMax` on disk. */
 export async function trimInfoLog(database: string, bytesMax = LOG_BYTES_MAX): Promise<void> {
   const path = join(database, "LOG");
   if ((await stat(path)).blocks * STAT_BLOCK_BYTES > bytesMax) await truncate(path);
 }
 
-/** The newest failure of RocksDB's background work, in its own words: it only counts them for its callers. */
+/** Returns the latest background error message from RocksDB's log. RocksDB's API exposes only the number of errors. */
 export async function backgroundErrorIn(database: string): Promise<string | undefined> {
   const file = await open(join(database, "LOG"), "r");
   try {

@@ -1,17 +1,17 @@
 /**
  * Native batches that span column families.
  *
- * rocksdb-native ties a batch to the one column family of its session, yet the operation that crosses into C++ carries
- * a column family of its own, taken from the session when the operation is added. So switching the session's
- * `_columnFamily` before each operation gives what RocksDB itself always had: one atomic write over all families, and one
- * read over all families. The rejected alternative, one batch per family, is neither atomic nor fast. The package's
- * version is pinned for this, and `test/storage/native-batches.test.ts` proves it for the version in use.
+ * rocksdb-native ties a batch to its session's column family. However, each operation passed to C++ carries its own
+ * column family, which is copied from the session when the operation is added. Switching the session's `_columnFamily`
+ * before each operation therefore gives us atomic writes and batched reads across all families, which RocksDB itself
+ * supports. One batch per family would be neither atomic nor fast. The package version is pinned because of this, and
+ * `test/storage/native-batches.test.ts` verifies the behaviour.
  */
 import type RocksDB from "rocksdb-native";
 import type { Family, Mutation } from "../store.js";
 import { compareBytes } from "../../core/bytes.js";
 
-/** Operations that a batch has room for without growing. */
+/** Initial capacity of a batch, in operations. */
 const BATCH_CAPACITY = 512;
 
 export interface ReadRequest {
@@ -27,7 +27,7 @@ export class NativeWriter {
   readonly #families: readonly RocksDB.ColumnFamily[];
   readonly #batch: RocksDB.WriteBatch;
 
-  /** The session belongs to the writer from now on. `families[f]` is the column family that mutations call `f`. */
+  /** Takes ownership of `session`. `families` maps the family numbers in mutations to column families. */
   constructor(session: RocksDB, families: readonly RocksDB.ColumnFamily[]) {
     this.#session = session;
     this.#families = families;
@@ -38,21 +38,24 @@ export class NativeWriter {
     this.#session._columnFamily = this.#families[family]!;
     if (value !== undefined) this.#batch.tryPut(key, value);
     else if (end === undefined) this.#batch.tryDelete(key);
-    else if (compareBytes(key, end) < 0) this.#batch.tryDeleteRange(key, end); // RocksDB refuses an empty range
+    else if (compareBytes(key, end) < 0) this.#batch.tryDeleteRange(key, end); // RocksDB rejects an empty range
   }
 
-  /** Applies everything added since the last call, atomically. Not to be called, nor `add`, before it has settled. */
+  /**
+   * Atomically applies everything added since the last call. Do not call `apply` or `add` again until the promise
+   * settles.
+   */
   apply(): Promise<void> {
     return this.#batch.flush();
   }
 
-  /** Only when no batch is under way. */
+  /** Must not be called while a batch is in flight. */
   close(): void {
     this.#batch.destroy();
   }
 }
 
-/** Reads any number of batches at a time. */
+/** Reads any number of batches concurrently. */
 export class NativeReader {
   readonly #session: RocksDB;
   readonly #families: readonly RocksDB.ColumnFamily[];
@@ -63,7 +66,7 @@ export class NativeReader {
     this.#families = families;
   }
 
-  /** Answers each request; resolves when all are answered. */
+  /** Settles each request, and resolves when all have settled. */
   async read(requests: readonly ReadRequest[]): Promise<void> {
     const batch = this.#idle.pop() ?? this.#session.read({ capacity: BATCH_CAPACITY });
     const answers: Promise<void>[] = [];
@@ -80,7 +83,7 @@ export class NativeReader {
     this.#idle.push(batch);
   }
 
-  /** Only when no read is under way. */
+  /** Must not be called while a read is in flight. */
   close(): void {
     for (const batch of this.#idle) batch.destroy();
   }

@@ -1,19 +1,19 @@
 /**
- * A range of rows from one native iterator, without its stream.
+ * Reads a range of rows from a native iterator, bypassing its stream interface.
  *
- * An iterator costs three trips to the thread pool (open, read, close). Read as the stream that it is, a short range
- * also pays for the stream's machinery and for a second, empty read. So the three steps are called here, directly: one
- * read brings a short range whole, and nobody waits for the close.
+ * An iterator costs three trips to the thread pool (open, read, close). Using it as a stream adds stream overhead and a
+ * second, empty read. Calling the three steps directly lets us fetch a short range in one read and return without
+ * waiting for the close.
  */
 import type RocksDB from "rocksdb-native";
 import type { Range, Row } from "../store.js";
 
-/** Rows that one native read fetches. Above 64 the cost of a row no longer falls. */
+/** Maximum rows per native read. The cost per row stops falling above 64. */
 const READ_ROWS_MAX = 256;
 
 /**
- * The rows of a range that is not empty, with a limit of at least 1. `session` is one of the family to scan.
- * `onClosed` is called once, later, when the iterator has let go of the session.
+ * Returns the rows in `range`, which must be non-empty and have a limit of at least 1. `session` must be for the family
+ * to scan. `onClosed` is called once, after the iterator has released the session.
  */
 export async function scanRange(session: RocksDB, range: Range, onClosed: () => void): Promise<Row[]> {
   const rows: Row[] = [];

@@ -1,8 +1,9 @@
 /**
- * Opens the store on disk.
+ * Opens the on-disk store.
  *
- * Memory: a family with unflushed data holds at least one arena block, an eighth of `WRITE_BUFFER_BYTES`, and all write
- * buffers together hold about what the log does, which `walBytesMax` bounds. Beside them, indexes and filters.
+ * Memory use: each family with unflushed data holds at least one arena block, which is an eighth of
+ * `WRITE_BUFFER_BYTES`. Together, the write buffers hold about as much as the write-ahead log, which is limited by
+ * `walBytesMax`. Indexes and filters come on top of that.
  */
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -29,36 +30,37 @@ import { SyncWatermark } from "./sync-watermark.js";
 import { WalSync } from "./wal-sync.js";
 
 export interface RocksStoreOptions {
-  /** The store's own directory; made when it is not there. It keeps the database, the journal, the ballast and the watermark. */
+  /** The store's directory, created if missing. It holds the database, journal, ballast and watermark. */
   readonly directory: string;
-  /** Q. The same at every open of one directory. */
+  /** Must be the same every time a directory is opened. */
   readonly partitionCount: number;
   readonly clock: Clock;
-  /** What a `group` write waits for. Default `fsync`. */
+  /** Determines when a `group` write resolves. Default `fsync`. */
   readonly durability?: Durability;
   /**
-   * Called once when the store has failed: a write, a sync or RocksDB's background work. The process should end; the
-   * ballast has been removed by then if the disk is full.
+   * Called once if a write, a sync or RocksDB's background work fails. The process should then exit. If the disk is
+   * full, the ballast has already been deleted.
    */
   readonly onFailure?: (cause: unknown) => void;
   /**
-   * Write-ahead log to keep, in bytes; default 128 MiB. A lower bound opens faster after a crash (about 1 s for 100 MiB)
-   * and costs more, smaller table files.
+   * Size limit of the write-ahead log. Default 128 MiB. A smaller limit speeds up crash recovery (about 1 s per 100
+   * MiB) but produces more and smaller table files.
    */
   readonly walBytesMax?: number;
   /**
-   * Size of the ballast file; default 128 MiB, 0 for none. Opening after a crash writes table files for up to
-   * `walBytesMax`, so less than that may not be enough to open on a full disk.
+   * Size of the ballast file, or 0 for none. Default 128 MiB. Crash recovery writes up to `walBytesMax` of table files,
+   * so a smaller ballast may not be enough to open on a full disk.
    */
   readonly ballastBytes?: number;
   /**
-   * Table files that are open at once; default: all of them. A store with more closes some to open others, and reads their
-   * indexes and filters again. Each busy partition has a few, and about one for each 64 MiB of data.
+   * Maximum number of open table files. Unlimited by default. A store with more files has to close and reopen them,
+   * rereading their indexes and filters each time. Expect a few files per busy partition, plus about one per 64 MiB of
+   * data.
    */
   readonly openFilesMax?: number | undefined;
   /** Called after each sync of the journal or the write-ahead log, with its duration in milliseconds. */
   readonly onSync?: (durationMs: number) => void;
-  /** How bytes reach stable storage. Default: the operating system's calls. */
+  /** Flushes files to stable storage. Defaults to the real system calls. */
   readonly fileSync?: FileSync;
 }
 
@@ -67,15 +69,19 @@ const BALLAST_BYTES_DEFAULT = 128 * 1024 * 1024;
 /** Threads for RocksDB's flushes and compactions. */
 const BACKGROUND_JOBS = 2;
 
-/** From here on there is no bound, terabytes of data stay below it. A table that may be closed costs each read a look-up. */
+/**
+ * Limits at or above this are treated as unlimited, since even terabytes of data need fewer files. With a limit, every
+ * read pays for an extra table lookup.
+ */
 const OPEN_FILES_ALL = 65_536;
 
-/** What one busy partition writes to a table file at a time. */
+/** How much a busy partition buffers before flushing to a table file. */
 const WRITE_BUFFER_BYTES = 4 * 1024 * 1024;
 
 /**
- * No block cache: rocksdb-native would give each family one of 32 MiB, gigabytes together, and the operating system's
- * page cache serves as fast (nothing is compressed). Only indexes and filters stay in memory, about 2 bytes a key.
+ * The block cache is off, because rocksdb-native would give each family its own 32 MiB cache, adding up to gigabytes.
+ * Nothing is compressed, so the operating system's page cache is just as fast. Only indexes and filters stay in memory,
+ * at about 2 bytes per key.
  */
 const TABLE_OPTIONS = {
   writeBufferSize: WRITE_BUFFER_BYTES,
@@ -84,10 +90,11 @@ const TABLE_OPTIONS = {
 };
 
 /**
- * Opens or makes the store in `directory`.
+ * Opens or creates the store in `directory`.
  *
- * Throws `DirectoryInUseError`, `DirectoryNotWritableError`, `StoreCorruptError` (also when the last run found that),
- * `StoreForeignError` (more partitions than asked for), or `StoreFailedError` for any other reason.
+ * Throws `DirectoryInUseError`, `DirectoryNotWritableError`, `StoreCorruptError` (including when the previous run found
+ * corruption), `StoreForeignError` if it has more partitions than requested, or `StoreFailedError` for any other
+ * reason.
  */
 export async function openRocksStore(options: RocksStoreOptions): Promise<RocksStore> {
   const { directory, clock, fileSync = systemFileSync, openFilesMax = OPEN_FILES_ALL } = options;
@@ -143,7 +150,7 @@ function familyNames(partitionCount: number): string[] {
   return [...Array.from({ length: partitionCount }, (_, partition) => `p${partition}`), "node", "system"];
 }
 
-/** Prepares what the next start needs, room or a warning, then tells. */
+/** Prepares for the next start by deleting the ballast or marking the store as corrupt, then reports the failure. */
 function afterFailure(options: RocksStoreOptions, cause: unknown): void {
   let told = cause;
   try {
@@ -155,9 +162,9 @@ function afterFailure(options: RocksStoreOptions, cause: unknown): void {
   options.onFailure?.(told);
 }
 
-/** RocksDB gives every fault of the world the same code, so its message has to tell them apart. */
+/** RocksDB uses the same code for all I/O errors, so we classify them by message. */
 function openError(directory: string, cause: unknown): unknown {
-  // It has families that were not asked for. Nothing was changed in it.
+  // The database has column families that we did not request. It has not been modified.
   if ((cause as NodeJS.ErrnoException).code === "EINVAL") return new StoreForeignError(directory, cause);
   const message = messageOf(cause);
   if (message.includes("LOCK: ")) return new DirectoryInUseError(directory, cause);

@@ -1,25 +1,25 @@
 /**
- * Joins single reads into batches: a read batch of 32 keys costs a quarter a key of what reads alone cost, most of it
- * the trip to the thread pool and back.
+ * Combines individual reads into batches. Per key, a batch of 32 costs a quarter as much as separate reads, whose cost
+ * is mostly the round trip to the thread pool.
  *
- * The reads of one turn form a batch. While `BATCHES_IN_FLIGHT_MAX` batches are out, what comes gathers and goes with the next, so
- * batches grow by themselves as load grows.
+ * The reads of one turn form a batch. While `BATCHES_IN_FLIGHT_MAX` batches are in flight, new reads accumulate for the
+ * next one, so batches grow naturally with load.
  */
 import type { ReadRequest } from "./native-batches.js";
 import type { Family } from "../store.js";
 
-/** Keys in one batch; more would hold up those that come after, and one thread. */
+/** Maximum keys per batch. A larger batch would tie up a thread and delay later reads. */
 const BATCH_KEYS_MAX = 512;
-/** Below the four threads of the pool, which writes and syncs need too. */
+/** Fewer than the pool's four threads, because writes and syncs need threads too. */
 const BATCHES_IN_FLIGHT_MAX = 2;
 
 export interface ReadGatherOptions {
-  /** Calls back when what is ready in this turn has been handled. */
+  /** Calls `callback` at the end of the current event-loop turn. */
   readonly atTurnEnd: (callback: () => void) => void;
 }
 
 export class ReadGather {
-  /** Answers every request, then resolves. */
+  /** Settles every request, then resolves. */
   readonly #readBatch: (requests: readonly ReadRequest[]) => Promise<void>;
   readonly #options: ReadGatherOptions;
   #waiting: ReadRequest[] = [];
@@ -55,7 +55,7 @@ export class ReadGather {
     });
   }
 
-  /** Resolves when every read called so far is answered. */
+  /** Resolves when all reads issued so far have settled. */
   drain(): Promise<void> {
     if (!this.#scheduled && this.#inFlight === 0) return Promise.resolve();
     return new Promise((resolve) => this.#idle.push(resolve));

@@ -1,12 +1,16 @@
 /**
- * The store on disk: one RocksDB database, one column family for each partition and two for the node.
+ * The on-disk store: one RocksDB database with a column family for each partition, one for the node and one for the
+ * system group.
  *
- * This file only joins the parts: `GroupCommit` makes writes durable in the journal and hands them to RocksDB later,
- * `NativeWriter` puts operations of all families into one native batch, `RocksView` reads, `WalSync` brings RocksDB's
- * log to stable storage, `WalBound` keeps it short, and `SyncWatermark` notices when some of it was lost.
+ * This file only wires the parts together:
+ * - `GroupCommit` makes writes durable in the journal and passes them to RocksDB later.
+ * - `NativeWriter` combines operations on all families into one native batch.
+ * - `RocksView` serves reads.
+ * - `WalSync` flushes RocksDB's log to stable storage.
+ * - `WalBound` limits the size of that log.
+ * - `SyncWatermark` detects when part of it has been lost.
  *
- * Beside the partitions' families there is RocksDB's `default`, which cannot be left out; it holds the store's own
- * records (`store-position.ts`).
+ * RocksDB also requires a `default` family, which holds the store's internal records (`store-position.ts`).
  */
 import { randomBytes } from "node:crypto";
 import type RocksDB from "rocksdb-native";
@@ -37,19 +41,22 @@ import { Upkeep } from "./upkeep.js";
 import { WalBound } from "./wal-bound.js";
 import type { WalSync } from "./wal-sync.js";
 
-/** The part of the log's bound that may be written before the bound is looked at again. */
+/** Upkeep runs early once `walBytesMax / UPKEEP_PARTS` bytes have been written. */
 const UPKEEP_PARTS = 8;
 
-/** While nothing is written, only one upkeep in so many looks at the disk: RocksDB may still be compacting, and fail. */
+/**
+ * While the store is idle, only every Nth upkeep checks the disk. Some checks are still needed, because a RocksDB
+ * compaction may be running and can fail.
+ */
 const IDLE_UPKEEPS = 10;
 
 export interface RocksStoreParts {
   readonly db: RocksDB;
-  /** The families of `Store`, then `default`. */
+  /** The families of `Store`, followed by `default`. */
   readonly families: readonly RocksDB.ColumnFamily[];
-  /** Where the log files are. */
+  /** The database directory, which contains the log files. */
   readonly database: string;
-  /** Started. */
+  /** Must already be started. */
   readonly wal: WalSync;
   readonly journalFile: JournalFile;
   readonly watermark: SyncWatermark;
@@ -58,7 +65,7 @@ export interface RocksStoreParts {
   readonly walBytesMax: number;
   /** Called after each sync of the journal or the log, with its duration. */
   readonly onSync: (durationMs: number) => void;
-  /** Called once when the store has failed. */
+  /** Called once if the store fails. */
   readonly onFailure: (cause: unknown) => void;
 }
 
@@ -67,13 +74,14 @@ export class RocksStore implements Store {
   readonly nodeFamily: Family;
   readonly systemFamily: Family;
   /**
-   * Recovery ended below what had been synced: the store has forgotten acknowledged writes, promises perhaps. The node
-   * must not vote, and records that (`DataDirectory.distrust`) before its first write: a later open may not see it any more.
+   * True if recovery ended below the synced watermark, which means that the store has lost acknowledged writes,
+   * possibly including promises. The node must not vote. It must call `DataDirectory.distrust` before its first write,
+   * because a later open may no longer detect the loss.
    */
   readonly recoveredBelowSync: boolean;
   /**
-   * The journal's last record is damaged, and may have held acknowledged writes (J7). The node records that
-   * (`DataDirectory.noteDamagedTail`) before its first write, which removes the evidence.
+   * True if the journal's last record is damaged and may have held acknowledged writes (J7). The node must call
+   * `DataDirectory.noteDamagedTail` before its first write, which erases the evidence.
    */
   readonly hasDamagedTail: boolean;
 
@@ -84,19 +92,19 @@ export class RocksStore implements Store {
   readonly #commit: GroupCommit;
   readonly #walBound: WalBound;
   readonly #upkeep: Upkeep;
-  /** The family after all of `Store`'s. */
+  /** RocksDB's `default` family, numbered after all the families of `Store`. */
   readonly #ownFamily: Family;
-  /** Of this run's journal records. */
+  /** The salt of this run's journal records. */
   readonly #salt = randomBytes(SALT_BYTES);
   #writeCount = 0;
-  /** Sequence numbers: the newest write that RocksDB has, and the newest that it has synced. */
+  /** Sequence numbers of the latest write applied to RocksDB and the latest write synced there. */
   #applied = 0;
   #synced = 0;
   #bytesSinceUpkeep = 0;
-  /** The newest write, and the newest one that was synced, at the last upkeep; and how often nothing has changed since. */
+  /** The written and synced sequence numbers at the last upkeep, and the number of idle upkeeps since then. */
   #upkept: readonly [written: number, synced: number] = [-1, -1];
   #idleUpkeeps = 0;
-  /** Figures that are being read. */
+  /** Stats reads in flight, which `close` waits for. */
   readonly #readings = new Set<Promise<unknown>>();
   #closing: Promise<void> | undefined;
 
@@ -120,7 +128,7 @@ export class RocksStore implements Store {
         sync: () => this.#sync(),
       },
       journal: new Journal({ bytes, memory, open: () => journalFile.open(), write }, this.#salt),
-      // Never below what is recorded: the numbers after a loss must not count as synced before they are.
+      // Start no lower than the watermark, or writes after a data loss would count as synced before they are.
       sequence: Math.max(recovery.position.sequence, watermark.recorded),
       onFailure: parts.onFailure,
     });
@@ -139,7 +147,7 @@ export class RocksStore implements Store {
     this.hasDamagedTail = recovery.hasDamagedTail;
   }
 
-  /** The store of a database that has just been opened. */
+  /** Creates the store for a newly opened database and replays the journal. */
   static async start(parts: RocksStoreParts): Promise<RocksStore> {
     const view = new RocksView(parts.db, parts.families, {
       frozen: false,
@@ -196,7 +204,7 @@ export class RocksStore implements Store {
       this.#snapshots.add(view);
       return view;
     });
-    // If the store fails first, reads say so, and there is nothing to close.
+    // If the store fails before the snapshot is taken, reads report the error and there is nothing to close.
     const toClose = taken.catch(() => undefined);
     return {
       get: async (family, key) => (await taken).get(family, key),
@@ -224,7 +232,7 @@ export class RocksStore implements Store {
     );
   }
 
-  /** For metrics; undefined once the store has failed or is closed. */
+  /** Returns RocksDB's stats, or undefined if the store has failed or is closed. */
   figures(): Promise<StoreFigures | undefined> {
     if (this.#commit.refusal !== undefined) return Promise.resolve(undefined);
     const figures = readStoreFigures(this.#parts.db, this.#parts.families);
@@ -260,7 +268,7 @@ export class RocksStore implements Store {
     this.#writer.add(positionRecord(this.#ownFamily, position));
     await this.#writer.apply();
     this.#applied = position.sequence;
-    // Only now: a flush that ran before the batch was applied has not flushed it.
+    // Record this after applying the batch, because a flush that ran earlier did not include it.
     for (const { family } of mutations) this.#walBound.written(family, walNumber);
     this.#walBound.written(this.#ownFamily, walNumber);
     this.#bytesSinceUpkeep += mutationBytes(mutations);

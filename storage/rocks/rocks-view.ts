@@ -1,6 +1,4 @@
-/**
- * Reads from a RocksDB database: all of it as it is, or frozen as it was when the view was made.
- */
+/** Reads from a RocksDB database, either live or from a snapshot taken when the view was created. */
 import type RocksDB from "rocksdb-native";
 import { compareBytes } from "../../core/bytes.js";
 import { NativeReader } from "./native-batches.js";
@@ -21,7 +19,7 @@ export class RocksView implements Snapshot {
   #onScansClosed: (() => void) | undefined;
   #closing: Promise<void> | undefined;
 
-  /** `families[f]` is the column family that reads call `f`. */
+  /** `families` maps the family numbers in reads to column families. */
   constructor(db: RocksDB, families: readonly RocksDB.ColumnFamily[], options: RocksViewOptions) {
     this.#session = db.session({ snapshot: options.frozen });
     this.#families = families;
@@ -39,7 +37,7 @@ export class RocksView implements Snapshot {
 
   async scan(family: Family, range: Range): Promise<Row[]> {
     if (range.limit <= 0 || compareBytes(range.gte, range.lt) >= 0) return [];
-    // A session of its own: the iterator takes its column family from the session, and only after this turn.
+    // Use a separate session, because the iterator reads its column family from the session only after this turn.
     const session = this.#session.session({ columnFamily: this.#families[family]! });
     this.#openScans++;
     return scanRange(session, range, () => {
@@ -48,7 +46,7 @@ export class RocksView implements Snapshot {
     });
   }
 
-  /** Waits for the reads under way, then lets go of the database. No read may be called afterwards. */
+  /** Waits for reads in flight, then releases the database. No reads may be started afterwards. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

@@ -1,13 +1,14 @@
 /**
- * The part of rocksdb-native 3.18.1 that Covey uses. The package has no types of its own. Members that begin with `_` are
- * its internals: `native-batches.ts` and `native-scan.ts` say why they are needed, and the package's version is pinned for them.
+ * Types for the parts of rocksdb-native 3.18.1 that Covey uses, since the package ships none. Members that start with
+ * `_` are internal, which is why the package version is pinned. `native-batches.ts` and `native-scan.ts` explain why we
+ * need them.
  */
 declare module "rocksdb-native" {
   namespace RocksDB {
     interface ColumnFamilyOptions {
       readonly writeBufferSize?: number;
       readonly blockCache?: boolean;
-      /** Only with a block cache. */
+      /** Applies only when the block cache is enabled. */
       readonly tableCacheIndexAndFilterBlocks?: boolean;
     }
 
@@ -23,9 +24,9 @@ declare module "rocksdb-native" {
     }
 
     interface Batch {
-      /** Writes or reads what was gathered; afterwards the batch is empty and may be used again. */
+      /** Executes the queued operations. Afterwards the batch is empty and can be reused. */
       flush(): Promise<void>;
-      /** As `flush`, when nobody waits for the batch as a whole. */
+      /** Like `flush`, but returns no promise. */
       tryFlush(): void;
       destroy(): void;
     }
@@ -40,7 +41,7 @@ declare module "rocksdb-native" {
       get(key: Uint8Array): Promise<Uint8Array | null>;
     }
 
-    /** Also a stream, which Covey does not use. */
+    /** The iterator is also a stream, but Covey does not use that interface. */
     interface Iterator {
       _open(callback: (error: Error | null | undefined) => void): Promise<void>;
       _read(callback: (error: Error | null | undefined) => void): Promise<void>;
@@ -59,7 +60,7 @@ declare module "rocksdb-native" {
     constructor(path: string, options?: RocksDB.Options);
     static readonly ColumnFamily: typeof RocksDB.ColumnFamily;
 
-    /** The column family that new operations of this session's batches and iterators are for. */
+    /** The column family used for new operations on this session's batches and iterators. */
     _columnFamily: RocksDB.ColumnFamily;
 
     readonly defaultColumnFamily: RocksDB.ColumnFamily;
@@ -72,7 +73,7 @@ declare module "rocksdb-native" {
       range: { gte: Uint8Array; lt: Uint8Array },
       options: { reverse: boolean; limit: number; capacity: number },
     ): RocksDB.Iterator;
-    /** Writes the session's column family from memory to a table file. */
+    /** Flushes the session's column family from memory to a table file. */
     flush(): Promise<void>;
     approximateSize(
       start: Uint8Array,

@@ -1,4 +1,6 @@
-/** What RocksDB says about itself, added up over all column families. About 1 ms of CPU for 130 of them. */
+/**
+ * RocksDB properties that are summed over all column families. Reading them takes about 1 ms of CPU for 130 families.
+ */
 import type RocksDB from "rocksdb-native";
 
 const PROPERTIES = {
@@ -9,13 +11,13 @@ const PROPERTIES = {
   pendingCompactionBytes: "rocksdb.estimate-pending-compaction-bytes",
 } as const;
 
-/** Of the whole database. */
+/** Properties of the database as a whole. */
 const DATABASE_PROPERTIES = {
   runningFlushes: "rocksdb.num-running-flushes",
   runningCompactions: "rocksdb.num-running-compactions",
-  /** 1 while writes wait for compactions. */
+  /** 1 while writes are blocked waiting for compactions. */
   isWriteStopped: "rocksdb.is-write-stopped",
-  /** Bytes per second that writes are slowed down to; 0: they are not. */
+  /** The rate that writes are throttled to, in bytes per second, or 0 if they are not throttled. */
   delayedWriteRate: "rocksdb.actual-delayed-write-rate",
 } as const;
 

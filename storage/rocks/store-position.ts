@@ -1,21 +1,27 @@
-/** The record that every batch carries: how far RocksDB is, and which journal records may follow (ADR 0011). */
+/**
+ * The position record that is written with every batch. It stores RocksDB's latest sequence number and identifies the
+ * journal records that may follow (ADR 0011).
+ */
 import type { JournalFile } from "../journal/journal-file.js";
 import { replayOf, type Replay } from "../journal/journal.js";
 import type { Family, Mutation, Reader } from "../store.js";
 
-/** Its value is the sequence number, a big-endian 64-bit integer, and then the salt. */
+/** The value under this key is the sequence number as a big-endian 64-bit integer, followed by the salt. */
 const POSITION_KEY = Buffer.from("group");
 const SEQUENCE_BYTES = 8;
 
 export interface StorePosition {
-  /** Of the newest write. */
+  /** Sequence number of the latest write. */
   readonly sequence: number;
-  /** Undefined: the store is new, was closed or is beginning a run, and needs nothing from its journal. */
+  /**
+   * Undefined if there is nothing to replay from the journal, because the store is new, was closed cleanly or is
+   * starting a run.
+   */
   readonly salt: Uint8Array | undefined;
 }
 
 export interface JournalRecovery extends Omit<Replay, "writes"> {
-  /** What RocksDB lacks, and its position once it has them. */
+  /** The mutations missing from RocksDB, and its position after they are applied. */
   readonly mutations: readonly Mutation[];
   readonly position: StorePosition;
 }
@@ -27,7 +33,7 @@ export function positionRecord(family: Family, { sequence, salt }: StorePosition
   return { family, key: POSITION_KEY, value };
 }
 
-/** Compares a database that has just been opened with its journal. Writes nothing. */
+/** Compares a newly opened database with its journal and returns the writes to replay. Writes nothing. */
 export async function recover(
   database: Reader,
   family: Family,

@@ -1,12 +1,13 @@
 /**
- * Notices that recovery ended below what had been synced (R15).
+ * Detects when recovery has lost writes that were already synced (R15).
  *
- * After a crash RocksDB replays its log up to the first record that it cannot read and calls that the end: right for a
- * write that was torn, silent loss for one that had been synced and acknowledged. So every batch carries the sequence
- * number of its newest write, and a small file beside the database says which number had been synced. A database that comes back
- * with less has forgotten promises, and its node must not vote.
+ * After a crash, RocksDB replays its log up to the first unreadable record and stops there. That is correct for a torn
+ * write, but silently loses a write that was synced and acknowledged. To detect this, every batch carries the sequence
+ * number of its latest write, and a small file next to the database records the last synced number. A database that
+ * recovers to a lower number may have lost promises, so its node must not vote.
  *
- * The file is written about once a second and when the store closes. The journal reveals the loss of newer writes (J8).
+ * The file is written about once a second and when the store closes. The journal detects the loss of more recent writes
+ * (J8).
  */
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -27,7 +28,7 @@ export class SyncWatermark {
     this.#sync = sync;
   }
 
-  /** Reads the file in `directory`; one that is not there records 0. */
+  /** Reads the watermark file in `directory`. A missing file counts as 0. */
   static async open(directory: string, sync: FileSync): Promise<SyncWatermark> {
     const path = join(directory, FILE_NAME);
     const recorded = Number((await unlessMissing(readFile(path, "utf8"))) ?? 0);
@@ -35,12 +36,12 @@ export class SyncWatermark {
     return new SyncWatermark(path, recorded, sync);
   }
 
-  /** The highest sequence known to have been synced. */
+  /** The highest sequence number known to have been synced. */
   get recorded(): number {
     return this.#recorded;
   }
 
-  /** Records that everything up to `sequence` is on stable storage. One call at a time. */
+  /** Records that all writes up to `sequence` are on stable storage. Calls must not overlap. */
   async record(sequence: number): Promise<void> {
     if (sequence <= this.#recorded) return;
     await replaceFile(this.#path, String(sequence), this.#sync);
@@ -48,7 +49,9 @@ export class SyncWatermark {
   }
 }
 
-/** Has the next open take what it finds for all that there was: an operator accepts the loss. */
+/**
+ * Deletes the watermark, so that the next open treats the store as complete. Used when an operator accepts data loss.
+ */
 export async function forgetWatermark(directory: string): Promise<void> {
   await rm(join(directory, FILE_NAME), { force: true });
 }

@@ -1,6 +1,4 @@
-/**
- * Runs a store's background work: once a second, and sooner when much was written. Never twice at a time.
- */
+/** Runs a store's background work once a second, or sooner after heavy writes. Runs never overlap. */
 import type { Clock } from "../../core/clock.js";
 
 const INTERVAL_MS = 1000;
@@ -8,7 +6,7 @@ const INTERVAL_MS = 1000;
 export interface UpkeepOptions {
   readonly clock: Clock;
   readonly work: () => Promise<void>;
-  /** Called with what `work` rejected with; it does not run again. */
+  /** Called with the error if `work` rejects. `work` is not run again after that. */
   readonly onFailure: (cause: unknown) => void;
 }
 
@@ -25,13 +23,13 @@ export class Upkeep {
     this.#cancel = this.#options.clock.every(INTERVAL_MS, () => this.runSoon());
   }
 
-  /** Runs now, unless it runs already or was stopped. */
+  /** Starts a run now, unless one is in progress or upkeep has been stopped. */
   runSoon(): void {
     if (this.#cancel === undefined) return;
     this.#running ??= this.#run();
   }
 
-  /** Waits for the run that is under way; none begins afterwards. */
+  /** Prevents further runs and waits for the current one. */
   async stop(): Promise<void> {
     this.#cancel?.();
     this.#cancel = undefined;

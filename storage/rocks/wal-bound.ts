@@ -1,10 +1,10 @@
 /**
- * Keeps the write-ahead log, and with it the time that recovery takes, below a bound.
+ * Limits the size of the write-ahead log, and therefore recovery time.
  *
- * RocksDB keeps a log file until every column family with data in it has been flushed to a table file. With a family for
- * each partition, one that is written once a day would pin a day of logs, and RocksDB's own bound is a multiple of all write
- * buffers together: gigabytes. So this remembers in which log file each family's oldest unflushed write may lie, and when
- * the files still needed pass the bound it flushes the families that pin the oldest ones.
+ * RocksDB keeps a log file until every column family with data in it has been flushed to a table file. With one family
+ * per partition, a partition that is written once a day would pin a whole day of logs. RocksDB's own limit is a
+ * multiple of the total write buffer size, which comes to gigabytes. This class therefore tracks the oldest log file
+ * that each family pins. When the pinned files exceed the limit, it flushes the families that pin the oldest ones.
  */
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
@@ -21,7 +21,7 @@ export interface WalBoundOptions {
 
 export class WalBound {
   readonly #options: WalBoundOptions;
-  /** For each family the log file that its oldest unflushed write may lie in; 0 when there is none. */
+  /** Per family, the oldest log file that may contain one of its unflushed writes, or 0 if it has none. */
   readonly #pinned: Float64Array;
 
   constructor(options: WalBoundOptions) {
@@ -29,21 +29,24 @@ export class WalBound {
     this.#pinned = new Float64Array(options.familyCount);
   }
 
-  /** A write to `family` was applied, to log file `walFileNumber` or a later one. */
+  /** Records that a write to `family` went to log file `walFileNumber` or a later one. */
   written(family: Family, walFileNumber: number): void {
     if (this.#pinned[family] === 0) this.#pinned[family] = walFileNumber;
   }
 
-  /** Flushes families, those that pin the oldest log files first, until the files still needed are within the bound. */
+  /**
+   * Flushes families, starting with those that pin the oldest log files, until the pinned files fit within the limit.
+   */
   async enforce(): Promise<void> {
     const pinned = this.#pinnedFamilies();
     if (pinned.length === 0) return;
-    // Once for all flushes: they only add small files, which the next call counts.
+    // List the files only once. The flushes add only small files, which the next call will count.
     const files = await logFiles(this.#options.directory, this.#pinned[pinned[0]!]!);
     let neededBytes = files.reduce((sum, { bytes }) => sum + bytes, 0);
     for (const [i, family] of pinned.entries()) {
       if (neededBytes <= this.#options.walBytesMax) return;
-      // Before the flush: a write that arrives while it runs goes to the family's next buffer and pins anew.
+      // Reset before flushing, because a write during the flush goes to the family's next buffer and must pin a file
+      // again.
       this.#pinned[family] = 0;
       await this.#options.flush(family);
       const oldest = i + 1 < pinned.length ? this.#pinned[pinned[i + 1]!]! : Infinity;
@@ -51,7 +54,7 @@ export class WalBound {
     }
   }
 
-  /** Oldest first. */
+  /** Returns the families that pin a log file, oldest file first. */
   #pinnedFamilies(): Family[] {
     return Array.from(this.#pinned.keys())
       .filter((family) => this.#pinned[family]! > 0)
@@ -64,7 +67,7 @@ interface LogFile {
   readonly bytes: number;
 }
 
-/** The log files from `oldest` on, in order; RocksDB removes those before it by itself, a little later. */
+/** Lists the log files numbered `oldest` or higher, in order. RocksDB soon deletes the older ones by itself. */
 async function logFiles(directory: string, oldest: number): Promise<LogFile[]> {
   const names = (await readdir(directory)).filter((name) => walNumber(name) >= oldest);
   const files = names.map(async (name) => ({

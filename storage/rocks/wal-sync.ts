@@ -1,12 +1,13 @@
 /**
- * Syncs RocksDB's write-ahead log from outside, because rocksdb-native has no sync option (R14).
+ * Syncs RocksDB's write-ahead log externally, because rocksdb-native has no sync option (R14).
  *
- * RocksDB starts a new log file whenever it moves a column family's memory to a table file, at any moment and without
- * saying so. So a sync does two things at once: it fdatasyncs every log file known to be in use, and asks for the current
- * one. When that is a new one, everything between is opened and synced too, then the directory, for the new names.
+ * RocksDB starts a new log file whenever it flushes a column family, which can happen at any time and without notice.
+ * Each sync therefore does two things concurrently: it calls fdatasync on every log file known to be in use, and it
+ * asks RocksDB for the current file. If that file is new, the sync also opens and syncs all files up to it, and then
+ * syncs the directory to persist their names.
  *
- * A file is let go only by a sync that began when the file was already known to be no longer current: writes may
- * land in it while its fdatasync runs, and the file may be replaced before that sync learns of it.
+ * A file is closed only by a sync that started after the file was known to be no longer current. An earlier sync is not
+ * enough, because writes may land in the file during its fdatasync, just before RocksDB switches to a new file.
  */
 import { open, readdir, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
@@ -26,7 +27,7 @@ export class WalSync {
   readonly #db: CurrentWal;
   readonly #directory: string;
   readonly #sync: Omit<FileSync, "writeDurably">;
-  /** Files that may hold what no sync has covered. Invariant: ascending; the last was current when last asked. */
+  /** Files that may contain unsynced writes, in ascending order. The last one was current at the most recent check. */
   #files: LogFile[] = [];
 
   constructor(db: CurrentWal, directory: string, sync: Omit<FileSync, "writeDurably">) {
@@ -35,19 +36,19 @@ export class WalSync {
     this.#sync = sync;
   }
 
-  /** The log file that every later write goes to, or a later one does. */
+  /** All future writes go to this log file or a later one. */
   get currentNumber(): number {
     return this.#files.at(-1)?.number ?? 0;
   }
 
-  /** Before the first write: makes what recovery left, and the current file's name, durable. */
+  /** Syncs the log files left by recovery, and the current file's directory entry. Call it before the first write. */
   async start(): Promise<void> {
     await this.#openUpTo((await this.#db.currentWalFile()).number);
   }
 
   /**
-   * When it resolves, every write that had been applied before the call is on stable storage. One call at a time.
-   * After a rejection nothing is known about any write since the last success, and nothing may be tried again (R15).
+   * Resolves when all writes applied before the call are on stable storage. Calls must not overlap. If it rejects, the
+   * state of all writes since the last successful sync is unknown, and the sync must not be retried (R15).
    */
   async sync(): Promise<void> {
     const files = this.#files;
@@ -69,7 +70,7 @@ export class WalSync {
     await Promise.all(files.map((file) => file.handle.close()));
   }
 
-  /** Opens and syncs the log files that are newer than those we have, up to `number`. */
+  /** Opens and syncs any new log files, up to `number`. */
   async #openUpTo(number: number): Promise<void> {
     const newer = (await readdir(this.#directory))
       .map(walNumber)
@@ -77,7 +78,7 @@ export class WalSync {
       .sort((a, b) => a - b);
     const opened: LogFile[] = [];
     for (const found of newer) {
-      // RocksDB removes a log file once all it held is in table files, which it has synced: nothing is left to sync.
+      // RocksDB deletes a log file only after its contents are in synced table files, so a missing file needs no sync.
       const handle = await unlessMissing(open(join(this.#directory, walName(found)), "r"));
       if (handle !== undefined) opened.push({ number: found, handle });
     }
@@ -87,7 +88,7 @@ export class WalSync {
   }
 }
 
-/** The number in the name of a log file; NaN for every other file. */
+/** Returns the number in a log file's name, or NaN for any other file. */
 export function walNumber(name: string): number {
   return /^\d+\.log$/.test(name) ? Number.parseInt(name, 10) : NaN;
 }
