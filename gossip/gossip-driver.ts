@@ -1,6 +1,4 @@
-/**
- * Runs `Swim` in the world: owns the sockets, the one timer and the attempts to reach the seeds.
- */
+/** Drives the `Swim` state machine. Owns the sockets and a single timer, and contacts the seeds. */
 import type { Clock } from "../core/clock.js";
 import type { ClusterId, StoreId } from "../core/ids.js";
 import type { NodeKey } from "../core/node-key.js";
@@ -25,7 +23,7 @@ import { parseSeeds, SeedSchedule } from "./swim/seed-schedule.js";
 import { Sockets } from "./sockets.js";
 import { Swim } from "./swim/swim.js";
 
-/** What a node says about itself when it starts; gossip adds its address and incarnation. */
+/** The node's own record at startup. Gossip adds the address and incarnation. */
 export type LocalMember = Omit<MemberRecord, "host" | "port" | "incarnation" | "status"> & {
   readonly status?: Partial<MemberStatus>;
 };
@@ -33,25 +31,27 @@ export type LocalMember = Omit<MemberRecord, "host" | "port" | "incarnation" | "
 export interface GossipOptions {
   readonly clock: Clock;
   readonly random: Random;
-  /** Port 0 takes any that is free for both UDP and TCP. */
+  /** Port 0 picks any port that is free for both UDP and TCP. */
   readonly bind: Address;
-  /** What others shall use when it is not the bound host. A name is resolved once, at the start. */
+  /**
+   * The host that other nodes should use, if it differs from the bind host. A hostname is resolved once, at startup.
+   */
   readonly advertiseHost?: string | undefined;
-  /** `host:port` each. Names may have several addresses; this node's own address may be among them. */
+  /** Each seed is `host:port`. A hostname may resolve to several addresses, including this node's own. */
   readonly seeds: readonly string[];
-  /** Absent: packets are neither encrypted nor authenticated. */
+  /** Without a keyring, packets are neither encrypted nor authenticated. */
   readonly keyring?: Keyring | undefined;
   readonly config?: Partial<GossipConfig>;
-  /** `bootCount` must have been counted up, durably, since the last life. */
+  /** `bootCount` must have been incremented durably since the previous run. */
   readonly self: LocalMember;
-  /** The one that this node's id is made of, if it is made of one. */
+  /** The key that this node's id was derived from, if any. */
   readonly key?: NodeKey | undefined;
   readonly resolve?: Resolve;
 }
 
-/** The longest the timer sleeps; `setTimeout` cannot sleep for ever. */
+/** Caps the timer delay, because `setTimeout` cannot wait forever. */
 const SLEEP_MS_MAX = 60_000;
-/** How many rounds of gossip `leave` waits for, at most, to be heard. */
+/** Maximum number of gossip rounds that `leave` waits for its announcement to spread. */
 const LEAVE_ROUNDS_MAX = 10;
 
 export class GossipDriver {
@@ -62,12 +62,12 @@ export class GossipDriver {
   readonly #resolve: Resolve;
   readonly #sockets: Sockets;
   readonly #listeners = new Set<(event: GossipEvent) => void>();
-  /** Exchanges under way, for `stop` to wait for. */
+  /** Exchanges in flight. `stop` waits for them. */
   readonly #exchanges = new Set<Promise<void>>();
   #resolveSeedsTried: () => void = () => undefined;
   /**
-   * Resolves when every seed was tried once and has answered, refused this node, or not answered in time; or when gossip
-   * is stopped.
+   * Resolves once the first attempt at every seed has ended in a reply, a refusal or a timeout. Also resolves when
+   * gossip stops.
    */
   readonly seedsTried = new Promise<void>((resolve) => (this.#resolveSeedsTried = resolve));
   #swim: Swim | undefined;
@@ -75,7 +75,7 @@ export class GossipDriver {
   #timer: { readonly atMs: number; readonly cancel: () => void } | undefined;
   #cancelSeeds: (() => void) | undefined;
 
-  /** Throws a RangeError on a seed or a configuration that makes no sense. Starts nothing. */
+  /** Throws a RangeError for an invalid seed or configuration. Nothing runs until `start`. */
   constructor(options: GossipOptions) {
     this.#options = options;
     this.#config = gossipConfig(options.config);
@@ -93,8 +93,8 @@ export class GossipDriver {
   }
 
   /**
-   * Resolves when the sockets are bound; joining goes on in the background. Rejects when the port is taken, the host
-   * to advertise cannot be resolved, or the own record cannot travel (RangeError). Not to be called twice.
+   * Resolves once the sockets are bound, while joining continues in the background. Rejects if the port is taken, the
+   * advertised host cannot be resolved, or this node's record cannot be encoded (RangeError). Call it only once.
    */
   async start(): Promise<void> {
     const { bind, advertiseHost, self, key, random, clock } = this.#options;
@@ -122,7 +122,7 @@ export class GossipDriver {
     void this.#trySeeds();
   }
 
-  /** Falls silent at once, as in a crash: the others will suspect this node. Call `leave` before to go in peace. */
+  /** Stops immediately, which looks like a crash to the other nodes. Call `leave` first for a graceful shutdown. */
   async stop(): Promise<void> {
     this.#running = false;
     this.#timer?.cancel();
@@ -132,7 +132,10 @@ export class GossipDriver {
     this.#resolveSeedsTried();
   }
 
-  /** Tells everyone that this node goes on purpose; resolves when it has been told often enough. `stop` comes next. */
+  /**
+   * Announces that this node is leaving, and resolves once the announcement has been sent often enough. Call `stop`
+   * afterwards.
+   */
   async leave(): Promise<void> {
     const swim = this.#started();
     this.#carryOut(swim.leave(this.#nowMs()));
@@ -145,37 +148,40 @@ export class GossipDriver {
     }
   }
 
-  /** Everyone, this node and the dead included; empty before the start. The same array until something changes. */
+  /**
+   * Returns all members, including this node and dead ones, or an empty array before `start`. The same array is
+   * returned until something changes.
+   */
   members(): readonly Member[] {
     return this.#swim?.members() ?? [];
   }
 
-  /** This node as the others see it, with the port that was bound. Throws before the start. */
+  /** This node as other members see it, with the port that was actually bound. Throws before `start`. */
   get self(): Member {
     return this.#started().self;
   }
 
-  /** Whether another node has answered a full exchange of state. */
+  /** Whether another node has replied to a full state sync. */
   get hasJoined(): boolean {
     return this.#swim?.hasJoined ?? false;
   }
 
-  /** Changes what this node says about itself, and spreads it. Throws a RangeError when it cannot travel. */
+  /** Updates this node's record and gossips it. Throws a RangeError if the record cannot be encoded. */
   updateSelf(change: SelfChange): void {
     this.#carryOut(this.#started().updateSelf(change, this.#nowMs()));
   }
 
-  /** Chooses a cluster: the members of any other are dropped and from now on refused. */
+  /** Sets this node's cluster. Members of other clusters are dropped and refused from now on. */
   setClusterId(clusterId: ClusterId): void {
     this.#carryOut(this.#started().setClusterId(clusterId, this.#nowMs()));
   }
 
-  /** Stores that may never take part again, all of them (R16): their nodes are dropped and from now on refused. */
+  /** Replaces the set of permanently fenced stores (R16). Their nodes are dropped and refused from now on. */
   setFencedStores(stores: ReadonlySet<StoreId>): void {
     this.#carryOut(this.#started().setFencedStores(stores, this.#nowMs()));
   }
 
-  /** Calls `listener` with every event, in order, until the returned function is called. */
+  /** Calls `listener` with every event, in order. Returns a function that unsubscribes it. */
   onMember(listener: (event: GossipEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -190,7 +196,7 @@ export class GossipDriver {
     return this.#options.clock.monotonicMs();
   }
 
-  /** Gives the packet to reply with, when there is one. */
+  /** Handles an incoming packet and returns the reply, if any. */
   #receive(bytes: Uint8Array, source: Source): Uint8Array | undefined {
     const { keyring } = this.#options;
     const swim = this.#swim;
@@ -236,7 +242,7 @@ export class GossipDriver {
     const { to, bytes, timeoutMs } = effect;
     const exchange = this.#sockets.exchange(to, this.#seal(bytes), timeoutMs).then((answer) => {
       this.#exchanges.delete(exchange);
-      // An answer is never itself answered, so a reply to it has nowhere to go.
+      // Replies never get a reply themselves, so the return value is ignored.
       if (answer !== undefined)
         this.#receive(answer, { host: to.host, port: to.port, transport: "stream", asked: to });
     });
@@ -247,7 +253,8 @@ export class GossipDriver {
     if (!this.#running) return;
     const nowMs = this.#nowMs();
     const atMs = Math.min(this.#started().wakeMs, nowMs + SLEEP_MS_MAX);
-    // A timer that fires too early only looks and arms again; moving it every time would cost more.
+    // Keep an earlier timer. Firing early only causes a check and a re-arm, which is cheaper than rescheduling every
+    // time.
     if (this.#timer !== undefined && this.#timer.atMs <= atMs) return;
     this.#timer?.cancel();
     const cancel = this.#options.clock.after(Math.max(0, Math.ceil(atMs - nowMs)), () => {
@@ -260,13 +267,13 @@ export class GossipDriver {
   async #trySeeds(): Promise<void> {
     await Promise.all(this.#seeds.map((seed) => this.#trySeed(seed)));
     void this.#exchanged().then(() => this.#resolveSeedsTried());
-    // `stop` does not wait for a slow name server; what it answers too late is ignored here.
+    // `stop` does not wait for DNS lookups, so gossip may have stopped in the meantime.
     if (!this.#running) return;
     const delayMs = this.#schedule.nextDelayMs(this.hasJoined);
     this.#cancelSeeds = this.#options.clock.after(delayMs, () => void this.#trySeeds());
   }
 
-  /** Resolves when no exchange is under way, those included that answers have led to. */
+  /** Resolves when no exchange is in flight, including follow-up exchanges triggered by replies. */
   async #exchanged(): Promise<void> {
     while (this.#exchanges.size > 0) await Promise.all(this.#exchanges);
   }

@@ -1,12 +1,12 @@
-/** Names to addresses, by way of the operating system. */
+/** Resolves hostnames through the operating system. */
 import { lookup } from "node:dns/promises";
 import { isIP } from "node:net";
 import { networkInterfaces } from "node:os";
 
-/** Of a name with more addresses only the first ones are used. */
+/** Maximum number of addresses used per hostname. */
 const ADDRESSES_MAX = 16;
 
-/** All addresses of a name, the operating system's preferred one first. Rejects when there is none. */
+/** Returns the addresses of a hostname, in the operating system's order of preference. Rejects if there are none. */
 export type Resolve = (host: string) => Promise<readonly string[]>;
 
 export const systemResolve: Resolve = async (host) => {
@@ -16,9 +16,12 @@ export const systemResolve: Resolve = async (host) => {
 };
 
 /**
- * The IP address that others shall use: the configured one, or the one bound to, or for a wildcard the first address of
- * this machine that is not loopback. A configured name only counts for a wildcard: name servers may know a pod's old address
- * for half a minute after its restart. It is resolved once: a node whose address changes comes back with a new incarnation.
+ * Returns the IP address that other nodes should use. This is the configured address if there is one, or else the bind
+ * address, or for a wildcard bind this machine's first non-loopback address.
+ *
+ * A configured hostname is used only with a wildcard bind, because DNS may return a pod's old address for half a minute
+ * after it restarts. The hostname is resolved only once, since a node whose address changes comes back with a new
+ * incarnation.
  */
 export async function advertisedHost(
   resolve: Resolve,

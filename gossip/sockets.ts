@@ -1,7 +1,7 @@
 /**
- * UDP and TCP on one port. A TCP connection carries one packet there and one back.
+ * UDP and TCP on one port. Each TCP connection carries one request and one reply.
  *
- * The kernel's receive buffer is asked to be large, so that what arrives during a pause is still there after it.
+ * We ask the kernel for a large receive buffer, so that datagrams that arrive during a pause are not dropped.
  */
 import { createSocket, type Socket as DatagramSocket } from "node:dgram";
 import { connect, createServer, isIPv6, type Server, type Socket } from "node:net";
@@ -13,14 +13,14 @@ import { FrameReader, frameLength } from "./wire/stream-frame.js";
 const RECEIVE_BUFFER_BYTES = 1_048_576;
 const CONNECTIONS_MAX = 64;
 const EXCHANGES_MAX = 32;
-/** TCP connections, accepted and opened. */
+/** Limit on inbound and outbound TCP connections combined. */
 export const GOSSIP_CONNECTIONS_MAX = CONNECTIONS_MAX + EXCHANGES_MAX;
-/** How often another port is tried when port 0 gave one that is free for UDP and taken for TCP. */
+/** How many ports to try when binding to port 0 yields one that is free for UDP but taken for TCP. */
 const PORT_ATTEMPTS_MAX = 10;
 
 export interface SocketHandlers {
   datagram(bytes: Uint8Array, from: Address): void;
-  /** Gives the packet to answer with, if any. */
+  /** Returns the reply packet, if any. */
   request(bytes: Uint8Array, from: Address): Uint8Array | undefined;
 }
 
@@ -41,7 +41,10 @@ export class Sockets {
     this.#requestTimeoutMs = options.requestTimeoutMs;
   }
 
-  /** Binds both, and gives the port. Rejects with an Error that names address and protocol when one is taken. */
+  /**
+   * Binds UDP and TCP and returns the port. If the port is taken, rejects with an Error that names the address and
+   * protocol.
+   */
   async start(): Promise<number> {
     for (let attempt = 1; ; attempt++) {
       const datagrams = await this.#bindDatagrams();
@@ -57,7 +60,7 @@ export class Sockets {
     }
   }
 
-  /** Closes everything, connections in use included, and waits for it. */
+  /** Closes both sockets and all open connections, and waits until they are closed. */
   async stop(): Promise<void> {
     const datagrams = this.#datagrams;
     const server = this.#server;
@@ -72,7 +75,7 @@ export class Sockets {
     if (to.port !== 0) this.#datagrams?.send(bytes, to.port, to.host);
   }
 
-  /** One packet there, one back; `undefined` when none came, for whatever reason. Never rejects. */
+  /** Sends one packet over TCP and returns the reply, or `undefined` on any failure. Never rejects. */
   async exchange(to: Address, bytes: Uint8Array, timeoutMs: number): Promise<Uint8Array | undefined> {
     if (this.#server === undefined || this.#exchangesOpen >= EXCHANGES_MAX) return undefined;
     this.#exchangesOpen++;
@@ -96,7 +99,7 @@ export class Sockets {
       socket.bind({ address: host, port, exclusive: true }, resolve);
     });
     socket.removeAllListeners("error");
-    // After binding, errors are about single datagrams (such as an unreachable address) and end nothing.
+    // After binding, errors affect only single datagrams (an unreachable address, for example) and can be ignored.
     socket.on("error", () => undefined);
     socket.on("message", (bytes, from) =>
       this.#handlers.datagram(bytes, { host: from.address, port: from.port }),
@@ -106,7 +109,7 @@ export class Sockets {
 
   async #listen(port: number): Promise<Server> {
     const server = createServer((connection) => void this.#serve(connection));
-    // None is ever trusted: a valid packet may be a recorded one.
+    // No connection is ever marked as trusted, because even a valid packet could be a replay.
     new Strangers(CONNECTIONS_MAX).watch(server);
     await new Promise<void>((resolve, reject) => {
       server.once("error", (error) => reject(bindError("TCP", { host: this.#bind.host, port }, error)));
@@ -125,12 +128,15 @@ export class Sockets {
     }
     connection.write(frameLength(answer));
     connection.end(answer);
-    // The asker closes when it has read the answer; one that does not is cut off.
+    // The sender should close the connection after reading the reply. Close it ourselves if it does not.
     const cancel = this.#clock.after(this.#requestTimeoutMs, () => connection.destroy());
     connection.once("close", cancel);
   }
 
-  /** The first packet on the connection; `undefined` when it ends, breaks, overflows or takes too long. */
+  /**
+   * Reads the first packet. Returns `undefined` if the connection closes, fails or times out, or if the packet is too
+   * large.
+   */
   #readOne(connection: Socket, timeoutMs: number): Promise<Uint8Array | undefined> {
     this.#connections.add(connection);
     return new Promise((resolve) => {
@@ -147,7 +153,7 @@ export class Sockets {
         else if (frame.kind === "oversized") connection.destroy();
       };
       connection.on("data", onData);
-      // Errors are always followed by "close", which is where the waiting ends.
+      // An error is always followed by "close", which resolves the promise.
       connection.on("error", () => connection.destroy());
       connection.once("close", () => {
         this.#connections.delete(connection);

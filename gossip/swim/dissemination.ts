@@ -1,14 +1,16 @@
 /**
- * News to pass on. Each piece rides on whatever packet leaves next, the least often sent first, until it has been sent
- * λ·log n times: after that everyone has heard it with high probability, and full-state sync catches the rest.
+ * The queue of membership updates to gossip. Updates are piggybacked on outgoing packets, least-sent first, until each
+ * has been sent λ·log n times. By then every member has received it with high probability, and full state sync covers
+ * the rest.
  *
- * Nobody is sent a piece twice while there is anyone who was not sent it. Without that rule, which is ours, a node that
- * answers a burst of pings after a pause spends all its retransmissions on the two or three that asked, and the
- * refutation that it had to spread reaches some member too late. In a small cluster the rule reaches every member directly.
+ * An update is not sent to the same member twice until it has been sent to all of them. This rule is our own addition.
+ * Without it, a node that replies to a burst of pings after a pause uses up all its retransmissions on the two or three
+ * senders, and its refutation reaches some members too late. In a small cluster, the rule means that every member gets
+ * the update directly.
  *
- * Newer news about a member replaces older news about it, so the queue never holds more than one piece a member.
+ * A newer update about a member replaces the older one, so the queue holds at most one update per member.
  *
- * Source: SWIM §4.1 (piggybacking); the limit is memberlist's `retransmitMultiplier × ceil(log10(n + 1))`.
+ * Source: SWIM §4.1 (piggybacking). The limit is memberlist's `retransmitMultiplier × ceil(log10(n + 1))`.
  */
 import type { NodeId } from "../../core/ids.js";
 
@@ -20,26 +22,26 @@ interface Piece {
   readonly about: NodeId;
   readonly claim: Uint8Array;
   sent: number;
-  /** Invariant: at most `sent` members, the limit being far below the size of a large cluster. */
+  /** Holds at most `sent` members, so it stays small even in a large cluster. */
   readonly sentTo: Set<NodeId>;
 }
 
-/** What one packet may take. */
+/** Constraints for filling one packet. */
 export interface Load {
   readonly recipient: NodeId;
   readonly bytesMax: number;
-  /** What each claim costs beside its length. */
+  /** Framing overhead per claim. */
   readonly overheadBytes: number;
-  /** After how many times a piece is forgotten. */
+  /** Number of transmissions after which an update is dropped. */
   readonly limit: number;
-  /** How many members there are beside this node. */
+  /** Number of members other than this node. */
   readonly others: number;
 }
 
 export class Dissemination {
-  /** `#tiers[t]` holds the pieces that were sent t times, in order of arrival. */
+  /** `#tiers[t]` holds the updates that have been sent t times, in arrival order. */
   readonly #tiers: Map<NodeId, Piece>[] = [new Map()];
-  /** Invariant: exactly the pieces in `#tiers`. */
+  /** Invariant: contains exactly the updates in `#tiers`. */
   readonly #pieces = new Map<NodeId, Piece>();
 
   get size(): number {
@@ -50,7 +52,10 @@ export class Dissemination {
     return this.#pieces.has(about);
   }
 
-  /** Queues `claim`, already encoded and never mutated again, in place of older news about the same member. */
+  /**
+   * Queues an encoded claim, replacing any older update about the same member. The caller must not modify `claim`
+   * afterwards.
+   */
   put(about: NodeId, claim: Uint8Array): void {
     this.drop(about);
     const piece = { about, claim, sent: 0, sentTo: new Set<NodeId>() };
@@ -65,7 +70,10 @@ export class Dissemination {
     this.#pieces.delete(about);
   }
 
-  /** Claims that fit; counts them as sent once more, and forgets those that were sent often enough. */
+  /**
+   * Returns the claims that fit in the packet and counts them as sent. Updates that reach the retransmit limit are
+   * dropped.
+   */
   take(load: Load): Uint8Array[] {
     const taken: Piece[] = [];
     let bytesLeft = load.bytesMax;

@@ -1,5 +1,5 @@
 /**
- * What the cores want done, gathered until the driver collects it, with news riding on every datagram.
+ * Collects the protocol's effects until the driver drains them, and piggybacks pending updates on outgoing datagrams.
  */
 import type { NodeId } from "../../core/ids.js";
 import { retransmitLimit, type Dissemination } from "./dissemination.js";
@@ -16,38 +16,44 @@ import {
   type Sender,
 } from "../wire/packet.js";
 
-/** Bytes are plain packets; the driver seals them. Effects are carried out in order; none needs to be durable first. */
+/**
+ * Packets are plaintext here, and the driver seals them. Effects are executed in order, and none has to wait for a disk
+ * write.
+ */
 export type SwimEffect =
   | { readonly kind: "datagram"; readonly to: Address; readonly bytes: Uint8Array }
-  /** Over TCP: send one packet, receive one, give it to `receive`. Failing silently is fine: the core has its deadlines. */
+  /**
+   * Sends one packet over TCP and passes the reply to `receive`. It may fail silently, because the protocol has its own
+   * timeouts.
+   */
   | {
       readonly kind: "exchange";
       readonly to: Asked;
       readonly bytes: Uint8Array;
       readonly timeoutMs: number;
     }
-  /** The answer to the packet that was received, over the stream that it came on. */
+  /** Replies to the packet just received, on the same stream. */
   | { readonly kind: "reply"; readonly bytes: Uint8Array }
   | { readonly kind: "event"; readonly event: GossipEvent };
 
-/** Whence a packet came. */
+/** The origin of a packet. */
 export interface Source extends Address {
   readonly transport: "datagram" | "stream";
-  /** Present when this is the answer to a question of this node, and came from the address that it was sent to. */
+  /** Set if the packet is a reply to our own request and came from the address that we sent the request to. */
   readonly asked?: Asked | undefined;
 }
 
-/** Whom a question is for: a member at the address that it is known by or, without an id, whoever serves a seed's address. */
+/** The target of a request: either a member at its known address, or a seed address with no node id. */
 export interface Asked extends Address {
   readonly nodeId?: NodeId;
 }
 
-/** Whom a packet is for: the id decides which news is news to it. */
+/** The destination of a packet. The node id determines which updates it has not been sent yet. */
 export interface Recipient extends Address {
   readonly nodeId: NodeId;
 }
 
-/** Who asked, and so where the answer goes. */
+/** The sender of a request, which is where the reply goes. */
 export type Asker = Source & Recipient;
 
 const ROOM_BYTES = DATAGRAM_BYTES_MAX - SEAL_BYTES;
@@ -68,18 +74,18 @@ export class Effects {
     this.#header = encodeHeader(sender);
   }
 
-  /** How many live members there are: decides how often news is repeated. */
+  /** Sets the number of live members, which determines how often updates are retransmitted. */
   expectMembers(count: number): void {
     this.#memberCount = count;
   }
 
-  /** Sends `message` with `first`, when it fits, and as much news as fits beside it. */
+  /** Sends `message` with the claim `first`, if it fits, and as many pending updates as there is room for. */
   datagram(to: Recipient, message: Message, first?: Uint8Array): void {
     const claims = this.#claims(to, message, first);
     this.#effects.push({ kind: "datagram", to, bytes: encodePacket(this.#header, message, claims) });
   }
 
-  /** Sends claims alone; nothing when there are none for that member. */
+  /** Sends a packet that contains only claims. Sends nothing if there are none for that member. */
   gossip(to: Recipient, first?: Uint8Array): void {
     const message = { kind: "gossip" } as const;
     const claims = this.#claims(to, message, first);
@@ -87,18 +93,18 @@ export class Effects {
     this.#effects.push({ kind: "datagram", to, bytes: encodePacket(this.#header, message, claims) });
   }
 
-  /** Sends a message to one who shall hear no news: a stranger. */
+  /** Sends a message without any updates, for recipients that are not members. */
   bare(to: Address, message: Message): void {
     this.#effects.push({ kind: "datagram", to, bytes: encodePacket(this.#header, message, []) });
   }
 
-  /** Answers a packet the way it came. */
+  /** Replies to a packet over the transport that it arrived on. */
   answer(asker: Asker, message: Message, first?: Uint8Array): void {
     if (asker.transport === "datagram") return this.datagram(asker, message, first);
     this.reply(message, this.#claims(asker, message, first));
   }
 
-  /** Answers on a stream with chosen claims, and no others. */
+  /** Replies on the stream with exactly the given claims. */
   reply(message: Message, claims: readonly Uint8Array[]): void {
     this.#effects.push({ kind: "reply", bytes: encodePacket(this.#header, message, claims) });
   }
@@ -112,14 +118,14 @@ export class Effects {
     this.#effects.push({ kind: "event", event });
   }
 
-  /** Hands over everything gathered since the last call. */
+  /** Returns and clears the effects collected since the last call. */
   drain(): SwimEffect[] {
     const effects = this.#effects;
     if (effects.length > 0) this.#effects = [];
     return effects;
   }
 
-  /** `first`, when it fits, and as much news for that member as fits beside it. */
+  /** Returns `first`, if it fits, followed by as many pending updates for that member as there is room for. */
   #claims(to: Recipient, message: Message, first: Uint8Array | undefined): Uint8Array[] {
     let room = claimRoomBytes(this.#header, message, ROOM_BYTES);
     const claims: Uint8Array[] = [];

@@ -1,50 +1,66 @@
 /**
- * The knobs of gossip. The defaults are memberlist's LAN values, except for suspicion, which is tuned so that a crash
- * in a cluster of 3 to 10 nodes is known to every node within 8 seconds while a pause of 3 seconds kills nobody.
+ * Gossip settings. The defaults are memberlist's LAN values, except for suspicion. That is tuned so that every node in
+ * a cluster of 3 to 10 detects a crash within 8 seconds, while a 3-second pause gets no node declared dead.
  */
 export interface GossipConfig {
-  /** Time between two probes of one node. Default 1,000. Halving it halves detection time and doubles traffic. */
+  /**
+   * Interval between the probes that a node sends. Default 1,000. Halving it halves detection time and doubles traffic.
+   */
   readonly probeIntervalMs: number;
-  /** How long a direct probe waits before it asks others to help. Default 500; must be less than `probeIntervalMs`. */
+  /**
+   * Timeout for a direct probe, after which indirect probes start. Must be less than `probeIntervalMs`. Default 500.
+   */
   readonly probeTimeoutMs: number;
-  /** k of SWIM §4.1: how many members are asked to probe in our place. Default 3. */
+  /** Number of members asked to probe on our behalf (k in SWIM §4.1). Default 3. */
   readonly indirectProbes: number;
-  /** Whether a probe that timed out is also tried over TCP: tells a lossy or blocked UDP path from a dead node. Default on. */
+  /**
+   * Whether to retry a timed-out probe over TCP, which distinguishes a lossy or blocked UDP path from a dead node.
+   * Default on.
+   */
   readonly streamProbe: boolean;
-  /** Time between two rounds of pure gossip while there is news. Default 200. */
+  /** Interval between gossip-only rounds while updates are pending. Default 200. */
   readonly gossipIntervalMs: number;
-  /** How many members one round of gossip goes to. Default 3. */
+  /** Number of members contacted in each gossip round. Default 3. */
   readonly gossipFanout: number;
-  /** How long a dead member is still sent gossip, so that it can say that it lives. Default 30,000. */
+  /** How long a dead member keeps receiving gossip, so that it can refute its death. Default 30,000. */
   readonly gossipToDeadMs: number;
-  /** A piece of news is sent `retransmitMultiplier × ceil(log10(n + 1))` times by each node. Default 4. */
+  /** Each node sends an update `retransmitMultiplier × ceil(log10(n + 1))` times. Default 4. */
   readonly retransmitMultiplier: number;
-  /** Shortest suspicion: `suspicionMultiplier × max(1, log10 n) × probeIntervalMs`. Default 3. */
+  /** The minimum suspicion timeout is `suspicionMultiplier × max(1, log10 n) × probeIntervalMs`. Default 3. */
   readonly suspicionMultiplier: number;
-  /** Longest suspicion over the shortest. Default 6; 1 is SWIM's fixed timeout. */
+  /** Ratio of the maximum to the minimum suspicion timeout. 1 gives SWIM's fixed timeout. Default 6. */
   readonly suspicionMaxMultiplier: number;
-  /** k of Lifeguard §IV-B: independent confirmations that shrink a suspicion to its shortest. Default 3. */
+  /** Independent confirmations needed to reach the minimum suspicion timeout (k in Lifeguard §IV-B). Default 3. */
   readonly suspicionConfirmations: number;
-  /** S of Lifeguard §IV-A: the highest local health score. Default 8; 0 switches local health off. */
+  /** The maximum local health score (S in Lifeguard §IV-A). 0 disables local health. Default 8. */
   readonly localHealthMax: number;
-  /** Whether whoever talks to a suspect tells it first that it is one (Lifeguard §IV-C). Default on. */
+  /** Whether packets to a suspect carry the suspicion as their first claim (Lifeguard §IV-C). Default on. */
   readonly tellSuspect: boolean;
   /**
-   * Whether news of a suspicion makes a few members probe the suspect next, out of turn. Not in the papers: it makes
-   * confirmations (or the refutation) arrive within two probe intervals instead of a whole round. Default on.
+   * Whether a few members probe a suspect out of turn when they learn of the suspicion. This is not in the papers. It
+   * makes the confirmations or the refutation arrive within two probe intervals instead of a whole round. Default on.
    */
   readonly confirmEarly: boolean;
-  /** A wake-up later than this means that this process was paused; its own deadlines move by as much. Default 300. */
+  /**
+   * A timer that fires more than this late means that the process was paused. Deadlines are then extended by the length
+   * of the pause. Default 300.
+   */
   readonly stallMs: number;
-  /** Time between two full exchanges of state over TCP; grows by the logarithm of the size above 32. Default 30,000. */
+  /**
+   * Interval between full state syncs over TCP. Grows logarithmically with cluster size above 32 members. Default
+   * 30,000.
+   */
   readonly syncIntervalMs: number;
-  /** Time between two attempts to reach a dead member over TCP, which is how a long partition heals. Default 10,000. */
+  /**
+   * Interval between attempts to reach a dead member over TCP, which is how a long network partition heals. Default
+   * 10,000.
+   */
   readonly reconnectIntervalMs: number;
-  /** Bound on one TCP exchange, connecting included. Default 5,000. */
+  /** Timeout for one TCP exchange, including the time to connect. Default 5,000. */
   readonly streamTimeoutMs: number;
-  /** How long a dead or left member is remembered. Default 24 hours. */
+  /** How long to remember a member that has died or left. Default 24 hours. */
   readonly forgetMs: number;
-  /** Bound on members, the dead ones included. Default 1,024. */
+  /** Maximum number of members, including dead ones. Default 1,024. */
   readonly membersMax: number;
 }
 
@@ -71,7 +87,7 @@ export const GOSSIP_DEFAULTS: GossipConfig = Object.freeze({
   membersMax: 1_024,
 });
 
-/** All other numbers must be positive. */
+/** All other numeric settings must be positive. */
 const MAY_BE_ZERO: ReadonlySet<string> = new Set([
   "indirectProbes",
   "gossipToDeadMs",
@@ -79,7 +95,7 @@ const MAY_BE_ZERO: ReadonlySet<string> = new Set([
   "localHealthMax",
 ]);
 
-/** The defaults with `changes` over them. Throws a RangeError that names the field when a value makes no sense. */
+/** Returns the defaults overridden by `changes`. Throws a RangeError that names the field if a value is invalid. */
 export function gossipConfig(changes: Partial<GossipConfig> = {}): GossipConfig {
   const config = { ...GOSSIP_DEFAULTS, ...changes };
   for (const [field, value] of Object.entries(config)) {

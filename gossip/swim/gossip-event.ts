@@ -1,21 +1,21 @@
-/** What gossip reports to the layer above. Delivered in the order in which it happened. */
+/** Events that gossip reports to the layer above, in the order they occurred. */
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import type { Address, Member } from "../wire/member.js";
 
 export type MemberEventKind =
-  /** Seen for the first time, alive. */
+  /** A live member was seen for the first time. */
   | "joined"
-  /** Its record changed (status, address, metadata). */
+  /** The member's status, address or metadata changed. */
   | "updated"
   | "suspected"
   /** A suspicion was refuted. */
   | "recovered"
   | "died"
-  /** It left on purpose. */
+  /** The member left gracefully. */
   | "left"
-  /** It was dead or had left, and is back. */
+  /** A member that had died or left is back. */
   | "returned"
-  /** Dead or left for so long that it was dropped, or dropped as one of another cluster or of a fenced store. */
+  /** The member was dropped because it died or left long ago, belongs to another cluster, or has a fenced store. */
   | "forgotten";
 
 export interface MemberEvent {
@@ -23,7 +23,10 @@ export interface MemberEvent {
   readonly member: Member;
 }
 
-/** Someone of another cluster talked to us, or one of our seeds belongs to one. At most one report per peer in 10 s. */
+/**
+ * A node from another cluster contacted us, or one of our seeds is in another cluster. Reported at most once per peer
+ * every 10 s.
+ */
 export interface ForeignClusterEvent {
   readonly kind: "foreignCluster";
   readonly clusterId: ClusterId;
@@ -32,51 +35,57 @@ export interface ForeignClusterEvent {
   readonly address: Address;
 }
 
-/** Two live nodes bear one name (R35). The one that holds it keeps it; the other one is not admitted. */
+/** Two live nodes have the same name (R35). The current holder keeps it, and the other node is refused. */
 export interface NameConflictEvent {
   readonly kind: "nameConflict";
   readonly name: string;
-  /** True when it is this node that was refused: it should stop and be given another name. */
+  /** True if this node was the one refused, in which case it needs a different name. */
   readonly refusedSelf: boolean;
-  /** The other party: the holder when this node was refused, else the node that was refused. */
+  /** The other node: the holder of the name if this node was refused, and otherwise the refused node. */
   readonly nodeId: NodeId;
   readonly address: Address;
 }
 
-/** A node with a store that was fenced wants to take part (R16). At most one report per node in 10 s. */
+/** A node with a fenced store tried to join (R16). Reported at most once per node every 10 s. */
 export interface StoreFencedEvent {
   readonly kind: "storeFenced";
-  /** True when it is this node that was refused: it is to stop. */
+  /** True if this node was the one refused, in which case it should stop. */
   readonly refusedSelf: boolean;
-  /** Who was refused or, when it is this node, who refused it. */
+  /** The refused node or, if this node was refused, the node that refused it. */
   readonly nodeId: NodeId;
-  /** Whether this node was refused by a seed, which its operator trusts. Else it depends on whether that node is of the cluster. */
+  /**
+   * Whether the refusal came from a seed, which the operator trusts. Any other refusal counts only if its sender
+   * belongs to the cluster.
+   */
   readonly bySeed: boolean;
   readonly name: string;
-  /** The fenced one. */
+  /** The fenced store. */
   readonly storeId: StoreId;
   readonly address: Address;
 }
 
-/** Another process runs under our node id: a copied data directory, or ours is a restored older copy (R16). */
+/**
+ * Another process is running with our node id. Either its data directory is a copy of ours, or ours was restored from
+ * an older copy (R16).
+ */
 export interface IdentityConflictEvent {
   readonly kind: "identityConflict";
-  /** True when the other process was there first, or has newer data: this node is to stop. */
+  /** True if the other process started first or has newer data, in which case this node must stop. */
   readonly refusedSelf: boolean;
   readonly nodeId: NodeId;
-  /** Of the other process, or of a later run of this node than its data know. */
+  /** Boot count of the other process, or of a run of this node that is newer than our data directory. */
   readonly bootCount: number;
   readonly address: Address;
 }
 
-/** Packets from an address cannot be read: another keyring, another version, or not gossip at all. */
+/** Packets from an address are unreadable, because they use another keyring or version or are not gossip at all. */
 export interface PacketRefusedEvent {
   readonly kind: "packetRefused";
   readonly reason: string;
   readonly address: Address;
 }
 
-/** The name of a seed has no address at the moment. Reported at each attempt; it is tried again. */
+/** A seed's hostname did not resolve. It will be retried, and each failed attempt is reported. */
 export interface SeedUnresolvedEvent {
   readonly kind: "seedUnresolved";
   readonly seed: Address;

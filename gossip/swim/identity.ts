@@ -1,6 +1,7 @@
 /**
- * This node's own record, which only it may write. Every change takes a higher incarnation; so does every claim by
- * others that says something worse of it, or something newer than it ever said (its earlier life, or a twin).
+ * This node's own record, which no other node may write. The incarnation increases with every change. It also increases
+ * to refute a claim that this node is not alive, or a claim newer than any that this process made (from an earlier run,
+ * or from another process with the same id).
  *
  * Source: SWIM §4.2 (refutation by incarnation).
  */
@@ -9,15 +10,18 @@ import { encodeRecord, type Claim } from "../wire/claim.js";
 import { INCARNATION_MAX, isLive, type MemberRecord } from "../wire/member.js";
 import type { Source } from "./effects.js";
 
-/** What an owner may change while the node runs. */
+/** The fields of its own record that a node may change while running. */
 export type SelfChange = Partial<Omit<MemberRecord, "nodeId" | "incarnation" | "bootCount" | "status">> & {
   readonly status?: Partial<MemberRecord["status"]>;
 };
 
 export type Defence =
-  /** The claim says nothing against us. */
+  /** The claim needs no refutation. */
   | { readonly kind: "content" }
-  /** Our record has a new incarnation now, to be spread. `twin`: someone else writes records under our node id. */
+  /**
+   * Our record has a new incarnation, which must be gossiped. `twin` is true if another process is writing records with
+   * our node id.
+   */
   | { readonly kind: "refuted"; readonly twin: boolean };
 
 export class Identity {
@@ -26,7 +30,9 @@ export class Identity {
   #record: MemberRecord;
   #recordBytes: Uint8Array;
 
-  /** Throws a RangeError when the record cannot travel. `key` is the one that the record's node id is made of. */
+  /**
+   * `key` is the key that the record's node id was derived from. Throws a RangeError if the record cannot be encoded.
+   */
   constructor(record: MemberRecord, key?: NodeKey) {
     this.#key = key;
     this.#record = record;
@@ -42,59 +48,64 @@ export class Identity {
     return this.#recordBytes;
   }
 
-  /** Throws a RangeError, and changes nothing, when the changed record cannot travel. */
+  /**
+   * Applies the change with a new incarnation. Throws a RangeError and changes nothing if the new record cannot be
+   * encoded.
+   */
   change(change: SelfChange): void {
     const status = { ...this.#record.status, ...change.status };
     this.#write({ ...this.#record, ...change, status }, this.#record.incarnation + 1);
   }
 
   /**
-   * What to do about a genuine claim about this node. A node that yields ends, so it yields only to answers: to what anybody
-   * says unasked, it asks the teller; to what a member or a seed answers, it asks the other process itself. `isKnown`:
-   * another node of its cluster has answered this one before.
+   * Decides how to handle a verified claim about this node. Yielding shuts the node down, so it yields only to replies
+   * to its own requests. It checks an unsolicited claim by asking the sender, and a reply from a member or seed by
+   * asking the other process directly. `isKnown` is true once another node of the cluster has replied to this one.
    */
   weigh(claim: Claim, teller: Source, isKnown: boolean): "defend" | "askTeller" | "askOtherLife" | "yield" {
     const { record, state } = claim;
     const isAnswer = teller.asked !== undefined;
     if (!this.#isBehind(claim, isKnown)) {
-      // An earlier life that is still there has yet to hear of this one. Its answer then overtakes this life's record.
+      // An earlier run that is still alive has not learned of this one yet. If we contact it, its reply will supersede
+      // our record.
       const { bootCount, incarnation } = this.#record;
       const isPast = record.bootCount < bootCount && record.incarnation < incarnation;
       return isAnswer && isPast && this.#isElsewhere(record) && state !== "left" ? "askOtherLife" : "defend";
     }
     if (!isAnswer) return "askTeller";
-    // Such a life has gone on from these data, or from newer ones, wherever it is now.
+    // That run continued from our data or from newer data, so we yield regardless of its address.
     const isLater = !isKnown && record.bootCount >= this.#record.bootCount;
     const isThere = teller.host === record.host && teller.port === record.port;
     return isLater || isThere ? "yield" : "askOtherLife";
   }
 
-  /** Answers a claim that this node does not yield to. */
+  /** Refutes the claim if necessary. Called for claims that this node does not yield to. */
   defend(claim: Claim): Defence {
     const { incarnation, bootCount } = claim.record;
     const own = this.#record;
     if (incarnation < own.incarnation) return { kind: "content" };
     if (incarnation === own.incarnation && claim.state === "alive") return { kind: "content" };
-    // Our own records of this life never ran ahead of us, and those of earlier lives bear a lower boot count.
+    // Records from this run are never ahead of our incarnation, and records from earlier runs have a lower boot count.
     const twin = bootCount > own.bootCount || (bootCount === own.bootCount && incarnation > own.incarnation);
     this.#write(own, incarnation + 1);
     return { kind: "refuted", twin };
   }
 
   /**
-   * Whether the claim speaks of a process that was there before this one, with this one's data or newer ones. Of two
-   * processes with one identity the first goes on: the other one's data are a copy, and lack what the first has promised
-   * since the copy was made (R16).
+   * Whether the claim describes a process that started before this one, with the same or newer data. When two processes
+   * share an identity, the first one wins. The second runs on a copy, which lacks any promises that the first has made
+   * since the copy was taken (R16).
    */
   #isBehind({ record, state }: Claim, isKnown: boolean): boolean {
     const { incarnation, bootCount } = record;
     const own = this.#record;
-    // A later life than ours, before ours has begun: our data are an older copy of that one's.
+    // A later run exists although we have only just started, so our data is an older copy.
     if (bootCount > own.bootCount) return !isKnown;
     if (!this.#isElsewhere(record)) return false;
-    // The same life somewhere else: two copies were started. Once this one is known, only one that is there matters.
+    // The same boot count at another address means that two copies were started. Once the cluster knows us, only a live
+    // copy matters.
     if (bootCount === own.bootCount) return incarnation >= own.incarnation && (!isKnown || isLive({ state }));
-    // Only a process that has heard of our life, and is still there, writes records of an earlier life above it.
+    // An earlier run can exceed our first incarnation only if it is still running and has learned of us.
     return incarnation > this.#firstIncarnation && isLive({ state });
   }
 

@@ -1,15 +1,16 @@
 /**
- * How much this node should distrust itself. A node whose probes fail, whose relays' answers do not arrive, or that has
- * to refute suspicions, is probably the slow one; it probes less often and waits longer, in proportion to its score.
+ * Estimates how likely it is that this node is the slow one. The score rises when its probes fail, when its relays do
+ * not reply, and when it has to refute a suspicion. The node probes less often and waits longer in proportion to the
+ * score.
  *
- * Source: Lifeguard (arXiv 1707.00788), §IV-A "Local Health Multiplier"; events and weights as in memberlist.
+ * Source: Lifeguard (arXiv 1707.00788), §IV-A "Local Health Multiplier". The events and weights are memberlist's.
  */
 export class LocalHealth {
   /** Invariant: 0 (healthy) <= score <= max. */
   #score = 0;
   readonly #max: number;
 
-  /** `max` 0 switches the multiplier off. */
+  /** A `max` of 0 disables the multiplier. */
   constructor(max: number) {
     this.#max = max;
   }
@@ -18,7 +19,7 @@ export class LocalHealth {
     return this.#score;
   }
 
-  /** `ms` as this node should wait it: multiplied by 1 (healthy) to max + 1. */
+  /** Scales a duration by a factor between 1 (healthy) and max + 1. */
   scale(ms: number): number {
     return ms * (this.#score + 1);
   }
@@ -28,19 +29,19 @@ export class LocalHealth {
   }
 
   /**
-   * A probe failed. Relays that received our request say so within the probe's time (nack), so what is missing
-   * measures *our* link and *our* slowness. Without relays there is no such witness, and the failure itself counts.
+   * Records a failed probe. Relays that received our request send a nack before the probe's deadline, so each missing
+   * nack suggests that *our* link or process is slow. If there were no relays, the failure itself counts.
    */
   probeFailed(relaysAsked: number, relaysHeard: number): void {
     this.#add(relaysAsked === 0 ? 1 : Math.max(0, relaysAsked - relaysHeard));
   }
 
-  /** Somebody suspected us. */
+  /** Records that this node had to refute a suspicion. */
   refuted(): void {
     this.#add(1);
   }
 
-  /** This process did not run when it should have. */
+  /** Records that this process was paused. */
   stalled(): void {
     this.#add(1);
   }

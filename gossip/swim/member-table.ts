@@ -1,6 +1,7 @@
 /**
- * Everyone this node has heard of, itself included, and the rules of admission: one cluster, no store that was fenced,
- * one live bearer of each name, a bounded number. Says what a claim changed; what follows from the change is decided by `Swim`.
+ * The table of all known members, including this node. It enforces the admission rules: a single cluster, no fenced
+ * stores, one live member per name, and a size limit. It only reports what a claim changed, and `Swim` decides how to
+ * react.
  */
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import type { GossipConfig } from "./gossip-config.js";
@@ -9,15 +10,15 @@ import { isLive, overrides, sameCluster, type Member, type MemberRecord } from "
 
 export type Admission =
   | { readonly kind: "admitted"; readonly before: Member | undefined; readonly after: Member }
-  /** No newer than what is known. */
+  /** The claim is no newer than the stored record. */
   | { readonly kind: "known"; readonly member: Member }
   | { readonly kind: "foreignCluster" }
-  /** The record is not the member's own. */
+  /** The record was not signed by the member. */
   | { readonly kind: "forged" }
-  /** The store may never take part again (R16). */
+  /** The store is permanently fenced (R16). */
   | { readonly kind: "storeFenced" }
   | { readonly kind: "nameConflict"; readonly holder: Member }
-  /** The table is full, or the claim is about one who was dead long enough to be forgotten. */
+  /** The table is full, or the member has been dead long enough to be forgotten. */
   | { readonly kind: "dropped" };
 
 type MemberLimits = Pick<GossipConfig, "membersMax" | "forgetMs">;
@@ -30,7 +31,7 @@ interface Entry {
 export class MemberTable {
   readonly #limits: MemberLimits;
   readonly #entries = new Map<NodeId, Entry>();
-  /** Invariant: exactly the live members, by name. */
+  /** Invariant: contains exactly the live members, keyed by name. */
   readonly #liveByName = new Map<string, NodeId>();
   #fenced: ReadonlySet<StoreId> = new Set();
 
@@ -46,7 +47,7 @@ export class MemberTable {
     return this.#entries.get(nodeId)?.member;
   }
 
-  /** The live member of that name. */
+  /** Returns the live member with this name. */
   bearer(name: string): Member | undefined {
     const nodeId = this.#liveByName.get(name);
     return nodeId === undefined ? undefined : this.get(nodeId);
@@ -56,7 +57,7 @@ export class MemberTable {
     return this.#fenced.has(storeId);
   }
 
-  /** Stores whose nodes are admitted no more. Those that are in the table stay until they are removed. */
+  /** Sets the stores whose nodes are no longer admitted. Existing entries stay until the caller removes them. */
   setFenced(stores: ReadonlySet<StoreId>): void {
     this.#fenced = stores;
   }
@@ -69,7 +70,7 @@ export class MemberTable {
     for (const entry of this.#entries.values()) yield entry.member;
   }
 
-  /** Weighs a claim against what is known. `clusterId` is this node's own. */
+  /** Checks a claim against the table and applies it if it is admitted. `clusterId` is this node's cluster. */
   admit(claim: Claim, clusterId: ClusterId, nowMs: number): Admission {
     const { record, state } = claim;
     const before = this.get(record.nodeId);
@@ -81,17 +82,17 @@ export class MemberTable {
     if (before === undefined && this.#entries.size >= this.#limits.membersMax) return { kind: "dropped" };
     if (!isGenuine(claim)) return { kind: "forged" };
     if (isLive(claim)) {
-      // The holder keeps the name whatever the newcomer's incarnation; a dead holder does not hold it.
+      // A live holder keeps the name regardless of the newcomer's incarnation. A dead member's name is free.
       const holder = this.bearer(record.name);
       if (holder !== undefined && holder.nodeId !== record.nodeId) return { kind: "nameConflict", holder };
     }
     if (before === undefined && !isLive(claim) && claim.ageMs >= this.#limits.forgetMs)
       return { kind: "dropped" };
-    // Copied: the claim shares the memory of a whole packet.
+    // Copy the bytes, because the claim points into the whole packet's buffer.
     return { kind: "admitted", before, after: this.#put(claim, Uint8Array.from(claim.recordBytes), nowMs) };
   }
 
-  /** Replaces a record without asking: for this node's own. */
+  /** Stores this node's own record, bypassing the admission checks. */
   putSelf(record: MemberRecord, recordBytes: Uint8Array, state: "alive" | "left", nowMs: number): Member {
     return this.#put({ state, record, ageMs: 0 }, recordBytes, nowMs);
   }
@@ -103,7 +104,7 @@ export class MemberTable {
     this.#entries.delete(nodeId);
   }
 
-  /** Those that have been dead or gone for so long that nobody needs to remember them. */
+  /** Returns the members that died or left long enough ago to be forgotten. */
   forgettable(nowMs: number): Member[] {
     return [...this.members()].filter(
       (member) => !isLive(member) && nowMs - member.stateSinceMs >= this.#limits.forgetMs,

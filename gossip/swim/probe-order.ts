@@ -1,18 +1,19 @@
 /**
- * Whom to probe next: every member once per round in a shuffled order, newcomers at a random place of the current round.
- * This bounds the time until a crash is first noticed to 2n - 1 probes, which random choice does not.
+ * Chooses the next member to probe. Each round covers every member once in shuffled order, and newcomers are inserted
+ * at a random position in the current round. Unlike random selection, this guarantees that a crash is noticed within 2n
+ * - 1 probes.
  *
- * Source: SWIM §4.3. `hasten` is ours: see `confirmEarly` in gossip-config.ts.
+ * Source: SWIM §4.3. `hasten` is our own addition (see `confirmEarly` in `gossip-config.ts`).
  */
 import type { NodeId } from "../../core/ids.js";
 import { nextInteger, shuffle, type Random } from "../../core/random.js";
 
 export class ProbeOrder {
   readonly #random: Random;
-  /** Invariant: no node id twice. What lies before `#next` was probed in this round. */
+  /** Invariant: no duplicates. The members before `#next` have been probed in this round. */
   readonly #order: NodeId[] = [];
   #next = 0;
-  /** To be probed before the round goes on. Invariant: a subset of `#order`. */
+  /** Members to probe before the round continues. Invariant: a subset of `#order`. */
   readonly #hastened = new Set<NodeId>();
 
   constructor(random: Random) {
@@ -21,7 +22,7 @@ export class ProbeOrder {
 
   add(nodeId: NodeId): void {
     if (this.#order.includes(nodeId)) return;
-    // Only in the part that is still to come: a newcomer is probed within the round that it arrived in.
+    // Insert into the remaining part of the round, so that the newcomer is probed in this round.
     const place = this.#next + nextInteger(this.#random, this.#order.length - this.#next + 1);
     this.#order.splice(place, 0, nodeId);
   }
@@ -34,7 +35,7 @@ export class ProbeOrder {
     if (place < this.#next) this.#next--;
   }
 
-  /** Puts a member before the rest of the round. Its own turn in the round remains. */
+  /** Schedules an extra probe of the member ahead of the rest of the round. The member keeps its regular turn. */
   hasten(nodeId: NodeId): void {
     if (this.#order.includes(nodeId)) this.#hastened.add(nodeId);
   }

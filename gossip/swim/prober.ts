@@ -1,8 +1,8 @@
 /**
- * One probe at a time: ping; after a while ask k others to ping in our place, and try TCP; at the end of the interval
- * the target has answered somehow, or it is reported as failed.
+ * Runs one probe at a time. It pings the target, and after a timeout also asks k other members to ping it and tries
+ * TCP. If no reply has arrived by the end of the interval, it reports the target as failed.
  *
- * Source: SWIM §4.1 and §4.3; nacks and the scaled interval are Lifeguard §IV-A.
+ * Source: SWIM §4.1 and §4.3. Nacks and the scaled interval are from Lifeguard §IV-A.
  */
 import type { NodeId } from "../../core/ids.js";
 import { nextBetween, nextInteger, type Random } from "../../core/random.js";
@@ -12,12 +12,15 @@ import type { Member } from "../wire/member.js";
 import type { Effects } from "./effects.js";
 import type { ProbeOrder } from "./probe-order.js";
 
-/** What the prober needs to know about the others. */
+/** The prober's view of the other members. */
 export interface Peers {
   get(nodeId: NodeId): Member | undefined;
-  /** At most `count` live members, chosen at random, without this node and `except`. */
+  /** Returns up to `count` random members in the `alive` state, excluding this node and `except`. */
   pick(count: number, except: NodeId): Member[];
-  /** What a member should be told about itself before anything else; nothing when it is held to be alive. */
+  /**
+   * Returns our claim about a member, to put first in packets to it so that it can refute. Returns undefined if we
+   * consider it alive.
+   */
   standing(nodeId: NodeId): Uint8Array | undefined;
 }
 
@@ -26,14 +29,14 @@ interface Probe {
   readonly target: NodeId;
   directDeadlineMs: number;
   deadlineMs: number;
-  /** Whom we asked to help, once the direct deadline is over. */
+  /** The members asked to probe indirectly. Undefined until the direct probe times out. */
   relays: Set<NodeId> | undefined;
-  /** Relays that said that they are trying. */
+  /** Relays that have sent a nack. */
   readonly nacked: Set<NodeId>;
 }
 
 export class Prober {
-  /** Probes begun and probes that nobody answered. */
+  /** Counts of started and failed probes. */
   readonly counts = { probes: 0, probeFailures: 0 };
   readonly #config: GossipConfig;
   readonly #order: ProbeOrder;
@@ -54,7 +57,7 @@ export class Prober {
     this.#peers = parts.peers;
     this.#health = parts.health;
     this.#effects = parts.effects;
-    // Nodes that start together must not probe in step.
+    // Add jitter, so that nodes that start together do not probe in lockstep.
     this.#nextProbeMs = nowMs + nextBetween(parts.random, 0, config.probeIntervalMs);
     this.#sequence = nextInteger(parts.random, 2 ** 32);
   }
@@ -64,13 +67,13 @@ export class Prober {
     return this.#probe.relays === undefined ? this.#probe.directDeadlineMs : this.#probe.deadlineMs;
   }
 
-  /** A number for the next question, unlike all recent ones. */
+  /** Returns a request sequence number that has not been used recently. */
   nextSequence(): number {
     this.#sequence = (this.#sequence + 1) >>> 0;
     return this.#sequence;
   }
 
-  /** Gives the member that did not answer, if a probe ended so. */
+  /** Advances the current probe or starts the next. Returns the target's id if a probe has just failed. */
   tick(nowMs: number): NodeId | undefined {
     const probe = this.#probe;
     let failed: NodeId | undefined;
@@ -82,7 +85,7 @@ export class Prober {
     return failed;
   }
 
-  /** An ack arrived. False when it answers no probe of ours. */
+  /** Handles an ack. Returns false if it does not match the current probe. */
   ack(sequence: number, from: NodeId): boolean {
     const probe = this.#probe;
     if (probe?.sequence !== sequence) return false;
@@ -97,7 +100,7 @@ export class Prober {
     if (probe?.sequence === sequence && probe.relays?.has(from)) probe.nacked.add(from);
   }
 
-  /** Moves the probe in flight, because this process did not run for `ms`. */
+  /** Extends the deadlines of the probe in flight after a process pause of `ms`. */
   postpone(ms: number): void {
     if (this.#probe === undefined) return;
     this.#probe.directDeadlineMs += ms;

@@ -1,12 +1,12 @@
 /**
- * Pings that this node sends in another's place. The asker hears an ack when the target answers, and a nack shortly
- * before its own deadline when the target has not, which proves to it that at least its link to us works.
+ * Tracks the pings that this node sends on behalf of other members. The requester gets an ack if the target replies.
+ * Otherwise it gets a nack shortly before its own deadline, which shows that its link to us works.
  *
  * Source: SWIM §4.1 (ping-req), Lifeguard §IV-A (nack).
  */
 import type { Effects, Recipient } from "./effects.js";
 
-/** Beyond it requests are dropped: the asker has other relays. */
+/** Requests beyond this limit are dropped. The requester has other relays to rely on. */
 const RELAYS_MAX = 256;
 
 interface Relay {
@@ -21,10 +21,13 @@ export class Relays {
   readonly #effects: Effects;
   readonly #nackAfterMs: number;
   readonly #keepMs: number;
-  /** By the sequence number of our own ping, in the order of their deadlines. */
+  /** Keyed by the sequence number of our own ping, in deadline order. */
   readonly #relays = new Map<number, Relay>();
 
-  /** The asker waits `probeIntervalMs - probeTimeoutMs` for us; the nack leaves at 80 % of it (as memberlist). */
+  /**
+   * The requester waits `probeIntervalMs - probeTimeoutMs` for us. Like memberlist, we send the nack after 80% of that
+   * time.
+   */
   constructor(effects: Effects, times: { probeIntervalMs: number; probeTimeoutMs: number }) {
     this.#effects = effects;
     this.#nackAfterMs = 0.8 * (times.probeIntervalMs - times.probeTimeoutMs);
@@ -39,7 +42,10 @@ export class Relays {
     return wakeMs;
   }
 
-  /** Remembers that ping `sequence` was sent for an asker. False, and nothing is remembered, when there are too many. */
+  /**
+   * Records that ping `sequence` is sent on behalf of `asker`. Returns false without recording it if too many are
+   * pending.
+   */
   begin(sequence: number, asker: Recipient, askerSequence: number, nowMs: number): boolean {
     if (this.#relays.size >= RELAYS_MAX) return false;
     this.#relays.set(sequence, {

@@ -1,11 +1,12 @@
 /**
- * Keeps one cause from being reported, or answered, with every packet: a key passes once in `intervalMs`. Remembers a
- * bounded number of keys and forgets the oldest, so a flood of distinct strangers costs reports, never memory.
+ * Rate-limits reports and replies to one per key every `intervalMs`, so that a single cause does not trigger one for
+ * every packet. The oldest keys are evicted, so a flood of distinct senders causes more reports but cannot exhaust
+ * memory.
  */
 export class ReportLimit {
   readonly #intervalMs: number;
   readonly #keysMax: number;
-  /** In order of the last pass, the oldest first. */
+  /** When each key was last allowed, oldest first. */
   readonly #passedMs = new Map<string, number>();
 
   constructor(intervalMs: number, keysMax: number) {
@@ -13,7 +14,7 @@ export class ReportLimit {
     this.#keysMax = keysMax;
   }
 
-  /** Whether `key` may pass now; counts it as passed when it may. */
+  /** Returns true and records the time if `key` is allowed now. */
   pass(key: string, nowMs: number): boolean {
     const before = this.#passedMs.get(key);
     if (before !== undefined && nowMs - before < this.#intervalMs) return false;

@@ -1,6 +1,6 @@
 /**
- * This node's view of the cluster, and everything that follows from a change in it: suspicions begin and end, news is queued,
- * the probe order grows and shrinks, events are reported.
+ * This node's view of the cluster. When the view changes, the roster starts and ends suspicions, queues updates for
+ * gossip, adjusts the probe order and reports events.
  */
 import type { NodeId, StoreId } from "../../core/ids.js";
 import { nextInteger, type Random } from "../../core/random.js";
@@ -16,7 +16,7 @@ import type { ProbeOrder } from "./probe-order.js";
 import type { Peers } from "./prober.js";
 import { Suspects } from "./suspects.js";
 
-/** Of those who hear of a suspicion, so many times the confirmations needed are drawn to probe the suspect early. */
+/** Average number of members that probe a suspect early, per confirmation needed. */
 const EARLY_PROBERS_PER_CONFIRMATION = 2;
 
 export class Roster implements Peers {
@@ -50,7 +50,7 @@ export class Roster implements Peers {
     this.suspects = new Suspects(config);
   }
 
-  /** Everyone, this node and the dead included. The same array until something changes. */
+  /** Returns all members, including this node and dead ones. The same array is returned until something changes. */
   members(): readonly Member[] {
     this.#snapshot ??= [...this.#table.members()];
     return this.#snapshot;
@@ -60,7 +60,7 @@ export class Roster implements Peers {
     return this.#table.get(nodeId);
   }
 
-  /** The live member of that name, this node included. */
+  /** Returns the live member with this name, which may be this node. */
   bearer(name: string): Member | undefined {
     return this.#table.bearer(name);
   }
@@ -69,7 +69,7 @@ export class Roster implements Peers {
     return this.pickWhere(count, (member) => member.state === "alive" && member.nodeId !== except);
   }
 
-  /** At most `count` members other than this node, drawn without replacement from those that qualify. */
+  /** Returns up to `count` distinct random members that satisfy `qualifies`, excluding this node. */
   pickWhere(count: number, qualifies: (member: Member) => boolean): Member[] {
     const candidates = this.members().filter(
       (member) => member.nodeId !== this.#identity.record.nodeId && qualifies(member),
@@ -90,12 +90,12 @@ export class Roster implements Peers {
     return this.claim(member, 0);
   }
 
-  /** The whole view, for a full sync. */
+  /** Returns a claim for every member, for a full sync. */
   claims(nowMs: number): Uint8Array[] {
     return this.members().map((member) => this.claim(member, nowMs));
   }
 
-  /** What this node would say of a member, encoded. */
+  /** Encodes this node's current view of a member as a claim. */
   claim(member: Member, nowMs: number): Uint8Array {
     return encodeClaim({
       state: member.state,
@@ -105,14 +105,14 @@ export class Roster implements Peers {
     });
   }
 
-  /** Takes over this node's own record after it changed, and spreads it. */
+  /** Stores this node's own record after a change, and gossips it. */
   putSelf(state: "alive" | "left", nowMs: number): void {
     const { record, recordBytes } = this.#identity;
     const member = this.#table.putSelf(record, recordBytes, state, nowMs);
     this.#changed(member, nowMs);
   }
 
-  /** Weighs a claim about another member. */
+  /** Processes a claim about another member. */
   consider(claim: Claim, nowMs: number): Admission {
     const admission = this.#table.admit(claim, this.#identity.record.status.clusterId, nowMs);
     if (admission.kind === "admitted") {
@@ -124,7 +124,7 @@ export class Roster implements Peers {
     return admission;
   }
 
-  /** This node's own probe of the member failed. */
+  /** Suspects the member, or confirms an existing suspicion, after our own probe has failed. */
   accuse(nodeId: NodeId, nowMs: number): void {
     const member = this.#table.get(nodeId);
     const self = this.#identity.record.nodeId;
@@ -132,20 +132,20 @@ export class Roster implements Peers {
     else if (member?.state === "suspect") this.#confirm(member, [self], nowMs);
   }
 
-  /** Declares dead whoever did not refute in time. */
+  /** Marks suspects as dead if they did not refute in time. */
   buryOverdue(nowMs: number): void {
     for (const nodeId of this.suspects.overdue(nowMs))
       this.#become(this.#table.get(nodeId)!, "dead", [], nowMs);
   }
 
-  /** Drops those that were dead or gone for too long. */
+  /** Drops members that died or left long ago. */
   forgetOld(nowMs: number): void {
     for (const member of this.#table.forgettable(nowMs)) {
       if (member.nodeId !== this.#identity.record.nodeId) this.#forget(member);
     }
   }
 
-  /** Drops the members of other clusters, once this node has chosen one; gives them. */
+  /** Drops and returns the members of other clusters. Called once this node has chosen its cluster. */
   forgetForeign(): Member[] {
     const own = this.#identity.record.status.clusterId;
     const foreign = this.members().filter((member) => !sameCluster(member.status.clusterId, own));
@@ -157,7 +157,7 @@ export class Roster implements Peers {
     return this.#table.isFenced(storeId);
   }
 
-  /** Drops the members with these stores, but for this node, and admits them no more; gives those that were dropped. */
+  /** Fences these stores, then drops and returns their members. This node itself is never dropped. */
   fence(stores: ReadonlySet<StoreId>): Member[] {
     this.#table.setFenced(stores);
     const self = this.#identity.record.nodeId;
@@ -170,7 +170,7 @@ export class Roster implements Peers {
     return member.state === claim.state && member.incarnation === claim.record.incarnation;
   }
 
-  /** Changes what this node holds a member to be, on its own account. */
+  /** Changes a member's state based on this node's own observations. */
   #become(member: Member, state: "suspect" | "dead", accusers: readonly NodeId[], nowMs: number): void {
     const recordBytes = this.#table.recordBytes(member.nodeId)!;
     this.consider({ state, record: member, recordBytes, accusers, ageMs: 0 }, nowMs);
@@ -196,7 +196,7 @@ export class Roster implements Peers {
     }
   }
 
-  /** Draws whether this node probes the suspect early, so that a few of many do. */
+  /** Randomly decides whether to probe the suspect early, so that only a few members of a large cluster do. */
   #maybeHasten(nodeId: NodeId, accusers: readonly NodeId[]): void {
     if (!this.#config.confirmEarly || accusers.includes(this.#identity.record.nodeId)) return;
     const others = Math.max(1, this.#table.liveCount - 2);
@@ -232,7 +232,7 @@ const ENDS: Record<MemberState, MemberEventKind | undefined> = {
   left: "left",
 };
 
-/** What happened to a member, in words. */
+/** Returns the events to report for a change in a member. */
 function eventsBetween(before: Member | undefined, after: Member): MemberEventKind[] {
   const events: MemberEventKind[] = [];
   if (isLive(after)) {

@@ -1,6 +1,6 @@
 /**
- * When to try the seeds: soon and ever less often until one has answered, then only now and then, for those seeds that
- * are no live members (a cluster that split and forgot heals by them).
+ * Schedules attempts to contact the seeds. Until one replies, attempts back off exponentially. After that, seeds that
+ * are not live members are retried occasionally, which reunites a split cluster whose halves have forgotten each other.
  */
 import { quoted } from "../../core/errors.js";
 import { nextBetween, type Random } from "../../core/random.js";
@@ -19,7 +19,7 @@ export class SeedSchedule {
     this.#random = random;
   }
 
-  /** How long to wait after an attempt. Jittered by a half, so that nodes started together spread out. */
+  /** Returns the delay before the next attempt, with ±50% jitter to spread out nodes that started together. */
   nextDelayMs(hasJoined: boolean): number {
     if (hasJoined) {
       this.#attempts = 0;
@@ -31,7 +31,7 @@ export class SeedSchedule {
   }
 }
 
-/** Reads `host:port` or `[IPv6]:port`, at most 64 of them. Throws a RangeError that quotes what cannot be read. */
+/** Parses up to 64 seeds of the form `host:port` or `[IPv6]:port`. Throws a RangeError that quotes the invalid seed. */
 export function parseSeeds(seeds: readonly string[]): Address[] {
   if (seeds.length > SEEDS_MAX)
     throw new RangeError(`gossip takes at most ${SEEDS_MAX} seeds, not ${seeds.length}`);

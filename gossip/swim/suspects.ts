@@ -1,4 +1,4 @@
-/** Every suspicion this node holds, and when the next one is over. */
+/** Tracks this node's current suspicions and their deadlines. */
 import type { NodeId } from "../../core/ids.js";
 import type { GossipConfig } from "./gossip-config.js";
 import { Suspicion, suspicionMinMs } from "./suspicion.js";
@@ -17,7 +17,7 @@ export class Suspects {
     return wakeMs;
   }
 
-  /** Starts a suspicion, in place of an older one. `liveCount` includes the suspect and this node. */
+  /** Starts a suspicion, replacing any older one. `liveCount` includes the suspect and this node. */
   begin(nodeId: NodeId, accusers: readonly NodeId[], liveCount: number, nowMs: number): void {
     const minMs = suspicionMinMs(this.#config.suspicionMultiplier, liveCount, this.#config.probeIntervalMs);
     const suspicion = new Suspicion({
@@ -32,7 +32,7 @@ export class Suspects {
     this.#suspicions.set(nodeId, suspicion);
   }
 
-  /** Adds accusers; true when one of them was new and counts. */
+  /** Adds accusers. Returns true if any of them counted as a new confirmation. */
   confirm(nodeId: NodeId, accusers: readonly NodeId[]): boolean {
     const suspicion = this.#suspicions.get(nodeId);
     if (suspicion === undefined) return false;
@@ -49,7 +49,7 @@ export class Suspects {
     this.#suspicions.delete(nodeId);
   }
 
-  /** Those who had their time. They stay until `end`. */
+  /** Returns the suspects whose deadline has passed. They remain tracked until `end` is called. */
   overdue(nowMs: number): NodeId[] {
     const overdue: NodeId[] = [];
     for (const [nodeId, suspicion] of this.#suspicions)

@@ -1,15 +1,18 @@
 /**
- * How long a suspect may take to refute.
+ * Computes how long a suspect has to refute a suspicion.
  *
- * A suspicion starts with a long timeout, because the accuser may be the one that is slow. Every further member whose
- * own probe fails makes that less likely, so the timeout shrinks, logarithmically, to its minimum after k of them.
+ * The timeout starts out long, because the accuser may be the slow node. Each additional member whose probe fails makes
+ * that less likely, so the timeout shrinks logarithmically and reaches its minimum after k confirmations.
  *
- * Source: Dadgar, Phillips, Currey, "Lifeguard: Local Health Awareness for More Accurate Failure Detection",
- * arXiv 1707.00788, §IV-B.
+ * Source: Dadgar, Phillips, Currey, "Lifeguard: Local Health Awareness for More Accurate Failure Detection", arXiv
+ * 1707.00788, §IV-B.
  */
 import type { NodeId } from "../../core/ids.js";
 
-/** All in milliseconds but `confirmations` (C) and `confirmationsNeeded` (K). K of 0 gives `minMs` at once. */
+/**
+ * Returns the suspicion timeout. `confirmations` and `confirmationsNeeded` are C and K in the paper. If K is 0, the
+ * result is `minMs`.
+ */
 export function suspicionTimeoutMs(options: {
   minMs: number;
   maxMs: number;
@@ -22,7 +25,10 @@ export function suspicionTimeoutMs(options: {
   return Math.max(minMs, maxMs - (maxMs - minMs) * shrunk);
 }
 
-/** The shortest suspicion in a cluster of `memberCount`: longer in large ones, where a refutation travels further. */
+/**
+ * Returns the minimum suspicion timeout. It grows with `memberCount`, because a refutation takes longer to spread in a
+ * large cluster.
+ */
 export function suspicionMinMs(multiplier: number, memberCount: number, probeIntervalMs: number): number {
   return multiplier * Math.max(1, Math.log10(Math.max(1, memberCount))) * probeIntervalMs;
 }
@@ -35,7 +41,7 @@ export interface SuspicionOptions {
   readonly accuser: NodeId;
 }
 
-/** One suspect in one incarnation. */
+/** The suspicion of one incarnation of a member. */
 export class Suspicion {
   readonly #options: SuspicionOptions;
   /** Invariant: holds the first accuser and at most `confirmationsNeeded` others. */
@@ -56,20 +62,20 @@ export class Suspicion {
     return this.#accusers.size > this.#options.confirmationsNeeded;
   }
 
-  /** When the suspect is to be declared dead. Never moves later by a confirmation. */
+  /** When the suspect will be declared dead. A confirmation never moves it later. */
   get deadlineMs(): number {
     const confirmations = this.#accusers.size - 1;
     return this.#startMs + suspicionTimeoutMs({ ...this.#options, confirmations });
   }
 
-  /** Adds an accuser. True when it is a new one that counts, and is therefore worth spreading. */
+  /** Adds an accuser. Returns true if it counts as a new confirmation and should be gossiped. */
   confirm(accuser: NodeId): boolean {
     if (this.isConfirmed || this.#accusers.has(accuser)) return false;
     this.#accusers.add(accuser);
     return true;
   }
 
-  /** Gives the suspect `ms` more, because this process did not run for as long. */
+  /** Extends the deadline after a process pause of `ms`. */
   postpone(ms: number): void {
     this.#startMs += ms;
   }

@@ -1,15 +1,16 @@
 /**
- * SWIM with Lifeguard, as one pure state machine: packets, ticks and the owner's wishes go in with the time; effects
- * come out. It keeps no timers: the driver calls `tick` at `wakeMs`.
+ * SWIM with Lifeguard, as a pure state machine. Its methods take a packet, tick or command along with the current time,
+ * and return effects. It has no timers, so the driver must call `tick` at `wakeMs`.
  *
- * A member is probed in turn; when a probe fails the member is suspected; when nobody refutes in time it is declared
- * dead. All of it is told to the others by claims that ride on the packets that flow anyway. Membership seen here is
- * reachability, never ownership (R36).
+ * Members are probed in turn. A failed probe makes a member a suspect, and a suspect that does not refute in time is
+ * declared dead. These changes spread as claims piggybacked on regular packets. Membership here means reachability,
+ * never data ownership (R36).
  *
  * Sources: Das, Gupta, Motivala, "SWIM", DSN 2002; Dadgar, Phillips, Currey, "Lifeguard", arXiv 1707.00788;
- * hashicorp/memberlist for full-state sync, the TCP probe and gossip to the dead. Where we differ: claims carry whole
- * records (member.ts), suspects are probed out of turn and stalls postpone deadlines (gossip-config.ts), and dead
- * members are tried again over TCP for as long as they are remembered, so that a long partition heals by itself.
+ * hashicorp/memberlist for full-state sync, the TCP probe and gossip to dead members. We differ in these ways:
+ * - Claims carry whole records (`member.ts`).
+ * - Suspects are probed out of turn, and stalls postpone deadlines (`gossip-config.ts`).
+ * - Dead members are retried over TCP until they are forgotten, so a long network partition heals by itself.
  */
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import type { NodeKey } from "../../core/node-key.js";
@@ -37,7 +38,10 @@ import { Roster } from "./roster.js";
 
 const REPORT_INTERVAL_MS = 10_000;
 const REPORT_KEYS_MAX = 256;
-/** Above this size full syncs become rarer, so that their total cost grows slower than the square (as memberlist). */
+/**
+ * Above this cluster size, full syncs become less frequent, so that their total cost grows less than quadratically.
+ * memberlist does the same.
+ */
 const SYNC_SCALE_FROM = 32;
 
 export class Swim {
@@ -54,13 +58,13 @@ export class Swim {
   #nextSyncMs: number;
   #nextReconnectMs: number;
   #leaving = false;
-  /** Another process was there first under this node's id. */
+  /** True once we have yielded to an earlier process with our node id. */
   #yielded = false;
   #joined = false;
-  /** When the driver was last told to wake us; a later wake-up is a stall. */
+  /** The wake-up time last given to the driver. Waking much later than this indicates a stall. */
   #expectedMs = Infinity;
 
-  /** `self` begins at an incarnation above all of its earlier lives: see `startIncarnation`. */
+  /** `self` must start at a higher incarnation than any earlier run used. See `startIncarnation`. */
   constructor(
     random: Random,
     options: { config: GossipConfig; self: MemberRecord; key?: NodeKey | undefined; nowMs: number },
@@ -91,7 +95,7 @@ export class Swim {
     return this.#roster.get(this.#identity.record.nodeId)!;
   }
 
-  /** Everyone, this node and the dead included. The same array until something changes. */
+  /** Returns all members, including this node and dead ones. The same array is returned until something changes. */
   members(): readonly Member[] {
     return this.#roster.members();
   }
@@ -100,17 +104,17 @@ export class Swim {
     return this.#roster.get(nodeId);
   }
 
-  /** Whether another node of this cluster has answered a full sync. */
+  /** Whether another node of this cluster has replied to a full sync. */
   get hasJoined(): boolean {
     return this.#joined;
   }
 
-  /** Whether news of `nodeId` is still being passed on. */
+  /** Whether an update about `nodeId` is still being gossiped. */
   isSpreading(nodeId: NodeId): boolean {
     return this.#news.has(nodeId);
   }
 
-  /** When `tick` must be called next. Changes with every call of another method. */
+  /** When `tick` must be called next. Any other method call may change it. */
   get wakeMs(): number {
     const gossipMs = this.#news.size > 0 ? this.#nextGossipMs : Infinity;
     if (this.#leaving) return Math.min(gossipMs, this.#relays.wakeMs);
@@ -124,7 +128,7 @@ export class Swim {
     );
   }
 
-  /** Does what is due. */
+  /** Runs the probes, timeouts, syncs and gossip rounds that are due. */
   tick(nowMs: number): SwimEffect[] {
     this.#noticeStall(nowMs);
     this.#relays.tick(nowMs);
@@ -139,7 +143,7 @@ export class Swim {
     return this.#finish(nowMs);
   }
 
-  /** Takes a packet that arrived, opened but not decoded. */
+  /** Handles an incoming packet that has been decrypted but not yet decoded. */
   receive(bytes: Uint8Array, source: Source, nowMs: number): SwimEffect[] {
     this.#noticeStall(nowMs);
     const decoded = decodePacket(bytes);
@@ -149,26 +153,26 @@ export class Swim {
     return this.#finish(nowMs);
   }
 
-  /** Reports a packet that could not be read, here or before it came here. */
+  /** Reports an unreadable packet, such as one that the driver could not decrypt. */
   refusePacket(reason: string, from: Address, nowMs: number): SwimEffect[] {
     this.#refusePacket(reason, from, nowMs);
     return this.#finish(nowMs);
   }
 
-  /** Begins a full exchange of state with whoever serves that address of a seed: how a node joins. */
+  /** Starts a full state sync with the node at a seed address. This is how a node joins. */
   sync(seed: Address, nowMs: number): SwimEffect[] {
     this.#sync(addressOf(seed), nowMs);
     return this.#finish(nowMs);
   }
 
-  /** Changes what this node says about itself. Throws a RangeError, and changes nothing, when it cannot travel. */
+  /** Updates this node's record. Throws a RangeError and changes nothing if the record cannot be encoded. */
   updateSelf(change: SelfChange, nowMs: number): SwimEffect[] {
     this.#identity.change(change);
     this.#selfChanged(nowMs);
     return this.#finish(nowMs);
   }
 
-  /** Chooses a cluster. Members of any other one are dropped and from now on refused. */
+  /** Sets this node's cluster. Members of other clusters are dropped and refused from now on. */
   setClusterId(clusterId: ClusterId, nowMs: number): SwimEffect[] {
     this.#identity.change({ status: { clusterId } });
     this.#selfChanged(nowMs);
@@ -178,36 +182,37 @@ export class Swim {
     return this.#finish(nowMs);
   }
 
-  /** Stores that may never take part again, all of them (R16): their members are dropped and from now on refused. */
+  /** Replaces the set of permanently fenced stores (R16). Their members are dropped and refused from now on. */
   setFencedStores(stores: ReadonlySet<StoreId>, nowMs: number): SwimEffect[] {
     for (const member of this.#roster.fence(stores)) if (isLive(member)) this.#refuseFenced(member, nowMs);
     return this.#finish(nowMs);
   }
 
-  /** Tells everyone that this node goes on purpose. It probes nobody from now on, but still answers. */
+  /** Announces that this node is leaving. It stops probing but still replies to packets. */
   leave(nowMs: number): SwimEffect[] {
     this.#leaving = true;
-    // The other process of this identity stays.
+    // Do not announce anything, because another process continues under this node id.
     if (this.#yielded) return this.#finish(nowMs);
     this.#roster.putSelf("left", nowMs);
     this.#gossip(nowMs);
     return this.#finish(nowMs);
   }
 
-  /** Probes begun and probes that nobody answered. */
+  /** Counts of started and failed probes. */
   get probeCounts(): Prober["counts"] {
     return this.#prober.counts;
   }
 
   #finish(nowMs: number): SwimEffect[] {
-    // What is overdue already, such as gossip held back for lack of news, is no fault of the next wake-up.
+    // Clamp to now, so that work that is already overdue, such as a gossip round skipped for lack of updates, does not
+    // look like a stall.
     this.#expectedMs = Math.max(nowMs, this.wakeMs);
     return this.#effects.drain();
   }
 
   /**
-   * When this process did not run, nobody's silence means anything: answers wait unread in the socket. So all
-   * deadlines move by the time that was lost, and the packets get their turn first.
+   * Detects a process pause. Missing replies prove nothing after a pause, because they may be waiting unread in the
+   * socket. All deadlines are extended by the length of the pause, so that those packets are handled first.
    */
   #noticeStall(nowMs: number): void {
     const lateMs = nowMs - this.#expectedMs;
@@ -232,11 +237,12 @@ export class Swim {
     const formerly = message.kind === "syncRequest" ? this.#roster.get(sender.nodeId) : undefined;
     const formerClaim = formerly && this.#roster.claim(formerly, nowMs);
     const asker = { ...source, nodeId: sender.nodeId };
-    // Claims first: an answer to a suspicion then leaves with the ack.
+    // Process the claims first, so that a refutation can go out with the ack.
     let isAccused = false;
     for (const claim of packet.claims) {
       const verdict = this.#consider(claim, asker, nowMs);
-      // No member passes on a forged record. One check is all that such a packet may cost.
+      // No member forwards a forged record, so drop the whole packet. This limits its cost to one failed signature
+      // check.
       if (verdict === "forged") return this.#refusePacket("forged", source, nowMs);
       isAccused ||= verdict === "accused";
     }
@@ -267,7 +273,10 @@ export class Swim {
     }
   }
 
-  /** `accused`: it is this node that the claim accuses, and the teller has yet to hear the refutation. */
+  /**
+   * Processes one claim. Returns `accused` if it says that this node is not alive, in which case the sender needs our
+   * refutation.
+   */
   #consider(claim: Claim, teller: Asker, nowMs: number): "heard" | "accused" | "forged" {
     const { record } = claim;
     if (record.nodeId === this.self.nodeId) {
@@ -280,7 +289,7 @@ export class Swim {
     if (admission.kind === "foreignCluster") {
       this.#reportForeign({ ...record, clusterId: record.status.clusterId }, record, nowMs);
     } else if (admission.kind === "storeFenced") {
-      // Others may still speak of a member that was removed: only one that says itself that it is there is refused.
+      // Other nodes may still gossip about a removed member, so send a refusal only if the claim says that it is live.
       if (isLive(claim)) this.#refuseFenced(record, nowMs);
     } else if (admission.kind === "nameConflict" && this.#reports.pass(`name ${record.nodeId}`, nowMs)) {
       const { nodeId, name } = record;
@@ -291,7 +300,7 @@ export class Swim {
     return "heard";
   }
 
-  /** What is said about this node's own id. */
+  /** Handles a claim about this node's own id. */
   #hearOfSelf(claim: Claim, teller: Asker, nowMs: number): void {
     if (this.#leaving || this.#yielded) return;
     switch (this.#identity.weigh(claim, teller, this.#joined)) {
@@ -330,7 +339,10 @@ export class Swim {
     if (this.#reports.pass(`other life ${host}:${port}`, nowMs)) this.#sync({ nodeId, host, port }, nowMs);
   }
 
-  /** Anybody can say something unasked. A member has to say it at the address that it is known by. False: it is no member. */
+  /**
+   * Verifies an unsolicited statement, which anyone could have sent, by syncing with the member at its known address.
+   * Returns false if `nodeId` is not a live member.
+   */
   #askAgain(nodeId: NodeId, nowMs: number): boolean {
     const member = this.#roster.get(nodeId);
     if (member === undefined || !isLive(member)) return false;
@@ -338,7 +350,10 @@ export class Swim {
     return true;
   }
 
-  /** Words of a process with this node's own id: of this one, whose seed is itself, or of a twin. */
+  /**
+   * Handles a packet sent with our own node id. It comes either from this process, if it is its own seed, or from
+   * another process with the same id.
+   */
   #hearSelf({ claims, message, sender }: Packet, source: Source, nowMs: number): void {
     const own = claims.find(({ record }) => record.nodeId === sender.nodeId);
     if (own === undefined || source.transport !== "stream" || !isGenuine(own)) return;
@@ -346,14 +361,14 @@ export class Swim {
     const { host, port } = this.self;
     const isElsewhere = own.record.host !== host || own.record.port !== port;
     if (message.kind !== "syncRequest" || !isElsewhere || this.#leaving || this.#yielded) return;
-    // It came later and asks: it yields to what it is told.
+    // The requester started after us. It will yield when it receives our reply.
     this.#defend(own, nowMs);
     this.#effects.reply({ kind: "syncAnswer" }, [this.#roster.claim(this.self, nowMs)]);
   }
 
   #relay(target: NodeId, askerSequence: number, asker: Asker, nowMs: number): void {
     const member = this.#roster.get(target);
-    // Only members are pinged, at the address that we know: a stranger cannot aim us at a third party.
+    // Ping only live members, at their known address, so that an outsider cannot direct our traffic at a third party.
     if (member === undefined || !isLive(member)) {
       return this.#effects.answer(asker, { kind: "nack", sequence: askerSequence });
     }
@@ -362,7 +377,10 @@ export class Swim {
     this.#effects.datagram(member, { kind: "ping", sequence, target }, this.#roster.standing(target));
   }
 
-  /** `former`: what was known of the sender before. It tells a node whose identity is in use elsewhere whom to ask. */
+  /**
+   * Replies to a sync request. `former` is our previous claim about the sender. If the sender's id is in use elsewhere,
+   * this claim gives it the address to check.
+   */
   #answerSync({ sender, claims }: Packet, source: Source, nowMs: number, former?: Uint8Array): void {
     if (source.transport !== "stream") return;
     const own = claims.find(({ record }) => record.nodeId === sender.nodeId);
@@ -380,7 +398,7 @@ export class Swim {
 
   #refuseForeign(sender: Sender, message: Message, source: Source, nowMs: number): void {
     this.#reportForeign(sender, source, nowMs);
-    // A refusal is never answered, or two clusters would talk for ever.
+    // Never reply to a refusal, or two clusters would refuse each other forever.
     if (message.kind === "refusal") return;
     const refusal = { kind: "refusal", reason: "foreignCluster", holder: this.self } as const;
     if (source.transport === "stream") this.#effects.reply(refusal, []);
@@ -405,7 +423,10 @@ export class Swim {
     this.#effects.bare(member, { kind: "refusal", reason: "storeFenced", holder: this.self });
   }
 
-  /** By one of the same cluster; a foreign one was handled before. A node may end by this word, so it has to be an answer. */
+  /**
+   * Handles a refusal from our own cluster (other clusters are handled earlier). A refusal can shut this node down, so
+   * it counts only as a reply to our own request.
+   */
   #refusedSelf(
     { reason, holder }: Extract<Message, { kind: "refusal" }>,
     teller: Asker,

@@ -16,7 +16,7 @@ import { PacketReader } from "./packet-reader.js";
 import { PacketWriter } from "./packet-writer.js";
 import { INCARNATION_MAX, MEMBER_STATES, type MemberRecord, type MemberState } from "./member.js";
 
-/** Keeps every claim small enough to travel in a datagram beside a header and a message. */
+/** Keeps every claim small enough to fit in a datagram along with a header and a message. */
 export const RECORD_BYTES_MAX = 800;
 export const TEXT_BYTES_MAX = 63;
 export const HOST_BYTES_MAX = 253;
@@ -28,7 +28,7 @@ const FLAG_FORMATTED = 1;
 const FLAG_DRAINING = 2;
 const FLAG_DEGRADED = 4;
 
-/** How an address `host:port` is written: most share the gossip address's host. */
+/** Tags for encoding a `host:port` address. Most addresses have the same host as the gossip address. */
 const ADDRESS_NONE = 0;
 const ADDRESS_SAME_HOST = 1;
 const ADDRESS_OTHER = 2;
@@ -36,15 +36,21 @@ const ADDRESS_OTHER = 2;
 export interface Claim {
   readonly state: MemberState;
   readonly record: MemberRecord;
-  /** The record's bytes as its owner wrote them. */
+  /** The record's bytes, exactly as its owner wrote them. */
   readonly recordBytes: Uint8Array;
-  /** For a suspicion: who found the member not answering. Otherwise empty. */
+  /** For a suspect, the members whose probes of it failed. Otherwise empty. */
   readonly accusers: readonly NodeId[];
-  /** For dead and left: how long it has been so, to the second, so that all nodes forget it together. Otherwise 0. */
+  /**
+   * Time since the member died or left, rounded to seconds, so that all nodes forget it at the same time. 0 for live
+   * members.
+   */
   readonly ageMs: number;
 }
 
-/** Throws a RangeError that names the field when a record could not travel: checked when a node is configured. */
+/**
+ * Encodes a record, and signs it if `key` is given. Throws a RangeError that names the field if the record is invalid,
+ * which catches bad settings when a node is configured.
+ */
 export function encodeRecord(record: MemberRecord, key?: NodeKey): Uint8Array {
   checkRecord(record);
   const writer = new PacketWriter(RECORD_BYTES_MAX);
@@ -73,7 +79,7 @@ export function encodeRecord(record: MemberRecord, key?: NodeKey): Uint8Array {
   return writer.finish();
 }
 
-/** Whether the record was written by its node, as far as the node's id tells. */
+/** Whether the record was signed by its own node. Always true for node ids that were not derived from a key. */
 export function isGenuine({ record, recordBytes }: Pick<Claim, "record" | "recordBytes">): boolean {
   if (!isKeyed(record.nodeId)) return true;
   const proofAt = Math.max(0, recordBytes.length - PROOF_BYTES);
@@ -81,7 +87,7 @@ export function isGenuine({ record, recordBytes }: Pick<Claim, "record" | "recor
   return isProven(record.nodeId, "gossip record", { statement, proof });
 }
 
-/** Throws MalformedRecordError. Fields that a later version appended are left unread. */
+/** Ignores fields appended by later versions. Throws MalformedRecordError. */
 function decodeRecord(bytes: Uint8Array): MemberRecord {
   if (bytes.length > RECORD_BYTES_MAX) throw new MalformedRecordError("a record is too long");
   const reader = new PacketReader(bytes);
@@ -134,7 +140,7 @@ export function encodeClaim(claim: Omit<Claim, "record">): Uint8Array {
   return writer.finish();
 }
 
-/** Throws MalformedRecordError. The claim shares the memory of `bytes`. */
+/** Decodes a claim, which shares memory with `bytes`. Throws MalformedRecordError. */
 export function decodeClaim(bytes: Uint8Array): Claim {
   const reader = new PacketReader(bytes);
   const state = MEMBER_STATES[reader.byte()];

@@ -24,26 +24,26 @@ const COUNTER_MAX = 0xffffffff;
 const HEADER_BYTES = 1 + KEY_ID_BYTES;
 const KEYS_MAX = 8;
 
-/** What sealing adds to a packet. */
+/** Bytes that sealing adds to a packet. */
 export const SEAL_BYTES = HEADER_BYTES + AEAD_BYTES;
 
 export type SealRefusal =
-  /** Sealed, and we have no keyring. */
+  /** The packet is sealed, but we have no keyring. */
   | "sealed"
-  /** Plain, and only sealed packets are accepted. */
+  /** The packet is plaintext, but we accept only sealed packets. */
   | "plain"
   /** Sealed with a key that we do not have. */
   | "unknownKey"
-  /** Too short, altered, or sealed by someone who knows only the key's id. */
+  /** Truncated, tampered with, or sealed by someone who knows only the key's id. */
   | "unauthentic"
-  /** Opened before, or much older than others of its sender. */
+  /** Already received, or much older than the sender's latest packet. */
   | "replayed";
 
 export type Opened =
   | { readonly kind: "opened"; readonly bytes: Uint8Array }
   | { readonly kind: "refused"; readonly reason: SealRefusal };
 
-/** Whether a packet claims to be sealed. */
+/** Whether the packet starts with the magic byte of a sealed packet. */
 export function isSealed(packet: Uint8Array): boolean {
   return packet[0] === MAGIC;
 }
@@ -63,8 +63,8 @@ export class Keyring {
   #counter = 0;
 
   /**
-   * `keys` are 32 bytes each, at most 8, the sealing one first. `randomBytes` must be the operating system's
-   * generator in production: nonces must not repeat under one key. Throws a RangeError on keys that cannot be used.
+   * Takes up to 8 `keys` of 32 bytes each, with the sealing key first. In production, `randomBytes` must be the
+   * operating system's generator, because nonces must never repeat under one key. Throws a RangeError for invalid keys.
    */
   constructor(randomBytes: (length: number) => Uint8Array, options: { keys: readonly Uint8Array[] }) {
     this.setKeys(options.keys);
@@ -72,7 +72,7 @@ export class Keyring {
     this.#noncePrefix = randomBytes(NONCE_PREFIX_BYTES);
   }
 
-  /** As in the constructor. */
+  /** Replaces the keys, under the same rules as the constructor. */
   setKeys(keys: readonly Uint8Array[]): void {
     if (keys.length === 0 || keys.length > KEYS_MAX) {
       throw new RangeError(`keyring must hold 1 to ${KEYS_MAX} keys, not ${keys.length}`);

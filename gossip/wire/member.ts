@@ -1,11 +1,11 @@
 /**
- * A member, and which of two claims about it wins.
+ * Defines members and the precedence of claims about them.
  *
- * A claim always carries the member's whole record. So incarnation and record never part, and precedence is a total
- * order: the greater incarnation wins; within one incarnation left > dead > suspect > alive. A total order makes the
- * merge of two views commutative, associative and idempotent, whatever the network does to the messages. (SWIM §4.2
- * sends suspicions without the record; a node that learns of a suspicion first would then hold old metadata under a
- * new incarnation. A hundred bytes a claim is the price.)
+ * A claim always carries the member's whole record, so the incarnation and the record stay in sync and claims are
+ * totally ordered. The higher incarnation wins, and within one incarnation left > dead > suspect > alive. The total
+ * order makes merging two views commutative, associative and idempotent, even if messages are reordered or duplicated.
+ * This costs about a hundred bytes per claim. SWIM §4.2 instead sends suspicions without the record, so a node that
+ * sees the suspicion first would keep old metadata under a new incarnation.
  *
  * Source: Das, Gupta, Motivala, "SWIM", DSN 2002, §4.2.
  */
@@ -13,36 +13,42 @@ import type { ClusterId, Epoch, NodeId, StoreId } from "../../core/ids.js";
 
 export type MemberState = "alive" | "suspect" | "dead" | "left";
 
-/** Where gossip reaches a member: an IP address (or a name) and one port for both UDP and TCP. */
+/** A member's gossip address: an IP address or hostname, and one port for both UDP and TCP. */
 export interface Address {
   readonly host: string;
   readonly port: number;
 }
 
-/** The address alone, of something that has more. */
+/** Returns just the host and port of a larger object. */
 export function addressOf({ host, port }: Address): Address {
   return { host, port };
 }
 
 /** The part of a record that changes while a node runs. */
 export interface MemberStatus {
-  /** Empty until the node belongs to a cluster, or has decided which one to join. */
+  /** Empty until the node belongs to a cluster or has chosen one to join. */
   readonly clusterId: ClusterId;
-  /** Whether the data directory belongs to that cluster already. */
+  /** Whether the data directory already belongs to that cluster. */
   readonly formatted: boolean;
-  /** The newest topology version that the node has persisted; 0 for none. */
+  /** The latest topology version that the node has persisted, or 0 if none. */
   readonly epoch: Epoch;
-  /** The newest version of the table catalog that the node has; 0 for none. */
+  /** The latest table catalog version that the node has, or 0 if none. */
   readonly systemVersion: number;
-  /** How many nodes a new cluster shall have (`--expect`); 0 when the node does not bootstrap. */
+  /** The number of nodes in the new cluster (`--expect`), or 0 if this is not a bootstrap node. */
   readonly expect: number;
-  /** The node is shutting down or leaving: send it no new work. */
+  /** The node is shutting down or leaving and should not be given new work. */
   readonly draining: boolean;
-  /** The node answers, but its disk or event loop is too slow for it to lead (R21), or it cannot reach a quorum (R13). */
+  /**
+   * The node is reachable, but its disk or event loop is too slow for it to lead (R21), or it cannot reach a quorum
+   * (R13).
+   */
   readonly degraded: boolean;
 }
 
-/** What a node says about itself. Text is printable ASCII; addresses are `host:port`, or empty when not served. */
+/**
+ * The record that a node publishes about itself. Strings are printable ASCII. Addresses are `host:port`, or empty if
+ * the node does not serve that port.
+ */
 export interface MemberRecord extends Address {
   readonly nodeId: NodeId;
   readonly storeId: StoreId;
@@ -52,27 +58,33 @@ export interface MemberRecord extends Address {
   readonly grpcAddress: string;
   readonly httpAddress: string;
   readonly adminAddress: string;
-  /** Grows with every change of the record and every refutation, over restarts too. At most `INCARNATION_MAX`. */
+  /** Increases with every record change, refutation and restart. At most `INCARNATION_MAX`. */
   readonly incarnation: number;
-  /** How often the process has been started on its data directory. */
+  /** How many times a process has started on this data directory. */
   readonly bootCount: number;
   readonly status: MemberStatus;
 }
 
-/** A member as this node sees it. Never mutated: a change makes a new object. */
+/** A member as this node sees it. Immutable, so every change creates a new object. */
 export interface Member extends MemberRecord {
   readonly state: MemberState;
-  /** Monotonic time since when the member has been in this state, as far as this node knows. */
+  /** Monotonic time at which the member entered this state, as far as this node knows. */
   readonly stateSinceMs: number;
 }
 
-/** Leaves room above for refutations, whatever a peer claims. */
+/** Low enough that refuting any claim from a peer still yields a safe integer. */
 export const INCARNATION_MAX = 2 ** 52;
 
-/** A node may change its record 2^24 times in one life before its next life begins below (and recovers by refuting). */
+/**
+ * If a node changes its record more than 2^24 times in one run, its next run starts at a lower incarnation and recovers
+ * by refuting.
+ */
 const INCARNATIONS_PER_BOOT = 2 ** 24;
 
-/** The first incarnation of a life; `bootCount` is persisted and counted up before the node gossips (R35). */
+/**
+ * Returns the first incarnation of a run. `bootCount` must be incremented and persisted before the node starts
+ * gossiping (R35).
+ */
 export function startIncarnation(bootCount: number): number {
   return bootCount * INCARNATIONS_PER_BOOT;
 }
@@ -87,7 +99,7 @@ export const STATUS_NONE: MemberStatus = Object.freeze({
   degraded: false,
 });
 
-/** In order of precedence within one incarnation. */
+/** In ascending order of precedence within one incarnation. */
 export const MEMBER_STATES: readonly MemberState[] = ["alive", "suspect", "dead", "left"];
 
 interface Standing {
@@ -95,18 +107,18 @@ interface Standing {
   readonly incarnation: number;
 }
 
-/** Whether `claim` replaces what is known. */
+/** Whether `claim` takes precedence over `known`. */
 export function overrides(claim: Standing, known: Standing): boolean {
   if (claim.incarnation !== known.incarnation) return claim.incarnation > known.incarnation;
   return MEMBER_STATES.indexOf(claim.state) > MEMBER_STATES.indexOf(known.state);
 }
 
-/** Whether the member takes part: it is probed, gossiped to and holds its name. */
+/** Whether the member is alive or suspect. Live members are probed, receive gossip and keep their names. */
 export function isLive(member: { readonly state: MemberState }): boolean {
   return member.state === "alive" || member.state === "suspect";
 }
 
-/** Whether two nodes may talk: one without a cluster may talk to anyone (R34). */
+/** Whether nodes with these cluster ids may communicate. A node without a cluster may talk to any node (R34). */
 export function sameCluster(a: ClusterId, b: ClusterId): boolean {
   return a === "" || b === "" || a === b;
 }

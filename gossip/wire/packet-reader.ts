@@ -1,4 +1,4 @@
-/** Reads what PacketWriter wrote. Every method throws MalformedRecordError when the bytes do not hold what it reads. */
+/** Reads fields written by `PacketWriter`. Every method throws MalformedRecordError on invalid input. */
 import { ByteReader, MalformedRecordError } from "../../core/byte-writer.js";
 import { PACKED_ID } from "./packet-writer.js";
 
@@ -13,7 +13,7 @@ export class PacketReader extends ByteReader {
     return value;
   }
 
-  /** Printable ASCII without spaces, of at most `bytesMax`: safe to print and to log. */
+  /** Reads up to `bytesMax` bytes of printable ASCII without spaces, which is safe to print and log. */
   text(bytesMax: number): string {
     return this.#printable(this.byte(), bytesMax);
   }

@@ -17,16 +17,16 @@ import { decodeClaim, HOST_BYTES_MAX, TEXT_BYTES_MAX, type Claim } from "./claim
 import type { Address } from "./member.js";
 
 export const PROTOCOL_VERSION = 1;
-/** The oldest version whose packets this one understands. */
+/** The oldest protocol version that this code can read. */
 const PROTOCOL_VERSION_OLDEST = 1;
 
 /** Below the smallest common path MTU, so that no datagram is fragmented. */
 export const DATAGRAM_BYTES_MAX = 1_400;
-/** Room for a full sync of the largest cluster with long names. */
+/** Large enough for a full sync of the largest cluster, even with long names. */
 export const STREAM_PACKET_BYTES_MAX = 1_048_576;
-/** What one claim costs beside its own bytes. */
+/** Size of the length prefix of each claim. */
 export const CLAIM_OVERHEAD_BYTES = 2;
-/** What `packetBytes` adds beside header and claims: kind, the largest message, the claim count. */
+/** Maximum packet size excluding header and claims: the kind, the largest message and the claim count. */
 const MESSAGE_BYTES_MAX = 1 + 1 + 2 * (TEXT_BYTES_MAX + 1) + HOST_BYTES_MAX + 1 + 2 + 3;
 
 const MAGIC = 0xc5;
@@ -37,21 +37,24 @@ export interface Sender {
   readonly clusterId: ClusterId;
 }
 
-/** `sequence` is an unsigned 32-bit number that the asker chose. */
+/** `sequence` is an unsigned 32-bit number chosen by the requester. */
 export type Message =
-  /** "Are you there?" A node that is not `target` stays silent: another node may have taken over the address. */
+  /** A direct probe. Only `target` replies, because another node may have taken over its address. */
   | { readonly kind: "ping"; readonly sequence: number; readonly target: NodeId }
-  /** "Ask `target` in my place, and tell me soon that you try." */
+  /** Asks the recipient to probe `target` on the sender's behalf, and to send a nack if it gets no ack in time. */
   | { readonly kind: "pingRequest"; readonly sequence: number; readonly target: NodeId }
   | { readonly kind: "ack"; readonly sequence: number }
-  /** "I heard your request, but not yet from its target." (Lifeguard §IV-A) */
+  /** The relay received the `pingRequest`, but the target has not replied yet (Lifeguard §IV-A). */
   | { readonly kind: "nack"; readonly sequence: number }
-  /** Only claims. */
+  /** Carries only claims. */
   | { readonly kind: "gossip" }
-  /** Full state, asking for the other's. Only on streams. */
+  /** Carries the sender's full state and requests the recipient's. Sent only over streams. */
   | { readonly kind: "syncRequest" }
   | { readonly kind: "syncAnswer" }
-  /** "You are not admitted." The holder is the refuser, or the member that bears the name. */
+  /**
+   * Refuses to admit the recipient. `holder` is the refusing node or, for a name conflict, the member that has the
+   * name.
+   */
   | {
       readonly kind: "refusal";
       readonly reason: "foreignCluster" | "nameConflict" | "storeFenced";
@@ -82,7 +85,7 @@ const KINDS = [
 ] as const;
 const REASONS = ["foreignCluster", "nameConflict", "storeFenced"] as const;
 
-/** The bytes that open every packet of this sender. */
+/** Encodes the header that starts every packet from this sender. */
 export function encodeHeader(sender: Sender): Uint8Array {
   const writer = new PacketWriter(3 + 3 * (TEXT_BYTES_MAX + 1));
   writer.byte(MAGIC);
@@ -94,12 +97,14 @@ export function encodeHeader(sender: Sender): Uint8Array {
   return writer.finish();
 }
 
-/** How many bytes of claims, overheads included, fit beside `header` and any message in a packet of `bytesMax`. */
+/**
+ * Returns the bytes left for claims, including their overhead, in a packet of `bytesMax` with this header and message.
+ */
 export function claimRoomBytes(header: Uint8Array, message: Message, bytesMax: number): number {
   return bytesMax - header.length - messageBytesMax(message);
 }
 
-/** The caller has chosen claims that fit the transport. */
+/** Encodes a packet. The caller must choose claims that fit the transport's size limit. */
 export function encodePacket(
   header: Uint8Array,
   message: Message,
@@ -118,7 +123,7 @@ export function encodePacket(
   return writer.finish();
 }
 
-/** The packet shares the memory of `bytes`. */
+/** Decodes a packet, or returns the reason for refusing it. The result shares memory with `bytes`. */
 export function decodePacket(bytes: Uint8Array): Decoded {
   if (bytes.length > STREAM_PACKET_BYTES_MAX) return refused("oversized");
   const [magic, version = 0, oldest = 0] = bytes;
@@ -136,7 +141,7 @@ function refused(reason: RefusalReason): Decoded {
   return { kind: "refused", reason };
 }
 
-/** What follows the versions. */
+/** Reads everything after the version bytes. */
 function readPacket(reader: PacketReader): Packet {
   const clusterId = reader.id(TEXT_BYTES_MAX);
   const nodeId = reader.id(TEXT_BYTES_MAX);
@@ -148,7 +153,7 @@ function readPacket(reader: PacketReader): Packet {
   return { sender: { nodeId, name, clusterId }, message, claims };
 }
 
-/** An upper bound for the message with its kind and the claim count. */
+/** Returns an upper bound on the size of the message, including its kind and the claim count. */
 function messageBytesMax(message: Message): number {
   switch (message.kind) {
     case "refusal":
@@ -208,7 +213,7 @@ function readMessage(reader: PacketReader): Message {
 
 function readClaims(reader: PacketReader): Claim[] {
   const count = reader.varint(0xffff);
-  // Nothing is allocated on the word of a count: each claim must have its bytes.
+  // The count is untrusted, so do not preallocate the array.
   const claims: Claim[] = [];
   for (let i = 0; i < count; i++) claims.push(decodeClaim(reader.raw(reader.uint16())));
   return claims;

@@ -1,22 +1,24 @@
-/** Recognizes replayed packets by their senders' counters, with a sliding window as in RFC 4303 §3.4.3. Needs no clock. */
+/**
+ * Detects replayed packets with a sliding window over each sender's counter, as in RFC 4303 §3.4.3. It needs no clock.
+ */
 import { BoundedMap } from "../../core/bounded-map.js";
 
-/** A packet that so many of its sender's have overtaken counts as seen. */
+/** A packet this far behind its sender's latest one is treated as a replay. */
 const WINDOW = 1_024;
-/** Each start of a node is a new sender. */
+/** Every restart of a node counts as a new sender. */
 const SENDERS_MAX = 16_384;
 
 interface Window {
   newest: number;
-  /** Bit n stands for the counter `newest - n`. */
+  /** Bit n is set if counter `newest - n` has been seen. */
   seen: bigint;
 }
 
 export class SeenNonces {
-  /** By nonce prefix; the one heard from longest ago comes first. */
+  /** Keyed by nonce prefix, least recently seen first. */
   readonly #senders = new BoundedMap<bigint, Window>(SENDERS_MAX);
 
-  /** False if the nonce was seen before. For authentic packets only. */
+  /** Records a nonce, and returns false if it has been seen before. Call it only for authenticated packets. */
   add(prefix: bigint, counter: number): boolean {
     const window = this.#senders.get(prefix) ?? { newest: counter, seen: 0n };
     if (counter > window.newest) {

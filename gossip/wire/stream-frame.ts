@@ -1,11 +1,11 @@
-/** One packet on a TCP stream: its length (unsigned 32 bits, big endian), then its bytes. */
+/** Frames a packet on a TCP stream as an unsigned 32-bit big-endian length followed by the bytes. */
 import { SEAL_BYTES } from "./keyring.js";
 import { STREAM_PACKET_BYTES_MAX } from "./packet.js";
 
 const LENGTH_BYTES = 4;
 const FRAME_BYTES_MAX = STREAM_PACKET_BYTES_MAX + SEAL_BYTES;
 
-/** The length prefix of a packet. */
+/** Returns the length prefix for a packet. */
 export function frameLength(packet: Uint8Array): Uint8Array {
   const bytes = Buffer.allocUnsafe(LENGTH_BYTES);
   bytes.writeUInt32BE(packet.length, 0);
@@ -15,10 +15,10 @@ export function frameLength(packet: Uint8Array): Uint8Array {
 export type Frame =
   | { readonly kind: "packet"; readonly bytes: Uint8Array }
   | { readonly kind: "incomplete" }
-  /** The peer announced more than any packet may have; nothing was kept for it. */
+  /** The declared length exceeds the packet size limit. The data was discarded. */
   | { readonly kind: "oversized" };
 
-/** Gathers the chunks of one packet. Memory grows with what arrives, never with what was announced. */
+/** Assembles one packet from chunks. Memory is allocated only for bytes received, never for the declared length. */
 export class FrameReader {
   #chunks: Uint8Array[] = [];
   #length = 0;
