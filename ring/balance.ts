@@ -1,17 +1,17 @@
 /**
- * Brings loads into bounds by as few moves as it can: an augmenting path shifts one unit from a node with too much to
- * one with too little, over nodes between them whose load it leaves as it was. Every path is a shortest one, and units
- * go first where they are wanted at both ends, so that no unit moves twice.
+ * Brings loads within their bounds with as few moves as possible. Each augmenting path shifts one unit from an
+ * overloaded node to an underloaded one, leaving the load of intermediate nodes unchanged. Paths are always shortest.
+ * Shifts that help both ends are done first, so no unit moves twice.
  *
- * This is the search of Ford and Fulkerson on the flow network partitions → nodes, with partitions folded into the edges
- * between nodes. Folding is sound on a shortest path: if two of its edges used one partition's zone room, that
- * partition offered a shorter path.
+ * This is Ford-Fulkerson on the flow network partitions → nodes, with partitions folded into the edges between nodes.
+ * Folding is sound for a shortest path, because if two of its edges used the same partition's zone capacity, that
+ * partition would offer a shorter path.
  */
 
-/** A way to shift one unit: the partition `via` takes `to` in place of the node that gives. */
+/** A way to shift one unit, by replacing the source node with the destination node in partition `via`. */
 export interface Shift {
   readonly via: number;
-  /** Lower is better, among the shifts between the same two nodes. */
+  /** Ranks shifts between the same two nodes. Lower is better. */
   readonly cost: number;
 }
 
@@ -21,13 +21,13 @@ export interface Balance {
   readonly low: readonly number[];
   /** Invariant: low[i] <= high[i]. */
   readonly high: readonly number[];
-  /** The best shift from `from` to each node, by node number; holes where there is none. */
+  /** Returns the best shift from `from` to each node, indexed by node number, or undefined where there is none. */
   shiftsFrom(from: number): (Shift | undefined)[];
-  /** Shifts one unit, in `loads` too. */
+  /** Shifts one unit and updates `loads`. */
   shift(from: number, to: number, via: number): void;
 }
 
-/** Shifts until every load is within its bounds or no path can bring it there. */
+/** Shifts units until every load is within its bounds or no path is left. */
 export function balance(task: Balance): void {
   const { loads, low, high } = task;
   const aboveHigh = (i: number): boolean => loads[i]! > high[i]!;
@@ -39,7 +39,9 @@ export function balance(task: Balance): void {
   while (shiftAlongPath(task, aboveLow, belowLow));
 }
 
-/** Shifts one unit from a giver to a taker; false when no path joins them. */
+/**
+ * Shifts one unit from a node that satisfies `gives` to one that satisfies `takes`. Returns false if there is no path.
+ */
 function shiftAlongPath(
   task: Balance,
   gives: (node: number) => boolean,

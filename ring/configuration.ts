@@ -1,6 +1,5 @@
 /**
- * Who must agree, in the configuration that a partition (or the system group) is in: the quorum arithmetic of joint
- * consensus.
+ * Quorum rules for the configuration of a partition or the system group, including joint consensus.
  *
  * Source: Ongaro, "Consensus: Bridging Theory and Practice" (2014), section 4.3; protocol rule R30.
  */
@@ -9,13 +8,15 @@ import type { PartitionConfiguration, Topology } from "./topology.js";
 
 export interface Configuration {
   readonly epoch: Epoch;
-  /** The epoch that the last unsafe recovery began; absent when there was none. Positions begin anew with it. */
+  /** The epoch at which the last unsafe recovery took effect, if any. Positions restart from that epoch. */
   readonly era?: Epoch;
-  /** A quorum holds a majority of each set: one set when stable, two (old and new) in a joint configuration. */
+  /**
+   * A quorum needs a majority of each set. There is one set normally, and two (old and new) in a joint configuration.
+   */
   readonly voters: readonly (readonly NodeId[])[];
-  /** They get the log and a copy, and are never counted. */
+  /** Nodes that receive a copy and the log but do not count toward a quorum. */
   readonly learners: readonly NodeId[];
-  /** Where learners copy from, the best first; absent where any voter will do. */
+  /** Nodes that learners should copy from, best first. Absent if any voter will do. */
   readonly sources?: readonly NodeId[];
 }
 
@@ -38,8 +39,8 @@ export function configurationOf(partition: PartitionConfiguration): Configuratio
 }
 
 /**
- * Replicas that are about to go have least to do afterwards; of the others, the last in preference order are the least likely
- * to propose.
+ * Prefers departing replicas, which have the least work ahead. The others follow in reverse preference order, since the
+ * last is the least likely to be the leader.
  */
 function sourcesOf(replicas: readonly NodeId[], next: readonly NodeId[]): NodeId[] {
   const going = replicas.filter((nodeId) => !next.includes(nodeId));
@@ -48,8 +49,8 @@ function sourcesOf(replicas: readonly NodeId[], next: readonly NodeId[]): NodeId
 }
 
 /**
- * The replica that a learner copies from, among those that `isAble` allows; learners of one partition get different ones.
- * Both the schedule that bounds the copies of each node and the learner itself ask here, so they mean the same node.
+ * Picks the replica that a learner copies from, among those that satisfy `isAble`. Learners of the same partition get
+ * different sources if possible. The move scheduler and the learner both call this, so they agree on the source.
  */
 export function sourceFor(
   learner: NodeId,
@@ -60,7 +61,7 @@ export function sourceFor(
   return able[learners.indexOf(learner)] ?? able[0];
 }
 
-/** The system group's: every member that does not vote follows the log as a learner. */
+/** Returns the system group's configuration, in which every non-voting member is a learner. */
 export function systemConfigurationOf(topology: Topology): Configuration {
   const { voters, votersEpoch, members } = topology;
   return {
@@ -70,7 +71,9 @@ export function systemConfigurationOf(topology: Topology): Configuration {
   };
 }
 
-/** Whether a partition is on its way to other replicas: its move goes on only while somebody proposes (R30). */
+/**
+ * Whether a partition is moving to other replicas. A move only makes progress while the partition has a leader (R30).
+ */
 export function isMoving({ voters, learners }: Configuration): boolean {
   return voters.length > 1 || learners.length > 0;
 }
@@ -79,14 +82,17 @@ export function majorityOf(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
-/** Whether the nodes that satisfy `holds` are a quorum: a majority of every set of voters. */
+/** Whether the nodes that satisfy `holds` include a majority of every voter set. */
 export function isQuorum(configuration: Configuration, holds: (nodeId: NodeId) => boolean): boolean {
   return configuration.voters.every((voters) => voters.filter(holds).length >= majorityOf(voters.length));
 }
 
 const VOTERS = new WeakMap<Configuration, readonly NodeId[]>();
 
-/** Every node that votes, once, old replicas first. Asked for every request, so made once per configuration. */
+/**
+ * Returns all voters without duplicates, old replicas first. Cached per configuration, because every request calls
+ * this.
+ */
 export function votersOf(configuration: Configuration): readonly NodeId[] {
   let voters = VOTERS.get(configuration);
   if (voters === undefined) VOTERS.set(configuration, (voters = [...new Set(configuration.voters.flat())]));

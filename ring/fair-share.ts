@@ -1,24 +1,24 @@
 /**
- * What each node ought to hold: replicas in proportion to weight, as far as zones and the number of nodes allow.
+ * Computes each node's fair share of replicas, proportional to its weight as far as zones and the node count allow.
  *
- * Two things bend the proportion. A partition has at most one replica on a node. And its replicas go to distinct zones
- * while zones last, so a small zone among few must hold as much as a large one. The share is the proportion to a common
- * water level, cut off at those bounds; a placement with every node at its share rounded down or up always exists,
- * because the shares themselves are a fractional one (integrality of flows).
+ * Two constraints skew the proportions. A node holds at most one replica of a partition. Replicas also go to distinct
+ * zones where possible, so with few zones a small zone must hold as much as a large one. Shares are computed by
+ * water-filling, clamped to these bounds. A placement that gives every node its share, rounded up or down, always
+ * exists, because the shares form a fractional placement (the integral flow theorem).
  */
 
 import { zoneBounds, zonesOf } from "./zones.js";
 
-/** Room for the error of the bisection when a share is rounded. Shares are at most 2^14, the error below 1e-9. */
+/** Tolerance for bisection error when rounding a share. Shares are at most 2^14, and the error is below 1e-9. */
 const ROUNDING = 1e-6;
 
 export interface WeightedNode {
   readonly zone: string;
-  /** Above 0; 1 is an ordinary node. */
+  /** Must be positive. A normal node has weight 1. */
   readonly weight: number;
 }
 
-/** The share of each node, in replicas, in the order of `nodes`; they add up to partitionCount * replicas. */
+/** Returns each node's share of replicas, in the order of `nodes`. The shares sum to `partitionCount * replicas`. */
 export function fairShares(
   nodes: readonly WeightedNode[],
   { partitionCount, replicas }: { readonly partitionCount: number; readonly replicas: number },
@@ -50,10 +50,11 @@ export function roundedUp(share: number): number {
   return Math.ceil(share - ROUNDING);
 }
 
-/** The lowest level at which `amountAt`, which never falls, reaches `total`. */
+/** Returns the lowest level at which the nondecreasing function `amountAt` reaches `total`. */
 function levelOf(total: number, amountAt: (level: number) => number): number {
   let high = 1;
-  // Amounts are linear until bounds cut them off, so doubling ends; 1,000 doublings would exceed a double.
+  // Amounts grow linearly until they are clamped, so the doubling terminates. The cap keeps `high` from overflowing a
+  // double.
   for (let i = 0; i < 1000 && amountAt(high) < total - ROUNDING / 1000; i++) high *= 2;
   let low = 0;
   for (let i = 0; i < 100; i++) {

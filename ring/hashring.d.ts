@@ -1,11 +1,11 @@
-/** The part of `hashring` 3 that the walk uses; the package brings no types. */
+/** Types for the part of `hashring` 3 that `walk.ts` uses. The package ships none. */
 declare module "hashring" {
   interface Options {
-    /** Ring points of a server that does not state its own number. */
+    /** Default number of virtual nodes per server. */
     readonly "vnode count"?: number;
-    /** Ring points cut out of each digest, four bytes a point. */
+    /** Ring points taken from each digest, at four bytes per point. */
     readonly replicas?: number;
-    /** Entries of the key cache. `find` does not use it. */
+    /** Size of the key cache, which `find` does not use. */
     readonly "max cache size"?: number;
   }
 
@@ -17,7 +17,9 @@ declare module "hashring" {
     );
     /** The points in ascending order. */
     readonly ring: readonly { readonly value: number; readonly server: string }[];
-    /** The position in `ring` of the first point at or after `hash`, an unsigned 32-bit integer; wraps around to 0. */
+    /**
+     * Returns the index in `ring` of the first point at or after `hash`, an unsigned 32-bit integer. Wraps around to 0.
+     */
     find(hash: number): number;
   }
 }

@@ -1,14 +1,14 @@
 /**
- * Which nodes hold which partition: a pure, deterministic function of the members and of the placement before.
+ * Assigns partitions to nodes, as a pure and deterministic function of the members and the previous placement.
  *
- * Three passes. Replicas that may stay do stay. Each gap is filled by walking the ring from the partition's point,
- * past nodes that have their share and zones that have theirs ("bounded load"). Then balancing brings every node to its
- * fair share rounded down or up, and does the same for first positions, since the first replica of a partition is its
- * preferred proposer and works hardest.
+ * There are three passes. The first keeps existing replicas where possible. The second fills each gap by walking the
+ * ring from the partition's point, skipping nodes and zones that already have their share ("bounded load"). The third
+ * balances every node to its fair share, rounded up or down. It balances first positions too, because a partition's
+ * first replica is its preferred leader and does the most work.
  *
- * The walk alone is not enough: with a bound of 5 % and made afresh each time it moves 1.5 times the ideal from 50 to
- * 51 nodes, and with a bound of 0 % it ends in corners where the last partitions find no node.
- * docs/adr/0004-placement.md has the figures.
+ * The ring walk alone is not enough. With a 5% bound, recomputing it from scratch moves 1.5 times the ideal amount of
+ * data when growing from 50 to 51 nodes. With a 0% bound, it can leave the last partitions without an eligible node.
+ * See docs/adr/0004-placement.md for the measurements.
  *
  * Source: Mirrokni, Thorup, Zadimoghaddam, "Consistent Hashing with Bounded Loads" (SODA 2018); Dynamo section 6.2,
  * strategy 3 (equal partitions).
@@ -21,24 +21,27 @@ import { zoneBounds, zonesOf, type ZoneBounds } from "./zones.js";
 
 export interface PlacementMember {
   readonly nodeId: NodeId;
-  /** Nodes of one zone may fail together. Nodes that name none share the zone "". */
+  /** Nodes in the same zone may fail together. Nodes without a zone share the zone "". */
   readonly zone: string;
-  /** Above 0; a node of weight 2 gets twice the share of a node of weight 1. */
+  /** Must be positive. A node of weight 2 gets twice the share of a node of weight 1. */
   readonly weight: number;
 }
 
 export interface PlacementRequest {
-  /** At least one, with distinct ids. Their order does not matter. */
+  /** At least one member, with distinct ids, in any order. */
   readonly members: readonly PlacementMember[];
   /** A power of two. */
   readonly partitionCount: number;
-  /** Replicas per partition; where there are fewer members, each partition is on all of them. */
+  /** Replicas per partition. If there are fewer members than this, every member holds every partition. */
   readonly replicationFactor: number;
-  /** The placement to stay near: per partition, nodes in preference order; nodes that are no members are replaced. */
+  /**
+   * The placement to stay close to, as each partition's nodes in preference order. Nodes that are no longer members are
+   * replaced.
+   */
   readonly previous?: readonly (readonly NodeId[])[] | undefined;
 }
 
-/** The replicas of each partition, in preference order: the first is the preferred proposer. */
+/** Returns each partition's replicas in preference order. The first is the preferred leader. */
 export function place(request: PlacementRequest): NodeId[][] {
   const members = [...request.members].sort((a, b) => (a.nodeId < b.nodeId ? -1 : 1));
   if (members.length === 0) throw new RangeError("placement needs at least one member");
@@ -50,7 +53,7 @@ export function place(request: PlacementRequest): NodeId[][] {
   return placement.inPreferenceOrder().map((replicas) => replicas.map((node) => members[node]!.nodeId));
 }
 
-/** A placement in the making. Nodes are numbers: positions in the sorted list of members. */
+/** A placement under construction. Nodes are represented by their index in the sorted member list. */
 class Placement {
   readonly #replicas: number[][];
   readonly #members: readonly PlacementMember[];
@@ -61,12 +64,12 @@ class Placement {
   readonly #loads: number[];
   readonly #low: readonly number[];
   readonly #high: readonly number[];
-  /** Per partition, the replicas that were there before: moving one costs a transfer, moving a new one nothing. */
+  /** Each partition's existing replicas. Moving one costs a transfer, whereas reassigning a new one is free. */
   #kept: readonly ReadonlySet<number>[];
-  /** Per partition, the replica that comes first; `undefined` until one is chosen. */
+  /** Each partition's first replica, or undefined until one is chosen. */
   readonly #firsts: (number | undefined)[];
   #keptFirsts: readonly (number | undefined)[];
-  /** First positions per node. */
+  /** Number of partitions in which each node is first. */
   readonly #firstLoads: number[];
   readonly #firstLow: readonly number[];
   readonly #firstHigh: readonly number[];
@@ -94,7 +97,7 @@ class Placement {
     this.#keptFirsts = this.#firsts;
   }
 
-  /** Takes over what may stay: members, in zones with room. */
+  /** Keeps previous replicas that are still members and fit their zone's bounds. */
   keep(previous: PlacementRequest["previous"]): void {
     if (previous === undefined) return;
     const numberOf = new Map(this.#members.map(({ nodeId }, node) => [nodeId, node]));
@@ -113,7 +116,10 @@ class Placement {
     });
   }
 
-  /** Fills each partition from its walk: nodes below their share first, then those not above it, then any that fits. */
+  /**
+   * Fills each partition from its ring walk. Prefers nodes below their rounded-down share, then those below their
+   * rounded-up share, then any node that fits.
+   */
   fill(): void {
     const tests = [
       (node: number) => this.#loads[node]! < this.#low[node]!,
@@ -147,7 +153,7 @@ class Placement {
     });
   }
 
-  /** Brings each node to its weight's share of first positions, as far as the partitions it holds allow. */
+  /** Balances first positions in proportion to weight, as far as each node's partitions allow. */
   chooseFirsts(): void {
     const surplus = (node: number): number => this.#firstLoads[node]! - this.#firstHigh[node]!;
     this.#replicas.forEach((replicas, partition) => {
@@ -185,7 +191,7 @@ class Placement {
     this.#loads[node]!++;
   }
 
-  /** Whether a node may join the replicas and still leave room for what other zones must hold. */
+  /** Whether a node can be added to the replicas while leaving room for the other zones' minimums. */
   #fits(replicas: readonly number[], node: number): boolean {
     if (replicas.includes(node)) return false;
     const counts = this.#zoneCounts(replicas);
@@ -225,7 +231,9 @@ class Placement {
     return best;
   }
 
-  /** What a shift of a replica does to first positions: 0 helps, 1 does nothing, 2 would have to be undone. */
+  /**
+   * Scores a shift's effect on first positions: 0 if it helps, 1 if it is neutral, and 2 if it would have to be undone.
+   */
   #firstCost(from: number, to: number, via: number): 0 | 1 | 2 {
     if (this.#firsts[via] !== from) return 1;
     const mayGive = this.#firstLoads[from]! > this.#firstLow[from]!;

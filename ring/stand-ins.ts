@@ -1,16 +1,16 @@
 /**
- * Who stands in for whom: while a voter of a partition is away, the next node on the ring keeps what it misses, so that
- * recent writes are still on as many nodes as they should be.
+ * Chooses stand-ins for unavailable voters. While a voter is down, the next node on the ring stores the writes it
+ * misses, so recent writes still have the full number of copies.
  *
- * Source: DeCandia et al., "Dynamo" (SOSP 2007), section 4.6 (hinted handoff). There a stand-in counts for the quorum
- * (sloppy quorum); here it never does, and holds only what is committed already (docs/protocol.md, R9 and R20).
+ * Source: DeCandia et al., "Dynamo" (SOSP 2007), section 4.6 (hinted handoff). In Dynamo a stand-in counts toward the
+ * quorum (sloppy quorum). Here it never does, and it only stores committed entries (docs/protocol.md, R9 and R20).
  */
 import type { NodeId } from "../core/ids.js";
 import { votersOf, type Configuration } from "./configuration.js";
 import type { Topology } from "./topology.js";
 import { walkRing } from "./walk.js";
 
-/** The members of a topology in ring order, from each partition's point on. */
+/** A topology's members in ring order, starting from each partition's point. */
 export class RingOrder {
   readonly #nodeIds: readonly NodeId[];
   readonly #walks: readonly Uint16Array[];
@@ -26,8 +26,8 @@ export class RingOrder {
 }
 
 /**
- * For each voter that is away, in preference order, the next node of `ring` that is not away, is no replica itself and
- * stands in for no other. Voters for whom no node is left are missing.
+ * Maps each unavailable voter, in preference order, to the next node in `ring` that is available, is not a replica and
+ * is not already a stand-in. Voters are omitted if no such node is left.
  */
 export function standInsOf(
   configuration: Configuration,

@@ -1,8 +1,10 @@
 /**
- * The topology as bytes: JSON, in which partitions name their nodes by position in the list of members. 128 partitions on
- * 5 nodes are about 4 KB, 1,024 on 100 about 40 KB; the document changes rarely and is kept decoded.
+ * Encodes the topology as JSON, with partitions referring to nodes by their index in the member list. That is about 4
+ * KB for 128 partitions on 5 nodes, and 40 KB for 1,024 on 100. The topology rarely changes and is kept in decoded
+ * form.
  *
- * Decoding trusts nothing: whatever it returns satisfies every invariant of topology.ts, or it throws.
+ * Decoding validates everything. It either returns a topology that satisfies every invariant in `topology.ts`, or
+ * throws.
  */
 import { z } from "zod";
 import { ACCOUNT_ID_PATTERN, REGION_PATTERN, type NodeId } from "../core/ids.js";
@@ -15,7 +17,7 @@ const BYTES_MAX = 16 * 1024 * 1024;
 const STATES: readonly OwnershipState[] = ["joining", "active", "leaving"];
 const PHASES: readonly MovePhase[] = ["stable", "learners", "joint"];
 
-/** What the document shares with the messages about it. */
+/** Schemas shared by the topology document and the topology messages. */
 export const nameSchema = text(1, TOPOLOGY_LIMITS.text);
 export const epochSchema = z.int().min(1);
 export const partitionIdSchema = z
@@ -93,7 +95,8 @@ export function encodeTopology(topology: Topology): Uint8Array {
     votersEpoch,
     ...(topology.lineage === undefined ? {} : { lineage: topology.lineage }),
     fenced,
-    // [epoch, phase, replicas, next, target, recoveredAt]: [] for no next and no target, and shorter where the rest is empty.
+    // Each row is [epoch, phase, replicas, next, target, recoveredAt]. A missing `next` or `target` is [], and trailing
+    // empty fields are omitted.
     partitions: topology.partitions.map(
       ({ epoch: own, phase, replicas, next = [], target = [], recoveredAt }) => {
         const row = [own, PHASES.indexOf(phase), toPositions(replicas)];
@@ -106,14 +109,14 @@ export function encodeTopology(topology: Topology): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(document));
 }
 
-/** A topology inside another document: its JSON as a string. */
+/** Encodes a topology as a JSON string, for embedding in another document. */
 export const topologyText = (topology: Topology): string =>
   new TextDecoder().decode(encodeTopology(topology));
 export const topologyTextSchema = z
   .string()
   .transform((json) => decodeTopology(new TextEncoder().encode(json)));
 
-/** Throws FormatError, and nothing else. */
+/** Decodes and validates a topology. Throws only FormatError. */
 export function decodeTopology(bytes: Uint8Array): Topology {
   const document = parseDocument(documentSchema, bytes, BYTES_MAX);
   const { clusterId, epoch, replicationFactor, members, voters, votersEpoch, lineage, fenced, partitions } =
@@ -147,7 +150,7 @@ export function decodeTopology(bytes: Uint8Array): Topology {
   };
 }
 
-/** Nodes by their position in the list of members. */
+/** Schema for a list of nodes, given as indexes into the member list. */
 function nodes(lengthMin: number, lengthMax: number) {
   return z.custom<readonly number[]>(
     (value) =>
@@ -160,7 +163,7 @@ function nodes(lengthMin: number, lengthMax: number) {
   );
 }
 
-/** A value that is written as its position in the list. */
+/** Schema for a value that is encoded as its index in `values`. */
 function oneOf<T>(values: readonly T[]) {
   return z
     .int()

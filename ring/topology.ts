@@ -1,10 +1,11 @@
 /**
- * The topology: the versioned, immutable document that says which nodes own the ring. It is kept in the system group
- * (R29), changed only by the transitions of topology-change.ts, and the same on every node that has the same epoch.
+ * The topology is the versioned, immutable document that says which nodes own the ring. It is stored in the system
+ * group (R29), changes only through the transitions in `topology-change.ts`, and is identical on all nodes with the
+ * same epoch.
  *
- * Two versions live in it. The document's `epoch` grows by one with every change and orders the documents. Each
- * partition has an epoch of its own, which requests carry (R31): were it the document's, every unrelated change would
- * stall all traffic.
+ * It has two kinds of version. The document's `epoch` increases by one with every change and orders the documents. Each
+ * partition also has its own epoch, which requests carry (R31). If they carried the document's epoch, every unrelated
+ * change would stall all traffic.
  */
 import {
   DEFAULT_ARN_SCOPE,
@@ -18,53 +19,61 @@ import {
 import { place } from "./placement.js";
 import { REPLICATION_FACTOR_MAX } from "./replication-factor.js";
 
-/** `joining`: takes its first partitions; `leaving`: gives its last ones away and is dropped when it holds none. */
+/**
+ * A `joining` member is receiving its first partitions. A `leaving` member is giving up its partitions and is dropped
+ * when it has none.
+ */
 export type OwnershipState = "joining" | "active" | "leaving";
 
-/** A node as its operator and its data directory describe it. */
+/** A node's identity and settings, from its data directory and configuration. */
 export interface MemberDescription {
   readonly nodeId: NodeId;
   readonly storeId: StoreId;
-  /** Stable over replacements of the node: a host name, a pod name. No two members have the same, but see `replaces`. */
+  /**
+   * A host or pod name that stays the same when the node is replaced. Unique among members, except during a replacement
+   * (see `replaces`).
+   */
   readonly name: string;
-  /** Nodes of one zone may fail together. "" when zones are not used. */
+  /** Nodes in the same zone may fail together. Empty if zones are not used. */
   readonly zone: string;
-  /** Above 0; shares are in proportion to it. 1 is an ordinary node. */
+  /** Must be positive. A node's share is proportional to its weight, which is normally 1. */
   readonly weight: number;
 }
 
 export interface TopologyMember extends MemberDescription {
   readonly state: OwnershipState;
-  /** The leaving member whose place, and perhaps name, this one takes (R32). */
+  /** The leaving member that this one replaces, possibly under the same name (R32). */
   readonly replaces?: NodeId | undefined;
 }
 
-/** The steps of a move (R30): learners get a copy and the log; joint needs majorities of old and new; then the new. */
+/**
+ * The phases of a move (R30). In `learners`, the new nodes receive a copy and the log. In `joint`, a quorum needs a
+ * majority of both the old and the new replicas.
+ */
 export type MovePhase = "stable" | "learners" | "joint";
 
 export interface PartitionConfiguration {
-  /** Grows by one with every change of `replicas`, `next` or `phase`. Starts at 1. */
+  /** Starts at 1 and increases by one with every change to `replicas`, `next` or `phase`. */
   readonly epoch: Epoch;
-  /** In preference order: the first is the preferred proposer. Those before the move while one is under way. */
+  /** In preference order, with the preferred leader first. During a move, these are the old replicas. */
   readonly replicas: readonly NodeId[];
   readonly phase: MovePhase;
   /** The replicas after the move. Invariant: present exactly when `phase` is not "stable". */
   readonly next?: readonly NodeId[] | undefined;
   /**
-   * Where the committed plan wants the partition; absent when it may stay. Stored here, so that any node can carry the
-   * plan on. A move under way towards something else is cancelled.
+   * The replicas that the committed plan calls for, or absent if no move is planned. Stored here so that any node can
+   * continue the plan. A move in progress to any other destination is canceled.
    */
   readonly target?: readonly NodeId[] | undefined;
-  /** The epoch that the last unsafe recovery of this partition began (R33); absent when there was none. */
+  /** The epoch at which this partition's last unsafe recovery took effect, if any (R33). */
   readonly recoveredAt?: Epoch | undefined;
 }
 
-/** The history of documents that an unsafe recovery began: the nodes that it left behind may know another one. */
+/** A history of topologies started by an unsafe recovery. The nodes declared lost may have a different history. */
 export interface Lineage {
   readonly id: string;
-  /** Of its first document. */
+  /** Epoch of the lineage's first topology. */
   readonly epoch: Epoch;
-  /** The members that were declared lost. */
   readonly lost: readonly NodeId[];
 }
 
@@ -72,31 +81,31 @@ export interface Topology {
   readonly clusterId: ClusterId;
   readonly arnScope: ArnScope;
   readonly epoch: Epoch;
-  /** Q: a power of two, fixed for ever. */
+  /** Q, a power of two that never changes. */
   readonly partitionCount: number;
   readonly replicationFactor: number;
   readonly members: readonly TopologyMember[];
   /** The voters of the system group: 3 or 5 (fewer in smaller clusters), changed one at a time (R29). */
   readonly voters: readonly NodeId[];
-  /** The system group's own configuration epoch: grows by one with every change of `voters`. Starts at 1. */
+  /** The system group's configuration epoch. Starts at 1 and increases by one with every change to `voters`. */
   readonly votersEpoch: Epoch;
-  /** The newest unsafe recovery; absent when there was none (R33). */
+  /** The most recent unsafe recovery, if any (R33). */
   readonly lineage?: Lineage | undefined;
-  /** Stores that may never take part again (R16), oldest first. */
+  /** Stores that are permanently barred from the cluster (R16), oldest first. */
   readonly fenced: readonly StoreId[];
-  /** Invariant: one per partition; every node named is a member. */
+  /** Invariant: there is one entry per partition, and it refers only to members. */
   readonly partitions: readonly PartitionConfiguration[];
 }
 
 /**
- * The epoch of the document that the last unsafe recovery made; 0: there was none. It grows with every recovery; the epochs of
- * the partitions that were recovered need not.
+ * Returns the topology epoch of the last unsafe recovery, or 0 if there was none. Unlike the recovered partitions'
+ * epochs, this is guaranteed to increase with every recovery.
  */
 export function lastRecoveryOf({ lineage }: Topology): Epoch {
   return lineage?.epoch ?? 0;
 }
 
-/** Bounds on what a document may hold, checked by transitions and on decode. */
+/** Limits on a topology's contents, checked by transitions and when decoding. */
 export const TOPOLOGY_LIMITS = {
   members: 1_000,
   partitions: 16_384,
@@ -104,11 +113,11 @@ export const TOPOLOGY_LIMITS = {
   voters: 7,
   fenced: 10_000,
   weight: 1_000,
-  /** Characters of a name, zone or identity. */
+  /** Maximum length of a name, zone or id. */
   text: 255,
 } as const;
 
-/** What the founders agreed on at bootstrap. */
+/** The values that the nodes agreed on at bootstrap. */
 export interface TopologyInputs {
   readonly clusterId: ClusterId;
   /** Default: DEFAULT_ARN_SCOPE. */
@@ -118,7 +127,7 @@ export interface TopologyInputs {
   readonly replicationFactor: number;
 }
 
-/** The first document, at epoch 1: a pure function of its inputs, so every founder makes the same one. */
+/** Builds the topology for epoch 1. The function is pure, so every bootstrap node builds the same one. */
 export function initialTopology(inputs: TopologyInputs): Topology {
   const { clusterId, partitionCount, replicationFactor } = inputs;
   const members = [...inputs.members]
@@ -139,13 +148,16 @@ export function initialTopology(inputs: TopologyInputs): Topology {
   };
 }
 
-/** How many voters a system group of so many members should have: odd, and 5 only where losing 2 nodes is likely. */
+/**
+ * Returns the number of system group voters for a cluster of this size. It is always odd, and 5 only if the cluster is
+ * large enough that losing 2 nodes is likely.
+ */
 export function voterCountFor(members: number): 1 | 3 | 5 {
   if (members < 3) return 1;
   return members < 7 ? 3 : 5;
 }
 
-/** The voters that a cluster without any would choose: over as many zones as there are, lowest ids first. */
+/** Chooses the initial voters, spread over as many zones as possible and preferring the lowest ids. */
 export function chooseVoters(members: readonly TopologyMember[]): NodeId[] {
   const voters: TopologyMember[] = [];
   for (let count = voterCountFor(members.length); voters.length < count;) {
@@ -155,7 +167,7 @@ export function chooseVoters(members: readonly TopologyMember[]): NodeId[] {
   return voters.map(({ nodeId }) => nodeId);
 }
 
-/** The candidate whose zone has the fewest voters; of those, the first. */
+/** Returns the first candidate among those whose zone has the fewest voters. */
 export function nextVoter(
   voters: readonly TopologyMember[],
   candidates: readonly TopologyMember[],
@@ -167,7 +179,7 @@ export function nextVoter(
   );
 }
 
-/** What is wrong with a description, if anything. */
+/** Returns why a member description is invalid, or undefined if it is valid. */
 export function describeInvalidMember(description: MemberDescription): string | undefined {
   const { nodeId, storeId, name, zone, weight } = description;
   const texts = { nodeId, storeId, name, zone };
@@ -186,24 +198,27 @@ export function memberOf(topology: Topology, nodeId: NodeId): TopologyMember | u
   return topology.members.find((member) => member.nodeId === nodeId);
 }
 
-/** Whether a node was removed between two documents because it had given everything away: nothing is lost with its data. */
+/**
+ * Whether a node was removed between two topologies after handing over all its partitions, so that its data is no
+ * longer needed.
+ */
 export function hasHandedOver(nodeId: NodeId, before: Topology, after: Topology): boolean {
   const member = memberOf(before, nodeId);
   if (member?.state !== "leaving" || memberOf(after, nodeId) !== undefined) return false;
   return !before.fenced.includes(member.storeId) && before.lineage?.id === after.lineage?.id;
 }
 
-/** Members that may be given partitions. */
+/** Returns the members that are not leaving and can therefore be given partitions. */
 export function stayingMembers(topology: Topology): TopologyMember[] {
   return topology.members.filter(({ state }) => state !== "leaving");
 }
 
-/** Whether a node takes part in a partition: as a voter or a learner. Such a node keeps the partition's data. */
+/** Whether a node is a voter or learner of a partition, and therefore keeps its data. */
 export function takesPart(partition: PartitionConfiguration, nodeId: NodeId): boolean {
   return partition.replicas.includes(nodeId) || partition.next?.includes(nodeId) === true;
 }
 
-/** The partitions in which a node takes part, in ascending order. */
+/** Returns the partitions in which a node is a voter or learner, in ascending order. */
 export function partitionsOf(topology: Topology, nodeId: NodeId): PartitionId[] {
   return topology.partitions.flatMap((partition, id) => (takesPart(partition, nodeId) ? [id] : []));
 }

@@ -1,7 +1,7 @@
 /**
- * The walk around the consistent-hash ring: for each partition, all nodes in the order in which their points follow the
- * partition's own. A node that comes or goes changes nothing in the relative order of the others, which is what keeps a
- * placement near the previous one.
+ * Walks the consistent-hash ring to list, for each partition, all nodes in the order in which their points follow the
+ * partition's point. Adding or removing a node does not change the relative order of the others, which keeps each
+ * placement close to the previous one.
  *
  * Source: Karger et al., "Consistent Hashing and Random Trees" (STOC 1997), section 4; Dynamo section 4.2 (virtual
  * nodes), section 4.3 (preference lists).
@@ -9,17 +9,17 @@
 import HashRing from "hashring";
 import { firstTokenOf } from "../core/token.js";
 
-/** Digests per unit of weight. Times POINTS_PER_DIGEST, a node of weight 1 has 128 points. */
+/** With `POINTS_PER_DIGEST`, this gives a node of weight 1 a total of 128 ring points. */
 const DIGESTS_PER_WEIGHT = 16;
 const DIGESTS_MIN = 1;
-/** A heavy node gains nothing from more: the walk only has to be fair roughly, balance.ts does the rest. */
+/** More digests would not help a heavy node. The walk only has to be roughly fair, and `balance.ts` does the rest. */
 const DIGESTS_MAX = 256;
-/** All 32 bytes of a SHA-256 digest; hashring's default, MD5, is missing where only FIPS algorithms are. */
+/** Uses all 32 bytes of a SHA-256 digest. MD5, the `hashring` default, is unavailable in FIPS mode. */
 const POINTS_PER_DIGEST = 8;
 
 /**
- * The walk of every partition, as positions in `nodes`: `walks[partition][0]` is the node whose point comes first.
- * Each walk names every node once. The order of `nodes` decides nothing but the numbering.
+ * Returns each partition's walk as indexes into `nodes`, so `walks[partition][0]` is the first node after the
+ * partition's point. Each walk includes every node once. The order of `nodes` only affects the numbering.
  */
 export function walkRing(
   nodes: readonly { readonly nodeId: string; readonly weight: number }[],
@@ -32,7 +32,7 @@ export function walkRing(
     digests[nodeId] = { vnodes: Math.min(DIGESTS_MAX, Math.max(DIGESTS_MIN, wanted)) };
     numberOf.set(nodeId, i);
   });
-  // A count of 0 for the rest makes hashring take each server's own number as it is, whatever its neighbours have.
+  // With a default count of 0, `hashring` uses each server's own count as is, independent of the other servers.
   const ring = new HashRing(digests, "sha256", {
     "vnode count": 0,
     replicas: POINTS_PER_DIGEST,

@@ -1,8 +1,11 @@
-/** Zones: groups of nodes that may fail together, and how many replicas of one partition each may hold. */
+/**
+ * Zones are groups of nodes that may fail together. This file computes how many of a partition's replicas each zone may
+ * hold.
+ */
 
-/** Zones as numbers, in the order in which `nodes` first names them. */
+/** Zones numbered in order of first appearance in `nodes`. */
 export interface Zones {
-  /** Per node, in the order given. */
+  /** Zone number of each node, in input order. */
   readonly zoneOf: readonly number[];
   /** Nodes per zone. */
   readonly sizes: readonly number[];
@@ -26,8 +29,9 @@ export function zonesOf(nodes: readonly { readonly zone: string }[]): Zones {
 }
 
 /**
- * The bounds of each zone for a partition of so many replicas. Replicas are dealt to the zones in rounds, one a zone,
- * while the zone has nodes left; a last, incomplete round may or may not reach a zone, whose `high` is then `low` + 1.
+ * Returns each zone's minimum and maximum number of replicas of one partition. Replicas are dealt round-robin to the
+ * zones that still have free nodes. If the last round is incomplete, a zone that it may reach has `high` equal to `low`
+ * + 1.
  */
 export function zoneBounds(sizes: readonly number[], replicas: number): ZoneBounds[] {
   const dealt = (rounds: number): number => sizes.reduce((sum, size) => sum + Math.min(size, rounds), 0);
