@@ -1,6 +1,6 @@
 /**
- * The agreed time of a partition: the latest time that the clocks of a majority of its voters have reached (X16). One clock
- * that is wrong, by however much, does not move it past the others.
+ * Computes a partition's agreed time: the latest time that a majority of its voters' clocks have reached (X16). A
+ * single wrong clock cannot push it outside the range of the others.
  */
 import type { Clock } from "../core/clock.js";
 import type { NodeId } from "../core/ids.js";
@@ -10,7 +10,7 @@ import { quorumReached } from "./consensus/quorum.js";
 export class AgreedTime {
   readonly #self: NodeId;
   readonly #clock: Clock;
-  /** By how much the wall clock of each peer was ahead of our monotonic clock when it last told. */
+  /** Each peer's last reported wall clock minus our monotonic clock at that moment. */
   readonly #offsets = new Map<NodeId, number>();
 
   constructor(self: NodeId, clock: Clock) {
@@ -18,18 +18,18 @@ export class AgreedTime {
     this.#clock = clock;
   }
 
-  /** A peer has told its wall clock. */
+  /** Records the wall clock that a peer reported. */
   heard(peer: NodeId, wallMs: number): void {
     this.#offsets.set(peer, wallMs - this.#clock.monotonicMs());
   }
 
-  /** By how much the clock of each peer was ahead of ours when it last told, seen from now. */
+  /** Returns how far each peer's clock is ahead of our current wall clock, based on its last report. */
   offsets(): Map<NodeId, number> {
     const leadMs = this.#clock.wallMs() - this.#clock.monotonicMs();
     return new Map(Array.from(this.#offsets, ([peer, offsetMs]) => [peer, offsetMs - leadMs]));
   }
 
-  /** In milliseconds since the epoch; undefined while the clocks of a majority are not known. */
+  /** Returns the agreed time as a Unix timestamp in milliseconds, or undefined until a majority's clocks are known. */
   of(configuration: Configuration): number | undefined {
     const monotonicMs = this.#clock.monotonicMs();
     const agreedMs = quorumReached(configuration, (nodeId) => {

@@ -1,6 +1,6 @@
 /**
- * What nodes tell each other of how far their replicas have committed and applied: only what has changed, several times
- * a second, and now and then everything, because a digest may be lost.
+ * Digests report each replica's commit and applied indexes to its peers. Changes are sent several times a second, and
+ * the full state is resent periodically in case a digest was lost.
  */
 import type { Clock } from "../core/clock.js";
 import type { LogIndex, NodeId, PartitionId } from "../core/ids.js";
@@ -10,8 +10,8 @@ import { isReplica } from "./consensus/quorum.js";
 import type { Transport } from "./transport.js";
 
 /**
- * This often a digest holds everything: the one that told of it may have been lost while its link stayed up, or have come
- * before its receiver opened the replica. Milliseconds.
+ * Interval between full digests. An earlier digest may have been lost while the link stayed up, or may have arrived
+ * before the receiver opened its replica.
  */
 const TELL_AGAIN_MS = 3_000;
 
@@ -21,15 +21,15 @@ export interface DigestsOptions {
   readonly digestMs: number;
   /** This node's replicas. */
   readonly replicas: ReadonlyMap<PartitionId, PartitionReplica>;
-  /** Every other node that takes part in any partition. */
+  /** All other nodes that are a replica of any partition. */
   readonly peers: () => Iterable<NodeId>;
 }
 
 export class Digests {
   readonly #options: DigestsOptions;
-  /** What each peer last told of how far it has applied, by partition. */
+  /** Each peer's last reported applied index, by partition. */
   readonly #appliedByPeer = new Map<NodeId, Map<PartitionId, LogIndex>>();
-  /** What each peer was last told, by partition: only changes are sent. */
+  /** The applied index last sent to each peer, by partition, so that only changes are sent. */
   readonly #told = new Map<NodeId, Map<PartitionId, LogIndex>>();
   #nextMs = 0;
   #tellAgainMs = 0;
@@ -38,12 +38,12 @@ export class Digests {
     this.#options = options;
   }
 
-  /** How far a peer has applied a partition, by its last digest; 0 when it never told. */
+  /** Returns a peer's applied index from its latest digest, or 0 if it has reported none. */
   appliedBy(peer: NodeId, partition: PartitionId): LogIndex {
     return this.#appliedByPeer.get(peer)?.get(partition) ?? 0;
   }
 
-  /** Tells every peer at once how far this node is, instead of with the next digest. */
+  /** Sends a digest to every peer now, without waiting for the next interval. */
   announce(): void {
     const { peers, transport } = this.#options;
     for (const peer of peers()) if (transport.isLinked(peer)) this.#send(peer);
@@ -63,7 +63,7 @@ export class Digests {
     this.#send(peer);
   }
 
-  /** It may not have heard what it was told last. */
+  /** The peer may have missed the last digest, so the next one must be a full one. */
   linkBroke(peer: NodeId): void {
     this.#told.delete(peer);
   }

@@ -1,12 +1,11 @@
 /**
- * Messages from peers that are ahead: they name a configuration epoch that this node has not put on disk yet. They wait
- * until it has, and are heard then (R31). A change of configuration thus costs its partition no resend; to the protocol
- * it looks like a slow network.
+ * Buffers messages whose configuration epoch this node has not persisted yet, and delivers them once it has (R31). This
+ * avoids resends during a configuration change. To the protocol it looks like a slow network.
  */
 import type { NodeId, PartitionId } from "../core/ids.js";
 import type { PartitionMessage } from "./messages.js";
 
-/** Of all partitions together. What does not fit is lost, as it may be on any link. */
+/** Limit across all partitions. Excess messages are dropped, as they could be on any link. */
 const HELD_MAX = 128;
 
 interface Held {
@@ -21,7 +20,7 @@ export class EarlyMessages {
     if (this.#held.length < HELD_MAX) this.#held.push({ from, message });
   }
 
-  /** Hands out what can be heard now, in order of arrival, and forgets what came too late. */
+  /** Delivers the messages of the current epoch in arrival order, and drops those of older epochs. */
   release(
     epochOf: (partition: PartitionId) => number,
     deliver: (from: NodeId, message: PartitionMessage) => void,

@@ -1,10 +1,10 @@
-/** Committed entries that the replicas of a node keep for others that have not applied them: hinted handoff. */
+/** Hinted handoff: the committed entries that a node's replicas keep for peers that have not applied them. */
 import type { LogIndex, NodeId, PartitionId } from "../core/ids.js";
 import { replicasOf } from "./consensus/quorum.js";
 import type { Hints } from "./log/log-keeper.js";
 import type { PartitionReplica } from "./partition/partition-replica.js";
 
-/** By the node that they are kept for. */
+/** Returns the number and size of the hints kept for each peer. */
 export function keptHints(
   self: NodeId,
   replicas: Iterable<PartitionReplica>,

@@ -1,4 +1,4 @@
-/** The replicas that this node holds, for the layer above: what it does with a partition's changes, it does beside one of them. */
+/** A local replica, as exposed to the layer above, which processes a partition's changes on a node that holds it. */
 import type { PartitionId } from "../core/ids.js";
 import type { Position } from "../core/position.js";
 import type { CachedView, PartitionView } from "./machine.js";
@@ -6,17 +6,17 @@ import type { ReadOptions } from "./partitions.js";
 
 export interface LocalPartition {
   readonly partition: PartitionId;
-  /** Whether this replica appends to the partition's log, as far as it knows, and can read all that was in it before. */
+  /** Whether this replica believes it is the leader and can read all entries from before its ballot. */
   readonly isProposing: boolean;
-  /** Everything up to here can be read from `view`: read it first. */
+  /** `view` reflects everything up to this position. Read this before reading from `view`. */
   readonly position: Position;
-  /** The applied state: committed changes only. */
+  /** The applied state, which includes only committed changes. */
   readonly view: PartitionView;
-  /** What the lock rows of the applied state say. */
+  /** Returns the values of the lock rows in the applied state. */
   locks(): readonly Uint8Array[];
-  /** To be told when a read of `view` fails: what is corrupt costs the replica its vote, anything else ends the node. */
+  /** Call when a read from `view` fails. Corruption quarantines the replica, and any other error stops the node. */
   readFailed(error: unknown): void;
-  /** The time that a majority of the partition's voters has reached (X16): see `WriteContext`. */
+  /** The time that a majority of the partition's voters have reached (X16). See `WriteContext`. */
   agreedMs(): number | undefined;
 }
 
@@ -27,8 +27,8 @@ export interface LocalPartitions {
 
 export interface CachedPartitions {
   /**
-   * The partition's rows in memory, if this node may answer such a read without waiting or asking anybody (R37). To be used
-   * at once.
+   * Returns the partition's cached rows if this node may serve the read without waiting or contacting a peer (R37). The
+   * view must be used immediately.
    */
   cachedView(partition: PartitionId, options: ReadOptions): CachedView | undefined;
 }

@@ -1,16 +1,16 @@
-/** What every replica of a node is looked at for about once a second, and what they share. */
+/** Periodic maintenance of a node's replicas and their shared state, about once a second. */
 import type { LogIndex, NodeId, PartitionId } from "../core/ids.js";
 import { replicasOf } from "./consensus/quorum.js";
 import type { PartitionReplica } from "./partition/partition-replica.js";
 
 const MAINTAIN_MS = 1_000;
-/** Ticks are not on time to the millisecond, and a node at rest has few. */
+/** Tolerance for early ticks. Ticks are imprecise and an idle node has few, so none should be missed. */
 const TICK_EARLY_MS = 10;
 
 export interface MaintenanceOptions {
   readonly self: NodeId;
   readonly replicas: ReadonlyMap<PartitionId, PartitionReplica>;
-  /** Operations that the node remembers. */
+  /** Maximum number of operations that the node remembers. */
   readonly operationCountMax: number;
   readonly appliedBy: (peer: NodeId, partition: PartitionId) => LogIndex;
   readonly isLeaving: (nodeId: NodeId) => boolean;
@@ -24,7 +24,7 @@ export class Maintenance {
     this.#options = options;
   }
 
-  /** Looks at the replicas if it is time to. Answers whether it was. */
+  /** Runs maintenance if it is due. Returns whether it ran. */
   tick(nowMs: number): boolean {
     if (nowMs < this.#nextMs) return false;
     this.#nextMs = nowMs + MAINTAIN_MS - TICK_EARLY_MS;
@@ -45,7 +45,7 @@ export class Maintenance {
     replica.maintain(nowMs, { appliedEverywhere, preferred });
   }
 
-  /** What is remembered of operations is bounded for the whole node: the partition that has most of it gives way (R11). */
+  /** Enforces the node-wide limit on remembered operations by evicting from the partition that has the most (R11). */
   #boundOperations(nowMs: number): void {
     let count = 0;
     let busiest: PartitionReplica | undefined;

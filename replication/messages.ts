@@ -1,12 +1,11 @@
 /**
- * What nodes say to each other: how replicas agree on a log (consensus/messages.ts), how they catch up and compare their
- * data, and how a request gets to the replica that can answer it. Plain readonly values told apart by `kind`; the edge
- * turns them into frames.
+ * Messages between nodes, for consensus (consensus/messages.ts), catching up, scrubbing and forwarding requests. They
+ * are plain readonly values discriminated by `kind`, which the transport encodes into frames.
  *
- * Cluster and store identities are checked once per stream, when it is opened, and again when either end's identity
- * changes (R16, R34).
+ * Cluster and store identities are checked when a stream is opened, and again when either end's identity changes (R16,
+ * R34).
  *
- * Byte arrays are never changed after they were handed over.
+ * Byte arrays must not be modified after they are put in a message.
  */
 import type { Ballot } from "../core/ballot.js";
 import type { ErrorCode, Outcome } from "../core/errors.js";
@@ -18,10 +17,10 @@ import type { Consistency } from "./partitions.js";
 
 export type * from "./consensus/messages.js";
 
-/** "Up to here I have everything committed": lets a replica that was away, or has no active proposer, catch up. */
+/** Reports how far the sender has committed, so that a replica that was down or has no active leader can catch up. */
 export interface Digest {
   readonly kind: "digest";
-  /** The sender's wall clock, in milliseconds since the epoch. */
+  /** The sender's wall clock, as a Unix timestamp in milliseconds. */
   readonly wallMs: number;
   readonly partitions: readonly {
     readonly partition: PartitionId;
@@ -33,19 +32,19 @@ export interface Digest {
   }[];
 }
 
-/** A replica that is behind asks any peer for committed entries (R9, R20). */
+/** A lagging replica's request for committed entries, sent to any peer (R9, R20). */
 export interface CatchUpRequest extends MessageHeader {
   readonly kind: "catchUp";
   readonly fromIndex: LogIndex;
 }
 
 /**
- * A node that stands in for a replica that is away asks any other replica for what the one that is away lacks (R9, R20;
- * see stand-ins.ts).
+ * A stand-in's request for the entries that an absent replica is missing, sent to any other replica (R9, R20; see
+ * stand-ins.ts).
  */
 export interface HintRequest extends MessageHeader {
   readonly kind: "hintRequest";
-  /** The replica that is away. */
+  /** The absent replica. */
   readonly target: NodeId;
   readonly fromIndex: LogIndex;
 }
@@ -53,25 +52,28 @@ export interface HintRequest extends MessageHeader {
 export interface HintsAnswer extends MessageHeader {
   readonly kind: "hints";
   readonly target: NodeId;
-  /** Contiguous, starting at the asked index or at `fromIndex`, the higher of them; none above `commitIndex` (R9). */
+  /**
+   * Contiguous, starting at the requested index or at `fromIndex`, whichever is higher. None is above `commitIndex`
+   * (R9).
+   */
   readonly entries: readonly LogEntry[];
   readonly commitIndex: LogIndex;
-  /** Below this the target has everything, or the sender keeps hints no longer (R17). */
+  /** Hints below this index can be dropped: either the target has them or the sender has trimmed them (R17). */
   readonly fromIndex: LogIndex;
 }
 
-/** "I have these committed entries for you": asked for by a CatchUpRequest. */
+/** Tells a replica which committed entries a stand-in holds for it. The replica fetches them with a CatchUpRequest. */
 export interface HintOffer extends MessageHeader {
   readonly kind: "hintOffer";
   readonly fromIndex: LogIndex;
   readonly lastIndex: LogIndex;
 }
 
-/** Asks for a snapshot of the partition's applied state (R18). `transferId` tells a new request from a stale answer. */
+/** Requests a snapshot of the partition's applied state (R18). `transferId` lets the requester detect stale replies. */
 export interface TransferRequest extends MessageHeader {
   readonly kind: "transferRequest";
   readonly transferId: number;
-  /** The last key received of this transfer: go on after it. Absent: begin. */
+  /** The last key received, after which the transfer continues. Absent in the first request. */
   readonly afterKey?: Uint8Array | undefined;
 }
 
@@ -81,21 +83,21 @@ export interface TransferChunk extends MessageHeader {
   readonly rows: readonly Row[];
   /** CRC-32 of all keys and values in order. */
   readonly checksum: number;
-  /** The applied index that the snapshot shows, and the ballot of that entry. */
+  /** The snapshot's applied index, and the ballot of that entry. */
   readonly appliedIndex: LogIndex;
   readonly appliedBallot: Ballot;
   readonly last: boolean;
-  /** The sender cannot serve it (not a replica, or in a transfer itself). */
+  /** True if the sender cannot serve the transfer, because it is not a replica or is receiving a transfer itself. */
   readonly refused: boolean;
 }
 
-/** What every message of a scrub begins with. */
+/** Fields common to all scrub messages. */
 export interface ScrubHeader extends MessageHeader {
-  /** Names the scrub: the node that began it never uses it twice. */
+  /** Scrub id, never reused by the node that started the scrub. */
   readonly scrubId: number;
 }
 
-/** Asks for the hash tree of the replica's state exactly as it is at `appliedIndex` (see merkle-tree.ts). */
+/** Requests the Merkle tree of the replica's state at exactly `appliedIndex` (see merkle-tree.ts). */
 export interface ScrubRequest extends ScrubHeader {
   readonly kind: "scrubRequest";
   readonly appliedIndex: LogIndex;
@@ -103,91 +105,99 @@ export interface ScrubRequest extends ScrubHeader {
 
 export interface ScrubReply extends ScrubHeader {
   readonly kind: "scrubReply";
-  /** The asked index; without a tree, how far the sender has applied. */
+  /** The requested index or, if there is no tree, the sender's applied index. */
   readonly appliedIndex: LogIndex;
-  /** The tree's leaves. Empty: the sender was past the index, did not reach it, or cannot vouch for its data. */
+  /** The tree's leaves. Empty if the sender was past the index, did not reach it, or cannot trust its data. */
   readonly tree: Uint8Array;
   readonly rowCount: number;
 }
 
-/** Asks for rows of the view that the tree was made of. */
+/** Requests rows from the snapshot that the tree was built from. */
 export interface ScrubRowsRequest extends ScrubHeader {
   readonly kind: "scrubRowsRequest";
-  /** The leaves whose rows are wanted: one bit for each, leaf 0 the lowest of the first byte. */
+  /** Bitmap of the leaves whose rows are wanted. Leaf 0 is the lowest bit of the first byte. */
   readonly leaves: Uint8Array;
-  /** Only rows after this key. Absent: from the first one. */
+  /** Return only rows after this key. If absent, start at the first row. */
   readonly afterKey?: Uint8Array | undefined;
 }
 
 export interface ScrubRows extends ScrubHeader {
   readonly kind: "scrubRows";
-  /** As asked: tells this answer from one to an earlier request. */
+  /** Echoed from the request, so that replies to earlier requests can be ignored. */
   readonly afterKey?: Uint8Array | undefined;
   /** In key order, with their versions. */
   readonly rows: readonly Row[];
-  /** There are no more. */
+  /** True if no more rows follow. */
   readonly last: boolean;
-  /** The view is closed. */
+  /** True if the snapshot is already closed. */
   readonly refused: boolean;
 }
 
 export type ScrubQuestion = ScrubRequest | ScrubRowsRequest;
 export type ScrubAnswer = ScrubReply | ScrubRows;
 
-/** What a majority of the replicas holds where the receiver holds something else. */
+/** Sends the majority's version of the rows on which the receiver differs. */
 export interface ScrubHeal extends ScrubHeader {
   readonly kind: "scrubHeal";
-  /** Rows to be written; those with an empty value are to be deleted. */
+  /** Rows to write. An empty value deletes the row. */
   readonly rows: readonly Row[];
-  /** The scrub is over: its view can be closed. */
+  /** True if the scrub is over and its snapshot can be closed. */
   readonly last: boolean;
-  /** The replicas differ and no majority agrees: the receiver must not serve until a transfer has replaced its data. */
+  /**
+   * True if the replicas differ and there is no majority. The receiver must stop serving until a transfer has replaced
+   * its data.
+   */
   readonly quarantine: boolean;
 }
 
 /**
- * "What do you read, how far have you applied, and how far does your log go?" Sent by any node to all voters (R8). The
- * command is that of the read.
+ * Asks a voter to run a read command and to report its applied index and log end with the result. Any node can send it,
+ * to all voters (R8).
  */
 export interface QuorumReadRequest extends MessageHeader {
   readonly kind: "quorumRead";
-  /** The sender never uses it twice, also not in another life. */
+  /** Request id, unique even across restarts of the sender. */
   readonly requestId: number;
   readonly command: Uint8Array;
 }
 
-/** Only a voter answers, under the same epoch (see quorum-read.ts). */
+/** Sent only by voters in the same epoch (see quorum-read.ts). */
 export interface QuorumReadReply extends MessageHeader, QuorumReadPart {
   readonly kind: "quorumReadReply";
   readonly requestId: number;
 }
 
-/** What a client asks of one partition, in memory and on its way to another node. */
+/** A client's request to one partition, whether handled locally or forwarded. */
 export interface PartitionRequest {
   readonly partition: PartitionId;
   readonly operation: "write" | "read";
-  /** Of a write: strong. */
+  /** Always strong for a write. */
   readonly consistency: Consistency;
-  /** Opaque bytes; the partition's machine knows what they mean. */
+  /** Opaque bytes that the partition's state machine interprets. */
   readonly command: Uint8Array;
   /** Empty for reads. */
   readonly operationId: string;
-  /** An earlier attempt may still be under way: a negative answer is logged, so that one finds it and does nothing (R11). */
+  /**
+   * True if an earlier attempt may still be in flight. A negative result is then logged, so that the earlier attempt
+   * finds it and does nothing (R11).
+   */
   readonly retry: boolean;
-  /** An eventual read must show everything up to here (R37); 0: whatever there is. */
+  /** An eventual read must reflect all entries up to this index (R37). 0 means no minimum. */
   readonly afterIndex: LogIndex;
 }
 
-/** A client's request on its way to the replica that can answer it. */
+/** A client's request, forwarded to a replica that can serve it. */
 export interface Forward extends PartitionRequest {
   readonly kind: "forward";
   readonly requestId: number;
   readonly timeoutMs: number;
-  /** For how long the client may have been trying the operation; counted on by the receiver (R11). Milliseconds. */
+  /**
+   * How long the client may have been trying the operation. The receiver adds the time that it holds the request (R11).
+   */
   readonly ageMs: number;
-  /** How often the request may still be passed on: a loop guard (R12). */
+  /** How many more times the request may be forwarded, to prevent loops (R12). */
   readonly hopsLeft: number;
-  /** See core/request-trace.ts. Empty or absent: the request is not traced. */
+  /** Empty or absent if the request is not traced. See core/request-trace.ts. */
   readonly trace?: string | undefined;
 }
 
@@ -196,7 +206,7 @@ export interface ForwardReply {
   readonly requestId: number;
   readonly partition: PartitionId;
   readonly result?: Uint8Array | undefined;
-  /** Of a write: its entry's index; 0: it has none. */
+  /** The index of a write's log entry, or 0 if there is none. */
   readonly index: LogIndex;
   readonly error?:
     | {
@@ -206,22 +216,22 @@ export interface ForwardReply {
         readonly retryable: boolean;
       }
     | undefined;
-  /** The node that answered or that the sender believes to lead; empty when unknown. */
+  /** The node that served the request or that the sender believes is the leader. Empty if unknown. */
   readonly proposer: NodeId;
 }
 
-/** Topology documents and bootstrap messages travel as opaque bytes that `node` understands. */
+/** Carries topology documents and bootstrap messages as opaque bytes, which `node` interprets. */
 export interface ControlMessage {
   readonly kind: "control";
   readonly topic: string;
   readonly bytes: Uint8Array;
 }
 
-/** For one replica of the receiver (see partition-replica.ts). */
+/** A message handled by one of the receiver's replicas (see partition-replica.ts). */
 export type ReplicaMessage =
   ConsensusMessage | CatchUpRequest | HintOffer | TransferRequest | TransferChunk | ScrubQuestion | ScrubHeal;
 
-/** About one partition: for a replica, or for what the replicas of a node share. */
+/** A message about one partition, handled by its replica or by a node-wide component. */
 export type PartitionMessage =
   ReplicaMessage | ScrubAnswer | QuorumReadRequest | QuorumReadReply | HintRequest | HintsAnswer;
 

@@ -1,4 +1,4 @@
-/** The replicas that one node has open. It follows the configurations, and knows the data that closed replicas left. */
+/** Opens and closes a node's replicas as configurations change, and manages the data left by closed replicas. */
 import type { NodeId, PartitionId } from "../core/ids.js";
 import type { Configuration } from "../ring/configuration.js";
 import type { Family } from "../storage/store.js";
@@ -9,23 +9,26 @@ import type { PartitionMachine } from "./machine.js";
 import type { OnApplied } from "./partition/applied-state.js";
 import { PartitionReplica } from "./partition/partition-replica.js";
 
-/** Every key of a column family: the first byte is the kind of record. */
+/** Covers every key in a column family, since the first byte is the record kind. */
 const WHOLE_FAMILY = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff) };
 
-/** More elections than one partition can have had in what a store has lost. */
+/** More than the number of elections that a partition can have had in the period that a store has lost. */
 const ROUNDS_SKIPPED = 10_000;
 
 export interface OpenReplicasOptions {
-  /** The meaning of the partitions' commands, and of the system group's. */
+  /** The state machines for the data partitions and for the system group. */
   readonly machine: PartitionMachine;
   readonly systemMachine: PartitionMachine;
   /** Configurations by partition number; the last one is the system group's. */
   readonly configurations: readonly Configuration[];
-  /** The system group's state changed on this node. */
+  /** Called when the system group's state changes on this node. */
   readonly onSystemApplied?: OnApplied;
-  /** Whether the store may have forgotten what it had synced: then its replicas have no vote until they are rebuilt (R16). */
+  /** Whether the store may have lost synced writes. If so, its replicas have no vote until they are rebuilt (R16). */
   readonly distrusted?: () => boolean;
-  /** Whether the journal's last record was damaged: then replicas compare logs with their peers before they vote (R39). */
+  /**
+   * Whether the journal's last record was damaged. If so, replicas compare logs with their peers before they vote
+   * (R39).
+   */
   readonly hasDamagedTail?: () => boolean;
   /** Whether an operator has accepted, for this start, that the store may have lost promises and entries. */
   readonly isLossAccepted?: boolean;
@@ -47,17 +50,17 @@ export class OpenReplicas {
     this.#peers = this.#findPeers();
   }
 
-  /** Of all partitions, held here or not, by partition number. */
+  /** The configurations of all partitions, including those not held here, by partition number. */
   get configurations(): readonly Configuration[] {
     return this.#configurations;
   }
 
-  /** All other nodes that take part in the configurations. */
+  /** All other nodes that appear in any configuration. */
   get peers(): ReadonlySet<NodeId> {
     return this.#peers;
   }
 
-  /** Always the same map: it changes as replicas open and close. */
+  /** A live map, which changes as replicas open and close. */
   get byPartition(): ReadonlyMap<PartitionId, PartitionReplica> {
     return this.#replicas;
   }
@@ -70,14 +73,14 @@ export class OpenReplicas {
     return this.#replicas.values();
   }
 
-  /** Reads from disk every replica that this node holds and has not opened yet. */
+  /** Opens every replica that this node should hold and that is not open yet. */
   open(): Promise<unknown> {
     return Promise.all(this.#configurations.map((_, partition) => this.#open(partition)));
   }
 
   /**
-   * Takes over newer configurations, which must be on disk: opens the replicas that this node holds from now on, and
-   * closes those that it does not hold any more, whose data stay. Not to be called again before it has resolved.
+   * Applies newer configurations, which must already be on disk. Opens the replicas that this node has gained and
+   * closes those it has lost, leaving their data in place. Calls must not overlap.
    */
   async reconfigure(configurations: readonly Configuration[]): Promise<void> {
     this.#configurations = [...configurations];
@@ -98,7 +101,10 @@ export class OpenReplicas {
     await this.open();
   }
 
-  /** Partitions that this node does not hold and has data of. Not to be called while `reconfigure` is under way. */
+  /**
+   * Returns the partitions that this node no longer holds but still has data for. Must not be called during
+   * `reconfigure`.
+   */
   async leftovers(): Promise<PartitionId[]> {
     const { store } = this.#context;
     const others = [...this.#configurations.keys()].filter(
@@ -110,14 +116,14 @@ export class OpenReplicas {
     return others.filter((_, i) => rows[i]!.length > 0);
   }
 
-  /** Deletes the data of a partition that this node does not hold. Not to be called while `reconfigure` is under way. */
+  /** Deletes the data of a partition that this node does not hold. Must not be called during `reconfigure`. */
   async dropData(partition: PartitionId): Promise<void> {
     if (this.#replicas.has(partition)) throw new Error(`partition ${partition} has a replica on this node`);
     const { gte, lt } = WHOLE_FAMILY;
     await this.#context.store.write([{ family: partition, key: gte, end: lt }], { sync: "none" });
   }
 
-  /** Bytes on disk of this node's replica of a partition, roughly. */
+  /** Returns the approximate size on disk of this node's replica of a partition. */
   bytesOf(partition: PartitionId): Promise<number> {
     return this.#context.store.approximateBytes(partition, WHOLE_FAMILY);
   }
@@ -128,16 +134,16 @@ export class OpenReplicas {
     return peers;
   }
 
-  /** Resolves when every write called before can be read: whoever opens a replica again must see them. */
+  /** Resolves when all earlier writes are readable. A replica that is reopened must see them. */
   #writesDone(): Promise<void> {
     const { store } = this.#context;
     return store.write([{ family: store.nodeFamily, key: Uint8Array.of(0) }], { sync: "none" });
   }
 
   /**
-   * Makes every ballot that this voter helps to elect newer than those it has forgotten. Otherwise a node that returns
-   * with the lost entries could overrule all that was written since (R40). The clock helps if the whole promise is lost
-   * and rounds were skipped before.
+   * Skips ahead in ballot rounds, so that every ballot this voter helps to elect is newer than those it has forgotten.
+   * Otherwise a node that returns with the lost entries could override everything written since (R40). Using the clock
+   * covers the case where rounds were skipped before and the whole promise was then lost.
    */
   #skipLostRounds({ consensus }: PartitionReplica): void {
     const { self, boot, clock } = this.#context;
@@ -155,7 +161,7 @@ export class OpenReplicas {
     const family: Family = system ? store.systemFamily : partition;
     const read = await restorePartition(store, family, settings);
     const found = this.#options.distrusted?.() === true ? amnesiac(read) : read;
-    // A learner begins with a copy: the log may not reach back to its first entry (R18).
+    // A new learner starts with a snapshot, because the log may have been trimmed (R18).
     const waits = configuration.learners.includes(this.#context.self) && isBlank(found);
     const hasDamagedTail = !found.forgotten && this.#options.hasDamagedTail?.() === true;
     const restored = { ...found, complete: found.complete && !waits, hasDamagedTail };
@@ -170,7 +176,7 @@ export class OpenReplicas {
     });
     if (this.#options.isLossAccepted === true) this.#skipLostRounds(replica);
     this.#replicas.set(partition, replica);
-    // The data may be from an earlier time, with changes that wait since then.
+    // The outbox may still hold changes from when the replica was last open.
     if (!system) this.#context.onOutbox(partition);
   }
 }

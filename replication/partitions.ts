@@ -1,6 +1,6 @@
 /**
- * The partitions of the whole cluster, as the layer above uses them from any node. Requests go to the replica that can
- * answer them: this one, or another over the peer stream.
+ * The interface through which the layer above reaches any partition of the cluster from any node. Each request is
+ * routed to a replica that can serve it, either locally or over the peer stream.
  */
 import type { LogIndex, PartitionId } from "../core/ids.js";
 import type { RequestTrace } from "../core/request-trace.js";
@@ -8,59 +8,62 @@ import type { ViewRead } from "./machine.js";
 
 export type Consistency = "strong" | "eventual";
 
-/** What one client has written, through whichever nodes: its eventual reads show all of it (R37). */
+/** Tracks one client's writes across all nodes, so that its eventual reads reflect them (R37). */
 export interface Session {
-  /** The log index of its newest write to a partition; 0 when there is none. */
+  /** Returns the log index of the client's latest write to the partition, or 0 if there is none. */
   writtenTo(partition: PartitionId): LogIndex;
-  /** A write was committed at `index`. */
+  /** Records that a write was committed at `index`. */
   wrote(partition: PartitionId, index: LogIndex): void;
 }
 
 interface RequestOptions {
-  /** On the monotonic clock. Default: the configured request timeout after the request arrived. */
+  /** Deadline on the monotonic clock. Defaults to the arrival time plus the request timeout. */
   readonly deadlineMs?: number | undefined;
-  /** The client's, when it has one that reaches over several nodes (R37). */
+  /** The client's session, if it has one that spans several nodes (R37). */
   readonly session?: Session | undefined;
   readonly trace?: RequestTrace | undefined;
 }
 
 export interface WriteOptions extends RequestOptions {
   /**
-   * Identifies the client's operation over its retries; at most 64 characters. For 10 minutes after the first attempt the
-   * same id is answered from the first result (R11); with another command it is refused with
+   * Identifies the client's operation across retries, in at most 64 characters. For 10 minutes after the first attempt,
+   * the same id returns the first result (R11). Reusing it for a different command fails with
    * IdempotentParameterMismatchException.
    */
   readonly operationId?: string | undefined;
   /**
-   * The client may have sent the same operation before, and that attempt may still be under way: then a negative answer
-   * is remembered as well (R11). Default false.
+   * Set if an earlier attempt at this operation may still be in flight. A negative result is then logged too (R11).
+   * Defaults to false.
    */
   readonly retry?: boolean | undefined;
 }
 
-/** For a command that may be executed more than once: nobody remembers it. */
+/** Options for a command that is safe to execute more than once, so replicas do not remember it. */
 export const REPEATABLE: WriteOptions = Object.freeze({ operationId: "" });
 
 export interface ReadOptions extends RequestOptions {
   readonly consistency: Consistency;
-  /** Called instead of the machine if this node's own replica answers alone, once for each attempt. */
+  /** Replaces the state machine's read when the local replica serves the request by itself. Called once per attempt. */
   readonly readHere?: ViewRead | undefined;
 }
 
 export interface Partitions {
-  /** Q. Partitions are numbered from 0; tokens map to them by `partitionOfToken`. */
+  /** Number of partitions (Q). They are numbered from 0, and `partitionOfToken` maps tokens to them. */
   readonly partitionCount: number;
 
   /**
-   * Evaluates a write at the partition's proposer and answers its result once it is committed.
-   * Throws CoveyError: ServiceUnavailable or ThrottlingException with outcome `none`, InternalServerError with outcome
-   * `unknown` (R10; for a refused retry R11), IdempotentParameterMismatchException, OversizedError.
+   * Evaluates a write at the partition's leader and returns its result once it is committed. Throws a CoveyError:
+   * - ServiceUnavailable or ThrottlingException, with outcome `none`
+   * - InternalServerError, with outcome `unknown` (R10, or R11 for a refused retry)
+   * - IdempotentParameterMismatchException
+   * - OversizedError
    */
   write(partition: PartitionId, command: Uint8Array, options: WriteOptions): Promise<Uint8Array>;
 
   /**
-   * Answers a read: `strong` reflects every write acknowledged before the call; `eventual` every write
-   * that this node, or the session, has had acknowledged, and otherwise the applied state of any replica. Throws CoveyError with outcome `none`.
+   * Serves a read. A `strong` read reflects every write acknowledged before the call. An `eventual` read uses any
+   * replica's applied state, but reflects every write acknowledged by this node or to the session. Throws CoveyError
+   * with outcome `none`.
    */
   read(partition: PartitionId, command: Uint8Array, options: ReadOptions): Promise<Uint8Array>;
 }

@@ -1,7 +1,7 @@
 /**
- * All replicas of one node, and the way to every partition of the cluster: hands messages, time and new configurations
- * to the parts that they are for. Its replicas are in open-replicas.ts, turns in turn-scheduler.ts, and requests in
- * client-requests.ts and forwarding.ts.
+ * Runs all replicas of one node and provides access to every partition of the cluster. It dispatches messages, ticks
+ * and new configurations to the components that handle them: open-replicas.ts for replicas, turn-scheduler.ts for
+ * turns, and client-requests.ts and forwarding.ts for requests.
  */
 import { AgreedTime } from "./agreed-time.js";
 import { bootIdOf, firstIdOf, type LogIndex, type NodeId, type PartitionId } from "../core/ids.js";
@@ -39,21 +39,24 @@ import { FailedAssertion } from "./consensus/assertion.js";
 export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   /** Random hex digits, unique to this start (R38). */
   readonly startId: string;
-  /** Without it this node stands in for nobody. */
+  /** If omitted, this node never acts as a stand-in. */
   readonly neighbourhood?: Neighbourhood;
-  /** The node must stop: the store failed or an invariant broke (R15). Called at most once. */
+  /** Called at most once, when the store fails or an invariant breaks. The node must then stop (R15). */
   readonly onFailure: (error: unknown) => void;
-  /** The machine has thrown, or a payload is oversized; only that request has failed. Absent: the node must stop. */
+  /**
+   * Called when the state machine throws or a payload is oversized, which fails only that request. If omitted, the node
+   * stops instead.
+   */
   readonly onCommandBug?: (partition: PartitionId, error: unknown) => void;
-  /** Something on this node's disk, or on that of a peer whose replica was compared with ours, is not what it should be. */
+  /** Called when corrupt data is found on this node, or on a peer whose replica was compared with ours. */
   readonly onCorruption?: (found: Corruption) => void;
-  /** A replica of this node may have changes in its outbox. */
+  /** Called when a local replica may have changes in its outbox. */
   readonly onOutbox?: NodeContext["onOutbox"];
-  /** Whether the disk has not answered for a while. Default: it always answers. */
+  /** Whether the disk has stalled. Defaults to never. */
   readonly diskStalled?: () => boolean;
-  /** Whether a peer is about to stop: it is given no ballots. Default: none is. */
+  /** Whether a peer is about to stop, in which case no ballots are handed to it. Defaults to false for all peers. */
   readonly isLeaving?: (nodeId: NodeId) => boolean;
-  /** A peer named a newer configuration epoch than ours for this partition, or we did to it. */
+  /** Called when a peer's message has a different configuration epoch from ours for this partition. */
   readonly onEpochMismatch?: (peer: NodeId, partition: PartitionId, theirEpoch: number) => void;
 }
 
@@ -79,7 +82,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   readonly #arrivals: Arrivals;
   #failed = false;
   #stopped = false;
-  /** Once this node has resigned: whether another one may lead in its place. */
+  /** Set once this node has resigned. Tests whether another node may take over from it. */
   #successor: ((nodeId: NodeId) => boolean) | undefined;
 
   constructor(options: ReplicationOptions) {
@@ -170,7 +173,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     });
   }
 
-  /** Reads this node's replicas from disk and begins. */
+  /** Loads this node's replicas from disk and starts them. */
   async start(): Promise<void> {
     await this.#replicas.open();
     await this.#standIns?.start();
@@ -178,8 +181,8 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   }
 
   /**
-   * The node is about to stop: from now on it leads nothing that others can lead, and passes requests on to them.
-   * Resolves to true when its ballots are given away, or to false after `timeoutMs`.
+   * Prepares to stop. From now on, this node leads no partition that another node can lead, and forwards their
+   * requests. Resolves to true once its ballots are handed over, or to false after `timeoutMs`.
    */
   resign(timeoutMs: number): Promise<boolean> {
     const { self, clock, transport } = this.#options;
@@ -192,12 +195,12 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     return resign({ self, clock, replicas: () => this.#replicas.values(), isCandidate, timeoutMs });
   }
 
-  /** The node does not stop after all: it may lead again. */
+  /** Undoes `resign`, so that the node may lead again. */
   resume(): void {
     this.#successor = undefined;
   }
 
-  /** Ends timers, and answers what is under way. Does not close the store. */
+  /** Stops the timers and settles the requests in flight. Does not close the store. */
   async stop(): Promise<void> {
     this.#stopped = true;
     this.#ticker.stop();
@@ -225,7 +228,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     return this.#replicas.get(partition);
   }
 
-  /** Those of the system group are no partitions. */
+  /** Yields the local replicas, excluding the system group. */
   *localPartitions(): IterableIterator<LocalPartition> {
     for (const replica of this.#replicas.values())
       if (replica.partition !== this.systemPartition) yield replica;
@@ -236,8 +239,8 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   }
 
   /**
-   * Rises when this node applies a change to the partition or the system group. Undefined if it lacks either, or would not
-   * answer an eventual read of the partition at once.
+   * Returns a number that increases whenever this node applies a change to the partition or the system group. Undefined
+   * if the node lacks either replica or could not serve an eventual read of the partition without waiting.
    */
   versionOf(partition: PartitionId): number | undefined {
     const replica = this.#replicas.get(partition);
@@ -254,40 +257,43 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     return this.#replicas.configurations[partition]!;
   }
 
-  /** The node believed to lead a partition; undefined when nobody does as far as is known here. */
+  /** Returns the node believed to lead the partition, or undefined if none is known. */
   proposerOf(partition: PartitionId): NodeId | undefined {
     return this.#forwarding.proposerOf(partition);
   }
 
-  /** How far a peer has applied a partition, by its last digest; 0 when it never told. */
+  /** Returns a peer's applied index from its latest digest, or 0 if it has reported none. */
   appliedBy(peer: NodeId, partition: PartitionId): LogIndex {
     return this.#digests.appliedBy(peer, partition);
   }
 
-  /** The time that a majority of the system group's voters has reached (X16); undefined while their clocks are unknown. */
+  /**
+   * Returns the time that a majority of the system group's voters have reached (X16), or undefined while their clocks
+   * are unknown.
+   */
   agreedMs(): number | undefined {
     return this.#context.agreedTime.of(this.configurationOf(this.systemPartition));
   }
 
-  /** By how many milliseconds the clock of each linked peer is ahead of ours, less the time that its last message took. */
+  /** Returns how many milliseconds each linked peer's clock is ahead of ours, minus the latency of its last message. */
   clockOffsets(): Map<NodeId, number> {
     const { transport } = this.#options;
     return new Map([...this.#context.agreedTime.offsets()].filter(([peer]) => transport.isLinked(peer)));
   }
 
-  /** Committed entries that this node keeps for replicas that have not applied them, by their node. */
+  /** Returns, for each peer, the committed entries that our replicas keep because that peer has not applied them. */
   hints(): Map<NodeId, Hints> {
     return keptHints(this.#options.self, this.#replicas.values(), (peer, partition) =>
       this.appliedBy(peer, partition),
     );
   }
 
-  /** What this node keeps, standing in, for replicas of partitions that it does not hold; by their node. */
+  /** Returns, for each peer, the hints that this node keeps as a stand-in for partitions it does not hold. */
   standInHints(): Map<NodeId, Hints> {
     return this.#standIns?.hints() ?? new Map<NodeId, Hints>();
   }
 
-  /** How long ago the oldest hint that this node keeps was written, in milliseconds; 0 when it keeps none for long. */
+  /** Returns the age of this node's oldest hint in milliseconds, or 0 if it has no long-lived hints. */
   oldestHintAgeMs(): number {
     let oldestMs = Infinity;
     for (const { log } of this.#replicas.values())
@@ -296,8 +302,8 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   }
 
   /**
-   * Compares the replicas of a partition that this node holds, after the scrub that is under way; what differs is put
-   * right (see scrub.ts). Undefined: they could not be compared now.
+   * Compares the replicas of a local partition and repairs any differences (see scrub.ts), after the current scrub has
+   * finished. Returns undefined if they cannot be compared right now.
    */
   async scrub(partition: PartitionId): Promise<ScrubReport | undefined> {
     const replica = this.#replicas.get(partition);
@@ -322,12 +328,12 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   // Peers.
 
-  /** Tells every peer at once how far this node is, instead of with the next digest. */
+  /** Sends a digest to every peer now, without waiting for the next interval. */
   announce(): void {
     this.#digests.announce();
   }
 
-  /** To be called by the owner of the transport. */
+  /** Handles a message from a peer. Called by the transport's owner. */
   onMessage(from: NodeId, message: PeerMessage): void {
     if (this.#failed || this.#stopped) return;
     switch (message.kind) {
@@ -346,7 +352,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     }
   }
 
-  /** Only replicas with the same configuration of their partition hear each other (R31). */
+  /** Delivers a message only if its configuration epoch matches ours (R31). */
   #onPartitionMessage(from: NodeId, message: PartitionMessage): void {
     const { partition } = message;
     const epoch = this.#replicas.configurations[partition]?.epoch ?? 0;
@@ -375,7 +381,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       case "hints":
         return this.#standIns?.take(from, message);
       case "catchUp":
-        // A node without a replica may keep hints for the one that asks.
+        // A node without a replica may still hold hints for the sender.
         return replica === undefined
           ? this.#standIns?.handOver(from, message)
           : replica.receive(from, message);
@@ -399,7 +405,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   // Time.
 
-  /** Answers whether something is under way that has to be looked after every few milliseconds. */
+  /** Returns whether there is pending work that needs frequent ticks. */
   #tick(now: number): boolean {
     this.#forwarding.expire(now);
     this.#quorumReads.tick(now);

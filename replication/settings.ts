@@ -1,75 +1,75 @@
 import { DEFAULT_REPLICA_SETTINGS, type ReplicaSettings } from "./consensus/replica-settings.js";
 
-/** Every number that replication can be tuned by: its unit, its default, and what moving it costs. */
+/** Replication's tuning parameters, with their units, defaults and trade-offs. */
 export interface ReplicationSettings {
   readonly consensus: ReplicaSettings;
-  /** How long a request may take before its client is answered. Milliseconds. */
+  /** Timeout for a client's request. */
   readonly requestTimeoutMs: number;
-  /** How often what is under way is looked at: resends, time-outs. Milliseconds. Lower: more idle CPU. */
+  /** Interval between checks for resends and timeouts. A lower value uses more CPU when idle. */
   readonly tickMs: number;
-  /** How often nodes tell each other how far they have committed and applied. Milliseconds. */
+  /** Interval between digests, in which nodes report their commit and applied indexes. */
   readonly digestMs: number;
   /**
-   * How long a turn may go on gathering while an earlier one is being synced. Milliseconds; 0: never. Longer makes
-   * larger batches and frames under load, and slower strong reads beside many writes.
+   * How long a turn may keep batching while an earlier one is being synced. 0 disables the delay. A longer delay gives
+   * larger batches and frames under load, but slows strong reads during heavy writes.
    */
   readonly gatherMsMax: number;
   /**
-   * How long a commit index may wait for another message to travel with before it is sent by itself. Milliseconds. Longer saves
-   * frames; meanwhile eventual reads at other replicas ask the proposer (R37).
+   * How long a commit notice may wait to share a frame with another message. A longer wait saves frames, but eventual
+   * reads at followers must ask the leader in the meantime (R37).
    */
   readonly tellCommitMs: number;
-  /** Bounds of the pause before a request is tried at another replica. Milliseconds. */
+  /** Range of the random delay before a request is retried at another replica. */
   readonly retryMs: readonly [number, number];
   /**
-   * How long a strong read waits for the proposer before the other replicas are asked beside it (R8), and how often they
-   * are asked again. Milliseconds; 0: never. Shorter hides slow proposers better, and under overload asks three replicas
-   * for what one is busy with.
+   * How long a strong read waits for the leader before a quorum read is started as well (R8). The delay doubles for
+   * each further attempt, and 0 disables quorum reads. A shorter delay hides slow leaders better, but under overload it
+   * makes three replicas repeat the work of one.
    */
   readonly quorumReadAfterMs: number;
-  /** Requests of one partition queued or in flight at its proposer, and bytes of their commands. */
+  /** Limits on the number and total size of a partition's writes that are queued or in flight at its leader. */
   readonly queueCountMax: number;
   readonly queueBytesMax: number;
-  /** Requests this node has forwarded and not had answered. */
+  /** Maximum number of forwarded requests in flight on this node. */
   readonly forwardsMax: number;
-  /** How long after its first attempt a client may repeat an operation (R11). Milliseconds. */
+  /** How long after its first attempt a client may retry an operation (R11). */
   readonly operationWindowMs: number;
-  /** How long an attempt may be under way before it reaches a node (R11). Milliseconds. */
+  /** How long an attempt may be in transit before it reaches a node (R11). */
   readonly arrivalMs: number;
   /**
-   * Operations that a node remembers at most, of all its partitions; about 40 bytes each. Beyond it the oldest of the busiest
-   * partition are forgotten before their time, and retries that may repeat one of them are refused.
+   * Maximum number of operations that a node remembers across all partitions, at about 40 bytes each. Above it, the
+   * busiest partition's oldest operations are forgotten early, and retries that might repeat one of them are refused.
    */
   readonly operationCountMax: number;
-  /** Log kept per partition when every replica has applied it: what a short absence is served from. Bytes. */
+  /** Bytes of log kept per partition after every replica has applied it, to cover short absences. */
   readonly logBytesKept: number;
   /**
-   * Log kept per partition for a replica that is away, its hints (R17, R20): whichever bound is reached first. Age is
-   * counted from when an entry was written. Past either the replica gets a transfer.
+   * Size and age limits on the hints kept per partition for an absent replica (R17, R20). Age is measured from when an
+   * entry was written. Once either limit is exceeded, the replica needs a transfer.
    */
   readonly hintBytesMax: number;
   readonly hintWindowMs: number;
-  /** How long a node must be away before the next one on the ring keeps its hints too. Milliseconds. */
+  /** How long a node must be down before the next node on the ring also keeps its hints. */
   readonly standInAfterMs: number;
-  /** What all replicas of a node that catch up may be given in a second, entries and transfers. Bytes. */
+  /** Rate limit on the entries and transfers that a node's replicas receive while catching up. */
   readonly catchUpBytesPerSecond: number;
-  /** Partitions that catch up at the same time. */
+  /** Maximum number of partitions that catch up concurrently. */
   readonly catchUpsMax: number;
-  /** Bytes in one response to a catch-up, transfer or scrub request, not counting its last row. At most 512 KiB. */
+  /** Size of one reply to a catch-up, transfer or scrub request, not counting its last row. At most 512 KiB. */
   readonly chunkBytesMax: number;
   /**
-   * How often the replicas of each partition are compared. Milliseconds; 0: only on demand. Shorter finds a silent
-   * corruption sooner, and reads everything more often.
+   * Interval between scrubs of each partition. With 0, scrubs run only on demand. A shorter interval finds silent
+   * corruption sooner, but reads all data more often.
    */
   readonly scrubIntervalMs: number;
   /**
-   * After how long a replica that was asked to be compared and does not answer is left out. Milliseconds; it has to read
-   * its whole state first. What it shows is kept for twice as long.
+   * Timeout for a replica's reply to a scrub request, after which it is left out. The replica must read its whole state
+   * before it can reply. It keeps an idle snapshot open for twice this time.
    */
   readonly scrubAnswerMs: number;
-  /** What all scrubs of a node may read from its disk in a second. Bytes. */
+  /** Rate limit on disk reads by all of a node's scrubs. */
   readonly scrubBytesPerSecond: number;
-  /** How long a proposer that is not the preferred one keeps its ballot once the preferred one is back (R12). */
+  /** How long a leader keeps its ballot before it hands it back to the preferred replica (R12). */
   readonly handOverAfterMs: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Spreads expensive work over turns of the event loop, so that heartbeats and other requests get through. It changes only
- * when work is done, never its result.
+ * Spreads expensive work over event-loop turns, so that heartbeats and other requests are not starved. This affects
+ * only when the work runs, never its result.
  */
 import type { Clock } from "../core/clock.js";
 
@@ -10,7 +10,7 @@ export const TIME_SLICE_MS = 20;
 export class TimeSlice {
   readonly #clock: Pick<Clock, "monotonicMs" | "atTurnEnd">;
   #usedMs = 0;
-  /** Resolves when the time is available again. Undefined while none is used. */
+  /** Resolves when the slice is renewed. Undefined while none of it has been used. */
   #renewed: Promise<void> | undefined;
 
   constructor(clock: Pick<Clock, "monotonicMs" | "atTurnEnd">) {

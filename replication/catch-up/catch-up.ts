@@ -1,9 +1,9 @@
 /**
- * Brings a replica that was away up to date, from any peer that has more: committed log entries while the peer still
- * has them (R9, R20: they are the hints), a snapshot of the whole partition otherwise (R18).
+ * Brings a lagging replica up to date from any peer that is ahead. It fetches committed log entries (the hints) if the
+ * peer still has them (R9, R20), and a snapshot of the whole partition otherwise (R18).
  *
- * The replica asks, so it sets the pace: the number of partitions that catch up at once and the bytes that all of them
- * get in a second are bounded per node.
+ * The lagging replica pulls, so it controls the pace. Each node limits how many partitions catch up concurrently and
+ * how many bytes per second they receive in total.
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import { compareBytes } from "../../core/bytes.js";
@@ -43,25 +43,29 @@ import { readLocks } from "../log/locks.js";
 import { restoreOperations } from "../log/restore.js";
 import { checksumOf, TransferSource, type TransferredReplica } from "./transfer-source.js";
 
-/** A replica only pulls when a proposer has not brought it up to date for so long. Milliseconds. */
+/** How long a lagging replica waits for the leader to bring it up to date before it starts pulling. */
 const PATIENCE_MS = 300;
-/** After how long an unanswered request is given up. Milliseconds. */
+/** Timeout for a request to a peer. */
 const ANSWER_MS = 3_000;
-/** How long copies may be too short before a peer is asked to take a ballot. Milliseconds. */
+/** How long snapshots may keep ending before our accepted entries until we ask a peer to take a new ballot. */
 const SHORT_MS = 3_000;
-/** A learner copies from the replica that its move names unless that one is so much behind another. Log entries. */
+/**
+ * A learner copies from the source named in its move, unless that source lags another peer by more entries than this.
+ */
 const SOURCE_LAG_MAX = 1_000;
-/** Copies in a row that cannot be read back, before the whole store is given up. */
+/** The whole store counts as corrupt after this many consecutive snapshots cannot be read back. */
 const UNREADABLE_COPIES_MAX = 3;
 
 const NOTHING: Applied = { index: 0, ballot: BALLOT_NONE };
 
-/** The replica that is brought up to date, and that brings others up to date. */
+/** The local replica, which both catches up from peers and helps them catch up. */
 interface CatchingUpReplica extends TransferredReplica {
   readonly log: LogKeeper;
   readonly operations: OperationTable;
   readonly visibleIndex: LogIndex;
-  /** It does not know what it has promised or accepted: a transfer would give it its vote too soon. */
+  /**
+   * True while the replica does not know what it has promised or accepted. A transfer would restore its vote too early.
+   */
   readonly hasLostMemory: boolean;
   quarantine(cause: unknown): void;
   beginTransfer(): void;
@@ -71,38 +75,41 @@ interface CatchingUpReplica extends TransferredReplica {
 type Commit = Pick<Digest["partitions"][number], "epoch" | "commitIndex" | "commitBallot">;
 
 interface Installing {
-  /** What the snapshot shows. */
+  /** The last entry that the snapshot includes. */
   readonly applied: Applied;
   lastKey: Uint8Array | undefined;
-  /** Of the rows so far. */
+  /** Total size of the rows received so far. */
   bytes: number;
 }
 
 export class CatchUp {
   readonly #context: NodeContext;
   readonly #replica: CatchingUpReplica;
-  /** How far each peer has committed, by its last digest. */
+  /** Each peer's commit position, from its latest digest. */
   readonly #peers = new Map<NodeId, Commit>();
-  /** The same by its first digest: what this replica missed before it was opened. */
+  /** Each peer's commit index in its first digest. This shows what the replica missed before it was opened. */
   readonly #toldFirst = new Map<NodeId, LogIndex>();
-  /** Peers that did not give what they were asked for, until they tell again how far they are. */
+  /** Peers that failed to serve a request. They are skipped until they report progress again. */
   readonly #passedOver = new Set<NodeId>();
-  /** What stand-ins keep for this replica. */
+  /** Ranges of entries that stand-ins hold for this replica. */
   readonly #offers = new Map<NodeId, { readonly fromIndex: LogIndex; readonly lastIndex: LogIndex }>();
   #behindSinceMs: number | undefined;
-  /** Without a transfer id, entries were asked for. Only `close` ends it while a chunk is being installed. */
+  /**
+   * The request in flight: for a snapshot if it has a transfer id, otherwise for entries. While a chunk is being
+   * installed, only `close` clears it.
+   */
   #asked: { peer: NodeId; atMs: number; transferId?: number } | undefined;
   #transferWanted = false;
-  /** The greatest end that this replica's log may have had beside the one it has: a majority may count on it. */
+  /** The furthest log end that this replica may have acknowledged but no longer has. A majority may depend on it. */
   #accepted: Applied = NOTHING;
-  /** Since when copies have been too short; undefined while none was. */
+  /** When we first got a snapshot that ended before our accepted entries, or undefined if none has. */
   #shortSinceMs: number | undefined;
   #installing: Installing | undefined;
   #unreadableCopies = 0;
   readonly #source: TransferSource;
-  /** It has had its share for now. */
+  /** True while the catch-up rate limit delays the next request. */
   #resting = false;
-  /** Chunks are installed one after another. */
+  /** Serializes the installation of chunks. */
   #work: Promise<void> = Promise.resolve();
   #closed = false;
 
@@ -113,28 +120,29 @@ export class CatchUp {
   }
 
   /**
-   * This replica's data are incomplete: only a transfer helps, and only one that shows everything that this replica may
-   * have accepted. With less it would vote as if it had never accepted the rest (R16).
+   * Marks this replica's data as incomplete, so that it requests a transfer. The snapshot must include everything that
+   * the replica may have accepted. Otherwise it would vote as if it had never accepted the rest (R16).
    */
   needTransfer(accepted: Applied = NOTHING): void {
     this.#transferWanted = true;
     if (compareEnds(accepted, this.#accepted) > 0) this.#accepted = accepted;
   }
 
-  /** The greatest end that this replica's log has, or may have had. Its index is Infinity while that is unknown. */
+  /** The furthest end that this replica's log has or may have had. The index is Infinity while it is unknown. */
   get acceptedEnd(): Applied {
     const { lastIndex: index, lastBallot: ballot } = this.#replica.consensus;
     return compareEnds({ index, ballot }, this.#accepted) > 0 ? { index, ballot } : this.#accepted;
   }
 
-  /** Nothing beyond this end counts on this replica (see lost-memory.ts). */
+  /** Caps the accepted end: no majority depends on this replica for entries beyond `end` (see lost-memory.ts). */
   acceptedAtMost(end: Applied): void {
     if (compareEnds(end, this.#accepted) < 0) this.#accepted = end;
   }
 
   /**
-   * A peer, asked by `#outgrow`, told what it has promised. When that is its own ballot it leads, and does not take another
-   * one: a follower does, which has promised the same. Any of them, as one may have no vote either: next time it is another.
+   * Handles a peer's reply to the Prepare from `#outgrow` by asking a voter to take over. If the peer has promised its
+   * own ballot, it is the leader and will not take a new one, so we ask a follower. The follower is picked at random
+   * because some may have no vote either.
    */
   refused(from: NodeId, { ballot, promised, partition, epoch }: Promised): void {
     if (this.#shortSinceMs === undefined || !sameBallot(ballot, this.#question)) return;
@@ -146,7 +154,7 @@ export class CatchUp {
     transport.send(to, { kind: "takeOver", partition, epoch, ballot: promised });
   }
 
-  /** A peer told how far it has committed. */
+  /** Records the commit position that a peer reported. */
   peerCommitted(peer: NodeId, commit: Commit, nowMs: number): void {
     const { commitIndex } = commit;
     const ownIndex = this.#replica.consensus.commitIndex;
@@ -160,7 +168,7 @@ export class CatchUp {
     if (commitIndex > this.#replica.consensus.commitIndex) this.#behindSinceMs ??= nowMs;
   }
 
-  /** Whether this replica has all that the peer had committed when it told for the first time. False until it has. */
+  /** Whether this replica has everything that the peer had committed at its first report. False before that report. */
   hasCaughtUpWith(peer: NodeId): boolean {
     return (this.#toldFirst.get(peer) ?? Infinity) <= this.#replica.consensus.commitIndex;
   }
@@ -168,7 +176,7 @@ export class CatchUp {
   maintain(nowMs: number): void {
     this.#source.maintain(nowMs);
     if (this.#asked !== undefined && nowMs - this.#asked.atMs > ANSWER_MS) {
-      // Another peer next, until this one tells again how far it is.
+      // Skip this peer until it reports progress again.
       this.#passOver(this.#asked.peer);
       this.#offers.delete(this.#asked.peer);
       this.#finishAsking();
@@ -191,12 +199,12 @@ export class CatchUp {
     if (nowMs - this.#behindSinceMs >= PATIENCE_MS) this.#askEntries(source, nowMs);
   }
 
-  /** Bytes of rows that the transfer under way has brought so far; 0 when none is. */
+  /** Bytes of rows received by the current transfer, or 0 if none is running. */
   get transferredBytes(): number {
     return this.#installing?.bytes ?? 0;
   }
 
-  /** Nothing is asked or answered any more; resolves when what is under way has ended. */
+  /** Stops sending and serving requests. Resolves when the work in flight has finished. */
   async close(): Promise<void> {
     this.#closed = true;
     this.#finishAsking();
@@ -255,7 +263,7 @@ export class CatchUp {
     return best;
   }
 
-  /** The replica that the move of a learner names, as long as its copy is not too short. */
+  /** Returns the source named in this learner's move, unless a snapshot has turned out too short. */
   #namedSource(newest: LogIndex): NodeId | undefined {
     if (this.#shortSinceMs !== undefined) return undefined;
     const { self, transport } = this.#context;
@@ -266,7 +274,7 @@ export class CatchUp {
     return sourceFor(self, this.#replica.consensus.configuration, isAble);
   }
 
-  /** Somebody that keeps just what comes next: asked when no replica is there that has more. */
+  /** Returns a stand-in that holds the next entry we need. Used when no reachable replica is ahead of us. */
   #standIn(): NodeId | undefined {
     const next = this.#replica.consensus.commitIndex + 1;
     for (const [peer, { fromIndex, lastIndex }] of this.#offers) {
@@ -276,7 +284,7 @@ export class CatchUp {
     return undefined;
   }
 
-  // Entries.
+  // Catching up from log entries.
 
   #askEntries(peer: NodeId, nowMs: number): void {
     if (this.#closed || this.#asked !== undefined || !this.#context.catchUpSlots.take()) return;
@@ -295,7 +303,7 @@ export class CatchUp {
   #sendEntries(to: NodeId, message: CatchUpRequest): void {
     const { consensus, visibleIndex } = this.#replica;
     if (!consensus.canVote) return;
-    // What was committed and written when we began to read: above that, the entries read may have been replaced since.
+    // Send only entries that were committed and written before the read began. Later ones may have been replaced since.
     this.#replica.log.read(message.fromIndex).then(({ entries, trimmed }) => {
       const committed = entries.filter((entry) => entry.index <= visibleIndex);
       this.#context.handoff.handedOver(committed);
@@ -309,7 +317,7 @@ export class CatchUp {
     }, this.#replica.readFailed.bind(this.#replica));
   }
 
-  /** The entries themselves are taken by the replica, right after this. */
+  /** Only tracks the request. The replica appends the entries right after this call. */
   #onCaughtUp(from: NodeId, message: CaughtUp): void {
     if (this.#asked?.peer !== from || this.#asked.transferId !== undefined) return;
     this.#finishAsking();
@@ -326,12 +334,13 @@ export class CatchUp {
     }
     const news = message.entries.filter(({ index }) => index > this.#replica.consensus.commitIndex);
     this.#context.handoff.entriesCaughtUp += news.length;
-    // A replica that has lost its vote since took none of these: asking on would never end, nor get to the transfer.
+    // If the replica has lost its vote meanwhile, it ignored these entries. Asking for more would loop forever and
+    // never start the transfer.
     if (this.#transferWanted) return;
     if (news.length > 0 && last < message.commitIndex) this.#askForMore(from, bytesOf(news));
   }
 
-  /** Asks for the rest once the replica has taken what came, and had its share of the pace. */
+  /** Requests more entries once the replica has appended the last batch and the rate limit allows it. */
   #askForMore(peer: NodeId, bytes: number): void {
     const { catchUpPace, clock, fail } = this.#context;
     this.#resting = true;
@@ -345,7 +354,7 @@ export class CatchUp {
       .catch(fail);
   }
 
-  // Transfers.
+  // Catching up from a snapshot.
 
   #askTransfer(peer: NodeId, nowMs: number): void {
     if (!this.#context.catchUpSlots.take()) return;
@@ -365,20 +374,20 @@ export class CatchUp {
     if (asked?.peer !== from || chunk.transferId !== asked.transferId) return;
     const { consensus, family } = this.#replica;
     if (chunk.refused || chunk.checksum !== checksumOf(chunk.rows)) {
-      // Another peer next, until this one tells again how far it is.
+      // Skip this peer until it reports progress again.
       this.#passOver(from);
       return this.#finishAsking();
     }
     // A first request that arrives twice can open a second snapshot under the same id.
     if (this.#installing !== undefined && chunk.appliedIndex !== this.#installing.applied.index) return;
-    // Every copy of a chunk would ask for the next one, and so multiply the copies.
+    // Ignore duplicates. Each one would request the next chunk, which would multiply the duplicates.
     if (isRepeated(chunk, this.#installing?.lastKey)) return;
-    // The peer is not overdue while our own disk is slow. Another transfer, begun now, would be mixed with this one.
+    // Do not time out the peer because our own disk is slow: a second transfer would get mixed up with this one.
     asked.atMs = Infinity;
     const { store, handoff } = this.#context;
     if (this.#installing === undefined) {
-      // What we have beyond the snapshot may be what a majority relies on. If we still have it, entries can help, and
-      // must; if not, another peer may have more, or this one later.
+      // A majority may depend on our entries beyond the snapshot. If we still have them, we must catch up from log
+      // entries instead. If not, we wait for a longer snapshot from this peer or another.
       const shown = { index: chunk.appliedIndex, ballot: chunk.appliedBallot };
       const accepted = this.acceptedEnd;
       if (compareEnds(accepted, shown) > 0) {
@@ -389,7 +398,7 @@ export class CatchUp {
       this.#shortSinceMs = undefined;
       this.#replica.beginTransfer();
       handoff.transfersBegun++;
-      // Not how far the snapshot goes: its source may be lost, and whoever is left have less.
+      // Prefer our accepted end to the snapshot's end: the source may be lost, and the remaining peers may have less.
       const needed = encodeApplied(Number.isFinite(accepted.index) ? accepted : shown);
       await store.write([{ family, key: INSTALLING_KEY, value: needed }], { sync: "always" });
       const cleared: Mutation[] = [...STATE_RANGES, { gte: LOG_START, lt: LOG_END }].map(({ gte, lt }) => ({
@@ -421,7 +430,7 @@ export class CatchUp {
     const { applied } = installing;
     if (compareEnds(this.acceptedEnd, applied) > 0)
       throw new FailedAssertion("R18", `a transfer ends too early, at ${applied.index}`, consensus.partition);
-    // While the transfer still counts as unfinished: it begins anew when they cannot be read.
+    // Read these before marking the transfer as finished, so that it restarts if they are unreadable.
     this.#replica.operations.clear();
     await restoreOperations(store, family, this.#replica.operations);
     const locks = await readLocks(store, family);
@@ -443,8 +452,9 @@ export class CatchUp {
   }
 
   /**
-   * What was corrupt as soon as it was written is asked for anew; anything else ends the node (R15). So does a bad block that no
-   * copy gets rid of: RocksDB still reads the block at the end of a deleted range.
+   * Retries the transfer if the data was corrupt right after being written. Any other error stops the node (R15). So
+   * does a bad block that survives repeated transfers, which can happen because RocksDB still reads the block at the
+   * end of a deleted range.
    */
   #installFailed(error: unknown): void {
     this.#installing = undefined;
@@ -457,9 +467,10 @@ export class CatchUp {
   }
 
   /**
-   * What this replica has accepted alone, its peers will never commit, and while nobody writes they have no reason to go
-   * beyond it. One that takes a new ballot does, with its OPEN. So the peer is asked what it has promised, by a Prepare
-   * with a ballot that nobody can promise, and then to take the next one. Not at once: what is missing may be on its way.
+   * Makes the peers' logs advance past ours. They will never commit entries that only this replica accepted, and
+   * without writes their logs do not grow. A new ballot's OPEN entry does advance them. So we send a Prepare that
+   * cannot be granted, to learn the peer's promise, and then ask it to take the next ballot. We wait first, because the
+   * missing entries may still be in flight.
    */
   #outgrow(peer: NodeId): void {
     const { clock, transport } = this.#context;
@@ -474,7 +485,10 @@ export class CatchUp {
   }
 }
 
-/** The last chunk is always taken: it ends the transfer, and its operations (R11) are not in the order of the scan. */
+/**
+ * The last chunk never counts as a duplicate: it ends the transfer, and its operation records (R11) are not in scan
+ * order.
+ */
 function isRepeated({ rows: [first], last }: TransferChunk, lastKey: Uint8Array | undefined): boolean {
   return !last && first !== undefined && lastKey !== undefined && compareBytes(first.key, lastKey) <= 0;
 }

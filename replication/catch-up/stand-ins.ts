@@ -1,16 +1,15 @@
 /**
- * Keeps hints for replicas of partitions that this node does not hold: it stands in for nodes that have been away for a
- * while (ring/stand-ins.ts says for whom), so that what is written meanwhile is still on as many nodes as it should be.
+ * Keeps hints for partitions that this node does not hold. The node stands in for replicas that have been down for a
+ * while (ring/stand-ins.ts decides which), so that new writes are still stored on the usual number of nodes.
  *
- * A stand-in is a cache and nothing else. It takes committed entries only (R9), has no vote, answers no Prepare, Accept,
- * Confirm or quorum read, and is in no configuration: whatever it holds or has lost, no majority is different. Handing a
- * committed entry over late is harmless, because no other entry can ever be at that index (I12); so it cannot bring back
- * what was deleted, either. What it keeps is a part of the logs of the replicas it got it from and is bounded with them:
- * they say from where on to keep it (R17). As long as none of them is there to say so nothing is dropped: it may be the
- * last copy.
+ * A stand-in is only a cache. It stores only committed entries (R9), has no vote, is in no configuration, and never
+ * replies to a Prepare, Accept, Confirm or quorum read. So its contents cannot affect any majority. Delivering a
+ * committed entry late is harmless, because no other entry can ever have that index (I12); in particular, it cannot
+ * resurrect deleted data. The replicas report the first index worth keeping (R17), so a stand-in never holds more than
+ * their logs do. While no replica is reachable it drops nothing, because it may have the last copy.
  *
- * All of this holds under one configuration of the partition. When that changes, what is kept is dropped and got anew: an
- * operator who recovers a partition from a lost majority gives up committed entries (R33), and those must not come back.
+ * Hints are valid for one configuration of the partition. When that changes, they are dropped and fetched again:
+ * recovering from a lost majority discards committed entries (R33), and those must not come back.
  */
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import { votersOf, type Configuration } from "../../ring/configuration.js";
@@ -33,19 +32,19 @@ import {
   logKey,
 } from "../log/records.js";
 
-/** After how long an unanswered request is given up. Milliseconds. */
+/** Timeout for a request to a replica. */
 const ANSWER_MS = 3_000;
 const ROWS_AT_ONCE = 1_000;
 
-/** What the layer above knows of the cluster, as plain data. */
+/** Cluster information that the layer above provides, as plain data. */
 export interface Neighbourhood {
-  /** All members in ring order, from a partition's point on. */
+  /** Returns all members in ring order, starting at the partition's position. */
   ringOf(partition: PartitionId): readonly NodeId[];
-  /** Gossip believes it to be dead. */
+  /** Whether gossip considers the node dead. */
   isDead(nodeId: NodeId): boolean;
 }
 
-/** A replica of this node, whose log other nodes may be given hints from. */
+/** A local replica whose log can supply hints to other nodes. */
 interface HintSource {
   readonly consensus: Pick<Replica, "canVote">;
   readonly log: LogKeeper;
@@ -53,24 +52,24 @@ interface HintSource {
   readFailed(error: unknown): void;
 }
 
-/** What is kept for one replica: contiguous entries, none when `firstIndex` is above `lastIndex`. */
+/** The contiguous entries kept for one replica. Empty when `firstIndex` is above `lastIndex`. */
 interface Kept {
   readonly partition: PartitionId;
   readonly target: NodeId;
-  /** The partition's configuration under which all of it was got. */
+  /** The configuration epoch under which the entries were fetched. */
   readonly epoch: Epoch;
   firstIndex: LogIndex;
   lastIndex: LogIndex;
   bytes: number;
   asked: { readonly peer: NodeId; readonly atMs: number } | undefined;
-  /** It has had its share for now. */
+  /** True while the catch-up rate limit delays the next request. */
   resting: boolean;
 }
 
 export interface StandInsOptions {
   readonly context: NodeContext;
   readonly neighbourhood: Neighbourhood;
-  /** By partition number, without the system group: every node follows that one. */
+  /** Indexed by partition number. Excludes the system group, which every node follows anyway. */
   readonly configurations: () => readonly Configuration[];
   readonly replicaOf: (partition: PartitionId) => HintSource | undefined;
   readonly appliedBy: (peer: NodeId, partition: PartitionId) => LogIndex;
@@ -80,7 +79,7 @@ export class StandIns {
   readonly #options: StandInsOptions;
   readonly #context: NodeContext;
   readonly #kept = new Map<string, Kept>();
-  /** Since when nodes have been dead. */
+  /** When each dead voter was first seen to be dead. */
   readonly #deadSinceMs = new Map<NodeId, number>();
   #stopped = false;
 
@@ -89,7 +88,7 @@ export class StandIns {
     this.#context = options.context;
   }
 
-  /** Reads what an earlier life kept. */
+  /** Loads the hints stored before the last restart. */
   async start(): Promise<void> {
     const { store } = this.#context;
     const range = { gte: HINTS_START, lt: HINTS_END, limit: ROWS_AT_ONCE };
@@ -101,7 +100,7 @@ export class StandIns {
     this.#stopped = true;
   }
 
-  /** Entries kept for replicas that are away, by their node. */
+  /** Returns the number and size of the entries kept for each absent node. */
   hints(): Map<NodeId, Hints> {
     const hints = new Map<NodeId, Hints>();
     for (const { target, firstIndex, lastIndex, bytes } of this.#kept.values()) {
@@ -111,7 +110,7 @@ export class StandIns {
     return hints;
   }
 
-  /** Looked at about once a second. */
+  /** Called about once a second. */
   maintain(nowMs: number): void {
     const configurations = this.#options.configurations();
     this.#lookWhoIsAway(configurations, nowMs);
@@ -121,7 +120,7 @@ export class StandIns {
     for (const kept of this.#kept.values()) this.#attend(kept, configurations[kept.partition], nowMs);
   }
 
-  /** A replica asks for what is kept for it. */
+  /** Sends a replica the hints kept for it. */
   handOver(to: NodeId, { partition, epoch, fromIndex }: CatchUpRequest): void {
     const kept = this.#kept.get(nameOf(partition, to));
     if (kept?.epoch !== epoch || fromIndex < kept.firstIndex || fromIndex > kept.lastIndex) return;
@@ -134,18 +133,18 @@ export class StandIns {
         this.#context.transport.sendBulk(to, { ...about, entries, commitIndex: last.index });
       },
       (error: unknown) => {
-        // It was a copy: there are others, or there are none, and bad ones help nobody.
+        // Hints are only copies, and corrupt ones are useless, so drop them.
         if (isCorrupt(error)) this.#drop(kept);
         else this.#context.fail(error);
       },
     );
   }
 
-  /** A stand-in asks this node, a replica, for what is committed and its target lacks. */
+  /** Sends a stand-in the committed entries that its target is missing. */
   answer(to: NodeId, { partition, epoch, target, fromIndex }: HintRequest): void {
     const replica = this.#options.replicaOf(partition);
     if (replica === undefined || !replica.consensus.canVote) return;
-    // What was committed and written when we began to read: above that, the entries read may have been replaced since.
+    // Send only entries that were committed and written before the read began. Later ones may have been replaced since.
     const { visibleIndex } = replica;
     const keepFrom = Math.max(this.#options.appliedBy(target, partition) + 1, replica.log.firstIndex);
     replica.log.read(Math.max(fromIndex, keepFrom)).then(
@@ -159,7 +158,7 @@ export class StandIns {
     );
   }
 
-  /** Entries, and from where on they are still hints. */
+  /** Stores the entries from a replica's reply and drops the hints that are no longer needed. */
   take(from: NodeId, answer: HintsAnswer): void {
     const { partition, target, epoch, entries, commitIndex, fromIndex } = answer;
     const kept = this.#kept.get(nameOf(partition, target));
@@ -170,7 +169,7 @@ export class StandIns {
     let bytes = 0;
     for (const entry of entries) {
       if (entry.index <= kept.lastIndex) continue;
-      // What lies before a gap is of no use to anybody.
+      // Entries before a gap are useless.
       if (entry.index > kept.lastIndex + 1) mutations.push(...this.#dropBelow(kept, entry.index));
       const value = encodeLogEntry(entry);
       mutations.push({ family, key: hintKey({ partition, target, epoch, index: entry.index }), value });
@@ -193,7 +192,10 @@ export class StandIns {
     kept.bytes += value.length;
   }
 
-  /** Rows of an older epoch come first, and are dropped with the first of a newer one. */
+  /**
+   * Returns the hints for a target, replacing those of another epoch. At startup, rows load oldest epoch first, so the
+   * newest epoch wins.
+   */
   #keptFor(partition: PartitionId, target: NodeId, epoch: Epoch): Kept {
     const known = this.#kept.get(nameOf(partition, target));
     if (known?.epoch === epoch) return known;
@@ -233,12 +235,12 @@ export class StandIns {
     }
   }
 
-  /** Asks a replica for more, offers its target what there is, and forgets it when it is of no use any more. */
+  /** Fetches more entries from a replica, offers the hints to their target, and drops them once they are obsolete. */
   #attend(kept: Kept, configuration: Configuration | undefined, nowMs: number): void {
     const { self, transport } = this.#context;
     const { partition, target, firstIndex, lastIndex } = kept;
     const isVoter = configuration !== undefined && votersOf(configuration).includes(target);
-    // The partition has moved away from it, or here, or something else has changed.
+    // The partition has moved off the target or onto this node, or its configuration has changed in another way.
     if (!isVoter || configuration.epoch !== kept.epoch || isReplica(configuration, self))
       return this.#drop(kept);
     const isEmpty = lastIndex < firstIndex;
@@ -249,7 +251,7 @@ export class StandIns {
     if (kept.resting || (kept.asked !== undefined && nowMs - kept.asked.atMs < ANSWER_MS)) return;
     const last = kept.asked?.peer;
     const sources = votersOf(configuration).filter((id) => id !== target && transport.isLinked(id));
-    // Another one when the last one did not answer.
+    // Try another replica if the last one did not reply.
     const source = sources.find((id) => id !== last) ?? sources[0];
     if (source !== undefined) this.#ask(kept, source);
   }
@@ -293,7 +295,7 @@ export class StandIns {
     return entries;
   }
 
-  /** What is to be written so that nothing below `index` is kept. */
+  /** Drops the entries below `index` and returns the mutations that delete them from disk. */
   #dropBelow(kept: Kept, index: LogIndex): Mutation[] {
     const { firstIndex, lastIndex, bytes } = kept;
     if (index <= firstIndex) return [];

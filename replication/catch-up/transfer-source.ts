@@ -1,6 +1,6 @@
 /**
- * The sending side of transfers (R18): a consistent snapshot of a partition, read page by page as its receiver asks, with
- * the operations that are still in the log. The receiving side is in catch-up.ts.
+ * The sending side of a transfer (R18). It serves a consistent snapshot of a partition, page by page as the receiver
+ * requests it, followed by the operations that are still in the log. The receiving side is in catch-up.ts.
  */
 import { crc32 } from "node:zlib";
 import { compareBytes } from "../../core/bytes.js";
@@ -29,14 +29,14 @@ import {
   type Applied,
 } from "../log/records.js";
 
-/** After how long a snapshot that nobody asks for any more is closed. Milliseconds. */
+/** Idle time after which a snapshot is closed. */
 const SNAPSHOT_IDLE_MS = 30_000;
-/** Bounds of the rows that are read at once. */
+/** Minimum and maximum number of rows per scan. */
 const SCAN_ROWS: readonly [number, number] = [8, 200];
-/** Nodes that are served a snapshot of one partition at once. */
+/** Maximum number of nodes that can receive a snapshot of one partition concurrently. */
 const SNAPSHOTS_MAX = 2;
 
-/** The replica whose data are sent. */
+/** The replica whose data is sent. */
 export interface TransferredReplica {
   readonly family: Family;
   readonly consensus: Replica;
@@ -48,9 +48,9 @@ interface Serving {
   readonly snapshot: Snapshot;
   readonly applied: Promise<Applied>;
   usedMs: number;
-  /** Requests whose rows are being read: the snapshot stays open for them. */
+  /** Number of reads in progress. The snapshot stays open until they finish. */
   reading: number;
-  /** Nobody asks for more of it. */
+  /** True once no more requests are expected. */
   ended: boolean;
   closed: boolean;
 }
@@ -58,9 +58,9 @@ interface Serving {
 export class TransferSource {
   readonly #context: NodeContext;
   readonly #replica: TransferredReplica;
-  /** Snapshots that are being served, by the node they go to: whoever asks anew has given up the one before. */
+  /** Open snapshots, keyed by receiver. A node that starts a new transfer has abandoned its previous one. */
   readonly #serving = new Map<NodeId, Serving>();
-  /** Chunks on their way to peers. */
+  /** Chunks that are being read and sent. */
   readonly #sending = new Set<Promise<void>>();
 
   constructor(options: { context: NodeContext; replica: TransferredReplica }) {
@@ -68,20 +68,20 @@ export class TransferSource {
     this.#replica = options.replica;
   }
 
-  /** A peer asks for the first chunk, or for the next one. */
+  /** Handles a peer's request for the first or next chunk. */
   receive(from: NodeId, message: TransferRequest): void {
     const sent = this.#sendChunk(from, message).catch((error: unknown) => this.#replica.readFailed(error));
     this.#sending.add(sent);
     void sent.then(() => this.#sending.delete(sent));
   }
 
-  /** Looked at about once a second: closes what nobody asks for any more. */
+  /** Closes idle snapshots. Called about once a second. */
   maintain(nowMs: number): void {
     for (const [to, serving] of this.#serving)
       if (nowMs - serving.usedMs > SNAPSHOT_IDLE_MS) this.#endServing(to, serving);
   }
 
-  /** Resolves when nothing is read any more. Nothing is to be received after it was called. */
+  /** Resolves when all reads have finished. Do not call `receive` afterwards. */
   async close(): Promise<void> {
     await Promise.all(this.#sending);
     for (const [to, serving] of this.#serving) this.#endServing(to, serving);
@@ -110,7 +110,10 @@ export class TransferSource {
     }
   }
 
-  /** The snapshot that a request is about; a first one begins it, in place of any that its sender had asked for before. */
+  /**
+   * Returns the snapshot for a request, or undefined to refuse it. A transfer's first request opens a new snapshot,
+   * which replaces any earlier one for that peer.
+   */
   #servingFor(to: NodeId, request: TransferRequest): Serving | undefined {
     const known = this.#serving.get(to);
     if (known?.transferId === request.transferId) return known;
@@ -132,7 +135,10 @@ export class TransferSource {
     return serving;
   }
 
-  /** The learner of a canceled move asks no more. Its snapshot must not keep out a voter that the majority waits for. */
+  /**
+   * The learner of a canceled move sends no more requests. Its snapshot must not block a voter that is needed for a
+   * majority.
+   */
   #endServingFormerReplicas(): void {
     const { configuration } = this.#replica.consensus;
     for (const [to, serving] of this.#serving)
@@ -170,7 +176,7 @@ export class TransferSource {
         }
         if (found.length < limit) break;
         gte = keyAfter(found.at(-1)!.key);
-        // Rows differ in size by a factor of a thousand: no more is read than the chunk is likely to take.
+        // Row sizes vary by a factor of a thousand, so read only as many rows as are likely to fit in the chunk.
         const fitting = Math.ceil(((chunkBytesMax - bytes) * rows.length) / bytes);
         limit = Math.min(SCAN_ROWS[1], Math.max(SCAN_ROWS[0], fitting));
       }
@@ -202,7 +208,10 @@ export class TransferSource {
     return true;
   }
 
-  /** The operations of entries that are still in our log, in batches: the receiver starts with an empty log (R11). */
+  /**
+   * Yields the operations of the entries still in our log, in batches. The receiver needs them because it starts with
+   * an empty log (R11).
+   */
   async *#recentOperations(
     { snapshot }: Serving,
     fromIndex: LogIndex,
@@ -210,7 +219,7 @@ export class TransferSource {
   ): AsyncGenerator<readonly KnownOperation[]> {
     let batch: KnownOperation[] = [];
     let bytes = 0;
-    // From the snapshot: our own log may have been trimmed since.
+    // Read from the snapshot, because the live log may have been trimmed since.
     const range = { gte: logKey(fromIndex), lt: logKey(appliedIndex + 1), limit: 500 };
     for await (const rows of pagesOf(snapshot, this.#replica.family, range)) {
       for (const { key, value } of rows) {
@@ -242,7 +251,7 @@ export class TransferSource {
   }
 }
 
-/** Of the rows of one chunk, in order. */
+/** Returns the CRC-32 of a chunk's rows, in order. */
 export function checksumOf(rows: readonly Row[]): number {
   let checksum = 0;
   for (const { key, value } of rows) checksum = crc32(value, crc32(key, checksum));

@@ -1,6 +1,6 @@
 /**
- * A replica as one of the others' voters: promises ballots (R1), accepts entries of whoever holds the ballot in order (R4),
- * and learns what is committed. Without a vote it does none of that (R16).
+ * The voter role of a replica. It promises ballots (R1), accepts the leader's entries in order (R4), and learns which
+ * entries are committed. A replica without a vote does none of this (R16).
  *
  * Sources: Lamport, "Paxos Made Simple", section 2.2; Ongaro, "In Search of an Understandable Consensus Algorithm",
  * section 5.3 (log matching).
@@ -28,11 +28,14 @@ import type { DiskRequest, Outgoing } from "./replica-output.js";
 import { headerOf, type ReplicaParts } from "./replica-parts.js";
 
 export class Acceptor {
-  /** False: it is without its data (wiped, or in a transfer), takes entries of nobody and promises nothing (R16). */
+  /**
+   * False while the replica lacks its data (wiped, or in a transfer). It then accepts no entries and makes no promises
+   * (R16).
+   */
   isComplete: boolean;
   /**
-   * Set while the log may lack entries that a damaged journal record held (R39): any log that reaches this end has them.
-   * While it is `"unknown"`, a promise may be lost too.
+   * Set while the log may be missing entries from a damaged journal record (R39). Any log that reaches this end
+   * contains them. While it is `"unknown"`, a promise may have been lost too.
    */
   requiredEnd: LogEnd | "unknown" | undefined;
   readonly #parts: ReplicaParts;
@@ -40,10 +43,10 @@ export class Acceptor {
   readonly #promise: BallotPromise;
   readonly #outgoing: OutgoingMessages;
   readonly #standAside: () => void;
-  /** When the promised proposer was last heard; -Infinity when never or when its link broke. */
+  /** Time of the last message from the promised leader. -Infinity if there was none or its link broke. */
   #heardMs = -Infinity;
 
-  /** `standAside`: someone else leads or tries to, so this replica neither leads nor campaigns any more. */
+  /** `standAside` is called when another node leads or is campaigning, so this replica must stop doing either. */
   constructor(parts: ReplicaParts, isComplete: boolean, standAside: () => void) {
     this.isComplete = isComplete;
     this.#parts = parts;
@@ -63,7 +66,7 @@ export class Acceptor {
     return end === undefined || (end !== "unknown" && compareLogs(log, end) >= 0);
   }
 
-  /** The node that was last promised; undefined before the first promise, or when that node votes no more. */
+  /** The node we last promised. Undefined before the first promise, or if that node is no longer a voter. */
   get proposer(): NodeId | undefined {
     const { round, nodeId } = this.#promise.ballot;
     return round > 0 && isVoter(this.#parts.configuration, nodeId) ? nodeId : undefined;
@@ -73,7 +76,7 @@ export class Acceptor {
     if (peer === this.#promise.ballot.nodeId) this.#heardMs = -Infinity;
   }
 
-  /** Loyal to a proposer that is still heard (R12); a pre-vote changes nothing. */
+  /** Refuses the pre-vote while we still hear from the leader (R12). A pre-vote does not change the promise. */
   preVote(from: NodeId, message: PreVote, nowMs: number, isLeading: boolean): void {
     this.#promise.sawRound(message.ballot.round - 1);
     const { proposer } = this;
@@ -95,7 +98,7 @@ export class Acceptor {
     if (!this.canVote) return;
     const before = this.#promise.ballot;
     const order = compareBallots(message.ballot, before);
-    // Round 0 is nobody's ballot: it only asks (see lost-memory.ts).
+    // Round 0 is never a real ballot. Such a Prepare only queries our state (see lost-memory.ts).
     const asked = message.ballot.round === 0;
     const isNewest = order > 0 || (order === 0 && from === before.nodeId);
     const granted = !asked && isNewest && this.reachesRequiredEnd(message);
@@ -114,12 +117,12 @@ export class Acceptor {
       lastIndex: this.#log.lastIndex,
       commitIndex: this.#log.commitIndex,
     };
-    // A refusal promises nothing and need not wait.
+    // A refusal promises nothing, so it need not wait for the disk.
     if (granted) this.#outgoing.sendAfterWrite(from, reply);
     else this.#outgoing.send(from, reply);
   }
 
-  /** Whom we have promised our log fetches of it what it lacks (R2). */
+  /** Sends missing entries to the candidate we promised (R2). */
   fetch(from: NodeId, message: Fetch): void {
     if (!sameBallot(message.ballot, this.#promise.ballot) || !this.canVote) return;
     const { tail } = this.#log;
@@ -168,7 +171,7 @@ export class Acceptor {
     });
   }
 
-  /** The proposer asks whether it still holds the ballot (R7). */
+  /** Replies to the leader's check that it still holds the ballot (R7). */
   confirm(from: NodeId, message: Confirm, nowMs: number): void {
     const { ballot, round } = message;
     if (!this.#hear(from, ballot, nowMs)) return;
@@ -178,19 +181,20 @@ export class Acceptor {
     else this.#outgoing.send(from, reply);
   }
 
-  /** News of the commit index that this replica has asked for (R37). */
+  /** Learns the commit index from the leader's reply to our request (R37). */
   commitAnswer({ ballot, commitIndex }: CommitAnswer): void {
     const isHeard = this.canVote && sameBallot(ballot, this.#promise.ballot);
     if (isHeard && this.#log.isVerifiedBy(ballot)) this.#log.learnCommit(commitIndex);
   }
 
-  /** Committed entries from a peer, contiguous from at or below our commit index + 1 (R9). */
+  /** Appends committed entries from a peer. They must be contiguous and start at or below our commit index + 1 (R9). */
   caughtUp(message: CaughtUp): void {
     const first = message.entries[0];
     if (first === undefined || first.index > this.#log.commitIndex + 1 || !this.canVote) return;
     if (this.#log.conflictsWith(message.entries)) return;
     const last = message.entries.at(-1)!;
-    // Its ballot was elected: an older one of ours is beaten, and no replica holds more than it has promised.
+    // The entry's ballot won an election, so it supersedes our older one. A log must never hold a ballot above the
+    // promise.
     if (compareBallots(last.ballot, this.#promise.ballot) > 0) {
       this.#standAside();
       this.#promise.raise(last.ballot);
@@ -200,12 +204,13 @@ export class Acceptor {
   }
 
   /**
-   * Checks the ballot of a proposer's message. False: it is beaten, and the sender was told; or we have no say.
-   * Accepting a newer ballot than the promised one raises the promise: a majority stands behind it.
+   * Checks the ballot of a leader's message. Returns false if the ballot is stale, in which case the sender gets a
+   * refusal, or if we have no vote. A newer ballot raises our promise, because a majority has already promised it.
    */
   #hear(from: NodeId, ballot: Ballot, nowMs: number): boolean {
     if (!this.canVote) {
-      // A learner that waits for its copy says so: else it would be sent the same entries again and again.
+      // A learner that is waiting for its snapshot refuses explicitly. Otherwise the leader would keep resending the
+      // same entries.
       if (!isVoter(this.#parts.configuration, this.#parts.self)) this.#refuse(from, ballot, 0);
       return false;
     }

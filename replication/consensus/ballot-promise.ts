@@ -1,4 +1,4 @@
-/** What a replica has promised: the highest ballot that it has heard a claim to, and which one of its own is higher (R1). */
+/** Tracks the highest ballot that a replica has promised, and generates higher ballots of its own (R1). */
 import { compareBallots, type Ballot } from "../../core/ballot.js";
 import type { NodeId } from "../../core/ids.js";
 import { FailedAssertion } from "./assertion.js";
@@ -6,13 +6,13 @@ import { FailedAssertion } from "./assertion.js";
 export class BallotPromise {
   readonly #self: NodeId;
   readonly #boot: number;
-  /** Invariant: never goes down. */
+  /** Invariant: never decreases. */
   #ballot: Ballot;
-  /** The highest round seen anywhere: the next own ballot goes above it. */
+  /** The highest round seen anywhere. Our next ballot must exceed it. */
   #roundSeen: number;
   #isChanged = false;
 
-  /** `ballot` is what was on disk. */
+  /** `ballot` is the promise loaded from disk. */
   constructor(options: { readonly self: NodeId; readonly boot: number; readonly ballot: Ballot }) {
     this.#self = options.self;
     this.#boot = options.boot;
@@ -24,17 +24,17 @@ export class BallotPromise {
     return this.#ballot;
   }
 
-  /** Whether it has been raised since it was last taken to be written. */
+  /** Whether the promise has been raised since the last `takeChange`. */
   get isChanged(): boolean {
     return this.#isChanged;
   }
 
-  /** Of somebody's ballot, whether it is promised here or not. */
+  /** Records the round of any ballot, whether or not we promised it. */
   sawRound(round: number): void {
     this.#roundSeen = Math.max(this.#roundSeen, round);
   }
 
-  /** A ballot of this replica's own that is above everything it knows of. */
+  /** Returns a ballot for this replica that is higher than any it has seen. */
   next(): Ballot {
     return {
       round: Math.max(this.#roundSeen, this.#ballot.round) + 1,
@@ -43,7 +43,7 @@ export class BallotPromise {
     };
   }
 
-  /** Throws unless `ballot` is higher than the present one. */
+  /** Throws unless `ballot` is higher than the current one. */
   raise(ballot: Ballot): void {
     if (compareBallots(ballot, this.#ballot) <= 0)
       throw new FailedAssertion(
@@ -55,7 +55,7 @@ export class BallotPromise {
     this.#isChanged = true;
   }
 
-  /** The promise to be written now; undefined when the last one written is still true. */
+  /** Returns the promise to persist, or undefined if it has not changed since the last call. */
   takeChange(): Ballot | undefined {
     if (!this.#isChanged) return undefined;
     this.#isChanged = false;

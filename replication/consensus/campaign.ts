@@ -1,7 +1,7 @@
 /**
- * How a replica takes a ballot: asks the voters whether they still hear from a proposer (pre-vote, R12), persists a ballot
- * of its own, has a majority promise it (R1), and makes its log that of the promiser whose log is the most advanced (R2).
- * The winner continues in proposer.ts.
+ * Leader election. The candidate asks the voters whether they still hear from a leader (pre-vote, R12), persists its
+ * own ballot, collects promises from a majority (R1), and adopts the most advanced log among them (R2). The winner
+ * continues in proposer.ts.
  *
  * Sources: Lamport, "Paxos Made Simple", section 2.2 (phase 1); Ongaro's thesis, section 9.6 (pre-vote).
  */
@@ -22,7 +22,10 @@ type Stage =
   | {
       readonly kind: "preparing";
       readonly ballot: Ballot;
-      /** The mark of the write that makes our own promise durable: it counts only then (R1). Unknown until it is taken. */
+      /**
+       * The mark of the write that persists our own promise, which counts only once it is durable (R1). Undefined until
+       * the driver takes that write.
+       */
       ownMark: number | undefined;
       readonly promises: Map<NodeId, LogEnd>;
       readonly tally: Tally;
@@ -32,14 +35,17 @@ type Stage =
       readonly kind: "fetching";
       readonly ballot: Ballot;
       readonly source: NodeId;
-      /** Where the page that was last asked for begins. */
+      /** First index of the page last requested. */
       fromIndex: LogIndex;
       readonly sinceMs: number;
     };
 
 const NONE: Stage = { kind: "none" };
 
-/** Where an input decides the matter, it returns the ballot that was won: this replica leads now, and must open it (R3). */
+/**
+ * Runs a replica's election attempts. A method that wins the election returns the ballot. The replica is then the
+ * leader and must append its OPEN (R3).
+ */
 export class Campaign {
   readonly #parts: ReplicaParts;
   readonly #self: NodeId;
@@ -62,12 +68,15 @@ export class Campaign {
     return this.#stage !== NONE;
   }
 
-  /** The voter that refused the last pre-vote because it still hears from the proposer: a way around a broken link (R12, R13). */
+  /**
+   * The voter that refused the last pre-vote because it still hears from the leader. Requests can go through it to
+   * bypass a broken link (R12, R13).
+   */
   get loyalVoter(): NodeId | undefined {
     return this.#loyalVoter;
   }
 
-  /** Begins, unless the last attempt failed too recently. Not to be called while one is under way. */
+  /** Starts a campaign, unless we are backing off after a failed one. Must not be called during a campaign. */
   begin(nowMs: number): void {
     if (nowMs < this.#notBeforeMs) return;
     const ballot = this.#promise.next();
@@ -81,8 +90,8 @@ export class Campaign {
   }
 
   /**
-   * Begins without a pre-vote, at once: the proposer itself told us to take over. R1: our own promise is persisted before
-   * anyone is asked.
+   * Starts phase 1. Called directly, without a pre-vote, when the leader tells us to take over. Our own promise is
+   * persisted before any Prepare is sent (R1).
    */
   prepare(nowMs: number): void {
     const ballot = this.#promise.next();
@@ -121,12 +130,12 @@ export class Campaign {
     return this.#decidePrepare(nowMs);
   }
 
-  /** A write with this mark was taken to be made durable. */
+  /** Records that the driver has taken the write with this mark. */
   wrote(mark: number): void {
     if (this.#stage.kind === "preparing") this.#stage.ownMark ??= mark;
   }
 
-  /** The write with this mark, and every earlier one, is durable: our own promise may count now. */
+  /** Records that all writes up to this mark are durable, and counts our own promise if it is among them. */
   persisted(mark: number, nowMs: number): Ballot | undefined {
     const stage = this.#stage;
     if (stage.kind !== "preparing" || stage.ownMark === undefined || mark < stage.ownMark) return undefined;
@@ -136,18 +145,18 @@ export class Campaign {
     return this.#decidePrepare(nowMs);
   }
 
-  /** Entries of the log that is to be adopted. */
+  /** Handles a page of the log that we are adopting. */
   fetched(from: NodeId, message: Fetched, nowMs: number): Ballot | undefined {
     const stage = this.#stage;
     if (stage.kind !== "fetching" || stage.source !== from || !sameBallot(stage.ballot, message.ballot))
       return undefined;
-    // Every copy of a page would ask for the next one, and so multiply the copies.
+    // Ignore duplicates. Each one would request the next page, which would multiply the duplicates.
     if ((message.entries[0]?.index ?? Infinity) < stage.fromIndex) return undefined;
     const { ballot } = stage;
-    // Nothing, although there is something: it was trimmed while it was being read.
+    // An empty page from a longer log means that the log was trimmed during the read.
     const trimmed = message.entries.length === 0 && message.lastIndex > this.#log.commitIndex;
     if (message.trimmed || trimmed) {
-      // Only a transfer can help us; the other one has everything and may lead.
+      // We would need a transfer. The peer has the full log, so let it lead.
       this.#outgoing.send(from, { kind: "takeOver", ...headerOf(this.#parts), ballot });
       this.giveUp(nowMs);
       return undefined;
@@ -164,29 +173,29 @@ export class Campaign {
       this.#fetch(stage);
       return undefined;
     }
-    // What we have beyond the adopted log was never committed (R2).
+    // Our entries beyond the adopted log were never committed (R2).
     if (this.#log.lastIndex > message.lastIndex) this.#log.truncate(message.lastIndex + 1);
     return this.#won(ballot);
   }
 
-  /** Gives up what has lasted too long. */
+  /** Abandons the campaign if it has timed out. */
   tick(nowMs: number): void {
     if (this.#stage.kind !== "none" && nowMs - this.#stage.sinceMs > this.#parts.settings.campaignMs)
       this.giveUp(nowMs);
   }
 
-  /** Ends the attempt, and begins no other for a while. */
+  /** Ends the campaign and backs off. */
   giveUp(nowMs: number): void {
     this.#stage = NONE;
     this.backOff(nowMs);
   }
 
-  /** Ends the attempt, if one is under way. */
+  /** Ends the campaign, if there is one. */
   end(): void {
     this.#stage = NONE;
   }
 
-  /** Begins none for a random while: others are to have their chance. */
+  /** Delays the next campaign by a random time, to give other candidates a chance. */
   backOff(nowMs: number): void {
     const [low, high] = this.#parts.settings.backoffMs;
     this.#notBeforeMs = nowMs + nextBetween(this.#parts.random, low, high);
@@ -199,7 +208,10 @@ export class Campaign {
     else if (outcome === "lost") this.giveUp(nowMs);
   }
 
-  /** R2: the log of the promiser with the greatest (last ballot, last index), never a union. */
+  /**
+   * Once a majority has promised, adopts the log with the greatest (last ballot, last index). Logs are never merged
+   * (R2).
+   */
   #decidePrepare(nowMs: number): Ballot | undefined {
     const stage = this.#stage;
     if (stage.kind !== "preparing") return undefined;

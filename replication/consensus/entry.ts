@@ -1,24 +1,24 @@
 /**
- * What an entry of a partition's log says. Replication stores and sends entries as bytes and decodes them only to apply
- * them or to find a repeated operation.
+ * The contents of a log entry. Replication stores and sends entries as bytes, and decodes them only to apply them or to
+ * detect a repeated operation.
  */
 import { readBallot, writeBallot, type Ballot } from "../../core/ballot.js";
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import type { Effect } from "../machine.js";
 import type { LogEntry } from "./messages.js";
 
-/** The no-op that opens a ballot (R3): nothing older counts as committed before it is. */
+/** The no-op that opens a ballot (R3). No older entry counts as committed until this one is. */
 export interface OpenEntry {
   readonly kind: "open";
 }
 
 export interface WriteEntry {
   readonly kind: "write";
-  /** The proposer's wall clock when it evaluated the command (R24). */
+  /** The leader's wall clock when it evaluated the command (R24). */
   readonly timeMs: number;
-  /** Empty: the client gave none and the operation cannot be recognised again. */
+  /** Empty if the client gave no id, in which case retries cannot be detected. */
   readonly operationId: string;
-  /** Of the command, to refuse the same id with another command (R11). */
+  /** Used to reject a different command with the same operation id (R11). */
   readonly commandHash: number;
   readonly result: Uint8Array;
   readonly effects: readonly Effect[];
@@ -29,13 +29,16 @@ export type Entry = OpenEntry | WriteEntry;
 const OPEN = 1;
 const WRITE = 2;
 
-/** Of a write: behind its kind and its time. */
+/** Offset in a write entry, after kind and timestamp. */
 const PAYLOAD_HASH_AT = 7;
 
 const PUT = 1;
 const DELETE = 2;
 const DELETE_RANGE = 3;
-/** Puts the value of the first effect under another key: an index entry or a stream record often is the item itself. */
+/**
+ * Stores the first effect's value under another key. This saves space, because an index row or stream record is often
+ * identical to the item.
+ */
 const PUT_FIRST = 4;
 
 /** An OPEN records the ballot of the entry before it, so that it cannot be appended to a different log (R40). */
@@ -43,7 +46,7 @@ export function encodeOpenEntry(previousBallot: Ballot): Uint8Array {
   return writeBallot(new ByteWriter(48).byte(OPEN), previousBallot).finish();
 }
 
-/** The ballot of the entry before this one in its proposer's log. Every ballot's first entry is an OPEN (R3). */
+/** Returns the ballot of the preceding entry in the leader's log. Every ballot's first entry is an OPEN (R3). */
 export function previousBallotOf({ ballot, bytes }: LogEntry): Ballot {
   return bytes[0] === OPEN ? readBallot(new ByteReader(bytes, 1)) : ballot;
 }
@@ -70,7 +73,7 @@ export function encodeWriteEntry(entry: WriteEntry): Uint8Array {
   return writer.finish();
 }
 
-/** Byte strings of the entry alias `bytes`. Throws MalformedRecordError. */
+/** Decodes an entry. The byte arrays in the result are views into `bytes`. Throws MalformedRecordError. */
 export function decodeEntry(bytes: Uint8Array): Entry {
   const reader = new ByteReader(bytes);
   const kind = reader.byte();
@@ -94,12 +97,15 @@ export function decodeEntry(bytes: Uint8Array): Entry {
   return { kind: "write", timeMs, operationId, commandHash, result, effects };
 }
 
-/** When its proposer wrote an entry, on the proposer's wall clock; undefined for OPEN. */
+/** Returns the leader's wall-clock time when it wrote the entry, or undefined for an OPEN. */
 export function timeOf(bytes: Uint8Array): number | undefined {
   return bytes[0] === WRITE ? new ByteReader(bytes, 1).uint48() : undefined;
 }
 
-/** Only what the table of operations needs, without looking at the effects. `undefined` for entries without an id. */
+/**
+ * Decodes only the fields that the operation table needs, skipping the effects. Returns undefined if the entry has no
+ * operation id.
+ */
 export function operationOf(
   bytes: Uint8Array,
 ): { operationId: string; commandHash: number; result: Uint8Array } | undefined {

@@ -1,11 +1,13 @@
 /**
- * What a proposer knows of one follower's log, and what to send it next.
+ * The leader's view of one follower's log, which determines what to send next.
  *
- * While all goes well it streams: entries leave as soon as they are appended, up to a window of unacknowledged bytes.
- * After a refusal or a silence it probes: one message at a time until the logs are seen to match again. Entries that
- * are no longer in memory are not sent: the first one that is asks until the follower has caught up from any peer. So
- * probes only go down the log, and there is an end to the refusals. The last entry would not do: it may be refused for a
- * gap, and what comes before the gap for a conflict that begins below memory, in turns and as fast as answers come.
+ * Normally the leader streams: it sends entries as soon as they are appended, up to a window of unacknowledged bytes.
+ * After a refusal or a timeout it probes, sending one message at a time until the logs match again.
+ *
+ * Entries that are no longer in memory are not sent. Instead, the leader probes with the oldest entry in memory until
+ * the follower has caught up from some peer. Probes therefore only move backwards, and the refusals eventually stop.
+ * Probing with the newest entry could loop at full speed: the follower would refuse it because of a gap, then refuse
+ * the entry before the gap because of a conflict that starts before the entries in memory.
  *
  * Source: Ongaro's thesis, section 10.2.1 (pipelining); etcd's tracker describes the same states.
  */
@@ -14,7 +16,7 @@ import type { LogIndex } from "../../core/ids.js";
 import type { LogTail } from "./log-tail.js";
 import type { LogEntry } from "./messages.js";
 
-/** One Accept's part of the log. */
+/** The part of the log that one Accept carries. */
 export interface Span {
   readonly previousIndex: LogIndex;
   readonly previousBallot: Ballot;
@@ -28,13 +30,13 @@ export class FollowerProgress {
   #matchIndex: LogIndex = 0;
   #nextIndex: LogIndex;
   #probing = false;
-  /** A probe is on its way. */
+  /** True while a probe is in flight. */
   #probeSent = false;
   #confirmedRound = 0;
   #commitSent: LogIndex = 0;
-  /** When it last answered anything. */
+  /** Time of the follower's last reply. */
   #heardMs: number;
-  /** When the oldest unanswered entries were sent; undefined when nothing is unanswered. */
+  /** Start of the current wait for an acknowledgment, or undefined if no entries are in flight. */
   #waitingSinceMs: number | undefined;
   #unanswered: { lastIndex: LogIndex; bytes: number }[] = [];
   #unansweredBytes = 0;
@@ -71,7 +73,7 @@ export class FollowerProgress {
   refused(nextIndex: LogIndex, lastIndex: LogIndex, nowMs: number): void {
     this.#heardMs = nowMs;
     const hint = Math.max(this.#matchIndex + 1, Math.min(nextIndex, lastIndex + 1));
-    // The refusal of something streamed behind what was refused before, or a follower that is still too far behind.
+    // Either this refuses an Accept streamed after the one already refused, or the follower is still too far behind.
     if (this.#probing && this.#probeSent && hint === this.#nextIndex) return;
     this.#probeFrom(hint);
   }
@@ -81,15 +83,15 @@ export class FollowerProgress {
     this.#confirmedRound = Math.max(this.#confirmedRound, round);
   }
 
-  /** The link came up anew: whatever was on its way is lost. */
+  /** Resets after the link reconnects, because messages in flight were lost. */
   restart(): void {
     this.#probeFrom(this.#matchIndex > 0 ? this.#matchIndex + 1 : this.#nextIndex);
     this.#commitSent = 0;
   }
 
   /**
-   * Another configuration: what it has acknowledged counts once it has said so again, under the new epoch (R30). It may have
-   * been no voter then, and may have promised a greater ballot since.
+   * Resets after a configuration change. The follower must acknowledge its entries again under the new epoch (R30): it
+   * may not have been a voter before, and may have promised a higher ballot since.
    */
   reconfigured(): void {
     this.restart();
@@ -102,19 +104,21 @@ export class FollowerProgress {
     this.#probeFrom(this.#matchIndex > 0 ? this.#matchIndex + 1 : this.#nextIndex);
   }
 
-  /** False: `next` would send no entries of a log that ends at `lastIndex`. */
+  /** Returns false if `next` would send no entries for a log that ends at `lastIndex`. */
   needsEntries(lastIndex: LogIndex): boolean {
     return this.#probing ? !this.#probeSent : this.#nextIndex <= lastIndex;
   }
 
-  /** Whether the follower has not been told of this commit index. A probe will tell it in time. */
+  /**
+   * Whether this commit index still has to be sent to the follower. False while probing, because a probe will carry it.
+   */
   isUntold(commitIndex: LogIndex): boolean {
     return commitIndex > this.#commitSent && !this.#probing;
   }
 
   /**
-   * What to send now; also marks it as sent. The commit index goes with whatever is sent; a message that carries nothing
-   * else is made only if `tell` is set.
+   * Returns the spans to send now and marks them as sent. Every span carries the commit index. An empty span, which
+   * carries nothing else, is returned only if `tell` is set.
    */
   next(
     tail: LogTail,
@@ -145,8 +149,8 @@ export class FollowerProgress {
   }
 
   /**
-   * One Accept whose answer shows where the logs match: the next entries; the last one of all when there are none; the
-   * first one in memory, alone, when they are not in memory.
+   * Builds an Accept whose reply reveals where the logs match. It carries the next entries, or the last entry if there
+   * are no more. If the next entries are not in memory, it carries only the oldest one that is.
    */
   #probe(tail: LogTail, bytesMax: number, nowMs: number, commitIndex: LogIndex): Span {
     this.#probeSent = true;
@@ -176,7 +180,7 @@ export class FollowerProgress {
   }
 }
 
-/** `undefined` when the entry before `from` is no longer in memory. */
+/** Returns undefined if the entry before `from` is no longer in memory. */
 function spanAt(tail: LogTail, from: LogIndex, bytesMax: number): Span | undefined {
   const previousBallot = tail.ballotAt(from - 1);
   if (previousBallot === undefined) return undefined;

@@ -1,16 +1,17 @@
 /**
- * The end of a partition's log, in memory: always everything above the commit index, and before it what some replica is
- * not known to have, up to a bound. What is older is on disk only. Entries alias whatever brought them, a frame or a
- * request, and keep all of it alive: so they are let go early.
+ * The in-memory end of a partition's log. It holds all uncommitted entries and, up to a size limit, committed entries
+ * that some replica may still lack. Older entries are only on disk. An entry is a view into the frame or request that
+ * carried it and keeps that whole buffer alive, so entries are released early.
  *
- * Invariant: entries are contiguous; `baseIndex` is the index before the first one held, `baseBallot` its ballot.
+ * Invariant: entries are contiguous. `baseIndex` is the index just before the first entry, and `baseBallot` is the
+ * ballot at that index.
  */
 import { BALLOT_NONE, compareBallots, type Ballot } from "../../core/ballot.js";
 import type { LogIndex } from "../../core/ids.js";
 import { FailedAssertion } from "./assertion.js";
 import type { LogEntry } from "./messages.js";
 
-/** What an entry costs beside its bytes, roughly. */
+/** Approximate memory overhead per entry. */
 const ENTRY_OVERHEAD_BYTES = 100;
 
 export class LogTail {
@@ -40,7 +41,7 @@ export class LogTail {
     return this.#bytes;
   }
 
-  /** `undefined` below the base and above the end. */
+  /** Returns undefined for an index below the base or beyond the end. */
   ballotAt(index: LogIndex): Ballot | undefined {
     if (index === this.#baseIndex) return this.#baseBallot;
     return this.entryAt(index)?.ballot;
@@ -71,7 +72,10 @@ export class LogTail {
     }
   }
 
-  /** Entries from `from` on, as many as fit into `bytesMax` but at least one; empty when `from` is not held. */
+  /**
+   * Returns as many entries starting at `from` as fit in `bytesMax`, but at least one. Returns none if `from` is not in
+   * memory.
+   */
   slice(from: LogIndex, bytesMax: number): LogEntry[] {
     if (from <= this.#baseIndex) return [];
     const slice: LogEntry[] = [];
@@ -85,7 +89,9 @@ export class LogTail {
     return slice;
   }
 
-  /** Forgets the oldest entries, none above `upTo` and never the very last, until at most `bytesMax` are held. */
+  /**
+   * Evicts the oldest entries until at most `bytesMax` bytes remain. Never evicts the last entry or any above `upTo`.
+   */
   release(upTo: LogIndex, bytesMax: number): void {
     const most = Math.min(upTo - this.#baseIndex, this.#entries.length - 1);
     let count = 0;
@@ -98,7 +104,7 @@ export class LogTail {
     this.#entries.splice(0, count);
   }
 
-  /** Forgets everything and goes on after `baseIndex`: a transfer replaced the log (R18). */
+  /** Drops all entries and continues after `baseIndex`. Used when a transfer replaces the log (R18). */
   reset(baseIndex: LogIndex, baseBallot: Ballot): void {
     this.#entries = [];
     this.#bytes = 0;

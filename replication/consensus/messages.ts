@@ -1,6 +1,6 @@
 /**
- * What the replicas of one partition say to each other to agree on its log: every message that replica.ts handles. The
- * other messages are in replication/messages.ts.
+ * The consensus messages between a partition's replicas, all handled by replica.ts. Other messages are in
+ * replication/messages.ts.
  */
 import { BALLOT_NONE, compareBallots, type Ballot } from "../../core/ballot.js";
 import type { Epoch, LogIndex, PartitionId } from "../../core/ids.js";
@@ -20,27 +20,27 @@ export interface LogEnd {
 
 export const EMPTY_LOG: LogEnd = { lastBallot: BALLOT_NONE, lastIndex: 0 };
 
-/** Positive if `a` is the more advanced log (R2). */
+/** Returns a positive number if `a` is the more advanced log (R2). */
 export function compareLogs(a: LogEnd, b: LogEnd): number {
   return compareBallots(a.lastBallot, b.lastBallot) || a.lastIndex - b.lastIndex;
 }
 
-/** What every message about a partition begins with. */
+/** Fields common to all messages about a partition. */
 export interface MessageHeader {
   readonly partition: PartitionId;
   /**
-   * The sender's configuration epoch of this partition: an older one is refused, a newer one makes the receiver catch up
-   * with the topology first (R31).
+   * The sender's configuration epoch for this partition. The receiver refuses an older epoch, and updates its topology
+   * before handling a newer one (R31).
    */
   readonly epoch: Epoch;
 }
 
-/** What every message about a ballot begins with. */
+/** Fields common to all messages about a ballot. */
 interface BallotHeader extends MessageHeader {
   readonly ballot: Ballot;
 }
 
-/** "Would you promise me this ballot?" Changes nothing at the receiver (R12). */
+/** Asks whether the receiver would promise this ballot, without binding it (R12). */
 export interface PreVote extends BallotHeader {
   readonly kind: "preVote";
 }
@@ -48,7 +48,7 @@ export interface PreVote extends BallotHeader {
 export interface PreVoteReply extends BallotHeader {
   readonly kind: "preVoteReply";
   readonly granted: boolean;
-  /** The highest ballot that the sender has promised: the candidate must go above it, and whom to follow if refused. */
+  /** The highest ballot that the sender has promised. The candidate must exceed it or, if refused, follow its owner. */
   readonly promised: Ballot;
 }
 
@@ -60,13 +60,13 @@ export interface Prepare extends BallotHeader, LogEnd {
 /** Sent only after the promise is on stable storage (R1, R14). */
 export interface Promised extends BallotHeader, LogEnd {
   readonly kind: "promised";
-  /** False: `promised` beat the asked ballot. */
+  /** False if the sender refused, usually because `promised` is higher than the requested ballot. */
   readonly granted: boolean;
   readonly promised: Ballot;
   readonly commitIndex: LogIndex;
 }
 
-/** A candidate asks the promiser with the greatest (lastBallot, lastIndex) for what it lacks of its log (R2). */
+/** A candidate's request for missing entries, sent to the promiser with the greatest (lastBallot, lastIndex) (R2). */
 export interface Fetch extends BallotHeader {
   readonly kind: "fetch";
   readonly fromIndex: LogIndex;
@@ -74,14 +74,14 @@ export interface Fetch extends BallotHeader {
 
 export interface Fetched extends BallotHeader {
   readonly kind: "fetched";
-  /** Contiguous from the asked index; possibly only a first part. Empty with `trimmed`. */
+  /** Contiguous entries from the requested index, possibly not all of them. Empty if `trimmed` is set. */
   readonly entries: readonly LogEntry[];
   readonly lastIndex: LogIndex;
-  /** The asked index is below the sender's first one: only a transfer can help. */
+  /** True if the sender has trimmed the requested index, so the candidate needs a transfer. */
   readonly trimmed: boolean;
 }
 
-/** Phase 2, in index order (R4). Without entries it only carries the commit index and the read round. */
+/** Phase 2, sent in index order (R4). An Accept without entries is a commit notice. */
 export interface Accept extends BallotHeader {
   readonly kind: "accept";
   readonly previousIndex: LogIndex;
@@ -89,11 +89,11 @@ export interface Accept extends BallotHeader {
   readonly entries: readonly LogEntry[];
   readonly commitIndex: LogIndex;
   /**
-   * Up to here the log of every replica is known to equal the proposer's. Only who joins later, or has forgotten how much is
-   * committed, will ask for these entries again, and gets them from disk.
+   * Every replica's log is known to match the leader's up to this index. Only a replica that joins later or has lost
+   * its commit index will request these entries again, and it is served from disk.
    */
   readonly matchedEverywhere: LogIndex;
-  /** Means nothing to the protocol (see partition/entry-traces.ts). */
+  /** Tracing data, ignored by the protocol (see partition/entry-traces.ts). */
   readonly traces?: string | undefined;
 }
 
@@ -103,16 +103,16 @@ export interface Accepted extends BallotHeader {
   readonly matchIndex: LogIndex;
 }
 
-/** The answer to an Accept that could not be taken. */
+/** The reply to an Accept that was refused. */
 export interface AcceptRefused extends BallotHeader {
   readonly kind: "acceptRefused";
-  /** Newer than `ballot`: the proposer has been replaced. The same: the log has a gap or a mismatch. */
+  /** If newer than `ballot`, the leader has been replaced. If equal, the log has a gap or a mismatch. */
   readonly promised: Ballot;
-  /** Where the proposer should go on from, when the ballot is not beaten. */
+  /** The index from which the leader should resend, if its ballot is still current. */
   readonly nextIndex: LogIndex;
 }
 
-/** "Is this still the highest ballot you promised?" One round serves all reads that wait in a turn (R7). */
+/** Asks whether this is still the receiver's highest promised ballot. One round serves all reads of a turn (R7). */
 export interface Confirm extends BallotHeader {
   readonly kind: "confirm";
   readonly round: number;
@@ -124,32 +124,35 @@ export interface Confirmed extends BallotHeader {
   readonly round: number;
 }
 
-/** "How far is the log committed?" A replica has eventual reads to answer and holds newer entries (R37). */
+/**
+ * Asks the leader for its commit index. Sent by a replica that has eventual reads waiting and holds entries that may be
+ * committed (R37).
+ */
 export interface CommitQuestion extends MessageHeader {
   readonly kind: "commitQuestion";
-  /** Names the question: the sender never uses it twice in one life. */
+  /** Request id, unique until the sender restarts. */
   readonly question: number;
 }
 
-/** Only the proposer answers. */
+/** Only the leader sends this reply. */
 export interface CommitAnswer extends BallotHeader {
   readonly kind: "commitAnswer";
   readonly question: number;
   readonly commitIndex: LogIndex;
 }
 
-/** The proposer hands its partition over to a replica that is up to date: "campaign now" (R12). */
+/** Tells an up-to-date replica to campaign immediately, so that it takes over as leader (R12). */
 export interface TakeOver extends BallotHeader {
   readonly kind: "takeOver";
 }
 
-/** Committed entries for a replica that was behind and asked a peer for them (R9, R20). */
+/** Committed entries sent to a lagging replica at its request (R9, R20). */
 export interface CaughtUp extends MessageHeader {
   readonly kind: "caughtUp";
-  /** Contiguous, starting at or below the asked index; none above `commitIndex` (R9). */
+  /** Contiguous, starting at or below the requested index. None is above `commitIndex` (R9). */
   readonly entries: readonly LogEntry[];
   readonly commitIndex: LogIndex;
-  /** The asked index is below the sender's first one: ask for a transfer (R18). */
+  /** True if the sender has trimmed the requested index, so the receiver needs a transfer (R18). */
   readonly trimmed: boolean;
 }
 

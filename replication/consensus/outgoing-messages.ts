@@ -1,6 +1,6 @@
 /**
- * Messages that a replica wants to send: those that may leave at once, those that a write must come before (R14), and those
- * whose entries the driver has to read from disk.
+ * A replica's outgoing messages, in three groups: those to send immediately, those that must wait for a write (R14),
+ * and those whose entries the driver must read from disk.
  */
 import type { NodeId } from "../../core/ids.js";
 import type { ConsensusMessage } from "./messages.js";
@@ -31,12 +31,12 @@ export class OutgoingMessages {
     this.#fromDisk.push(request);
   }
 
-  /** What was to be written first is not written any more. */
+  /** Drops the messages that were waiting for a write that has been abandoned. */
   dropAfterWrite(): void {
     this.#afterWrite = [];
   }
 
-  /** Everything since the last call; it belongs to the caller. */
+  /** Returns the messages queued since the last call. The caller owns the arrays. */
   take(): Messages {
     if (this.isEmpty) return NOTHING;
     const taken = { send: this.#atOnce, sendAfterWrite: this.#afterWrite, diskRequests: this.#fromDisk };

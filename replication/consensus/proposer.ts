@@ -1,9 +1,9 @@
 /**
- * A replica that holds the ballot: opens it, appends entries, streams them to the others, and counts who has them. It
- * lives as long as the ballot is held.
+ * The leader role of a replica. It opens the ballot, appends entries, streams them to the followers and counts
+ * acknowledgments. An instance lasts as long as the replica holds the ballot.
  *
  * Sources: Lamport, "Paxos Made Simple", section 2.2 (phase 2); Ongaro, "In Search of an Understandable Consensus
- * Algorithm", section 5.4.2 (why nothing older counts before OPEN), and his thesis, section 6.4 (read index).
+ * Algorithm", section 5.4.2 (why no older entry counts before OPEN), and his thesis, section 6.4 (read index).
  */
 import { compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
@@ -22,26 +22,26 @@ const NONE: readonly never[] = [];
 
 export class Proposer {
   readonly ballot: Ballot;
-  /** The index of the OPEN entry of the ballot. */
+  /** Index of this ballot's OPEN entry. */
   readonly openIndex: LogIndex;
   readonly sinceMs: number;
   readonly #parts: ReplicaParts;
   readonly #self: NodeId;
   readonly #log: ReplicaLog;
-  /** The first entry proposed under the present configuration: an OPEN. */
+  /** Index of the first entry proposed under the current configuration, which is always an OPEN. */
   #configuredIndex: LogIndex;
   readonly #followers = new Map<NodeId, FollowerProgress>();
   readonly #reads = new ReadRounds();
   /** How much of our own log under this ballot is durable. */
   #selfMatch: LogIndex = 0;
-  /** While handing over, nothing new is proposed until this moment. */
+  /** During a handover, nothing new is proposed until this time. */
   #silentUntilMs = -Infinity;
-  /** Since when there has been work in hand without a pause. */
+  /** Start of the current period with uncommitted entries or waiting reads. */
   #workingSinceMs: number | undefined;
-  /** The followers are to be told the commit index even if there is nothing else to send. */
+  /** Whether to send the commit index even if there are no entries to carry it. */
   #tellCommit = false;
 
-  /** R3: OPEN goes first, and nothing counts as committed before it is. */
+  /** Appends the OPEN entry. No entry counts as committed until it is (R3). */
   constructor(parts: ReplicaParts, ballot: Ballot, nowMs: number) {
     this.#parts = parts;
     this.#self = parts.self;
@@ -53,17 +53,17 @@ export class Proposer {
     this.#followEveryone(nowMs);
   }
 
-  /** True once OPEN is committed: only then is anything answered. */
+  /** True once OPEN is committed. No request is served before then. */
   get isOpen(): boolean {
     return this.#log.commitIndex >= this.openIndex;
   }
 
-  /** False while a hand-over is under way, and before OPEN is committed. */
+  /** False during a handover and before OPEN is committed. */
   mayPropose(nowMs: number): boolean {
     return this.isOpen && nowMs >= this.#silentUntilMs;
   }
 
-  /** Whether the OPEN of the present configuration is committed (R30). */
+  /** Whether the current configuration's OPEN is committed (R30). */
   get hasOpenedEpoch(): boolean {
     return this.#log.commitIndex >= this.#configuredIndex;
   }
@@ -75,12 +75,12 @@ export class Proposer {
     return this.#log.append(this.ballot, bytes);
   }
 
-  /** See `Replica.requestRead`. Only when the ballot is open. */
+  /** See `Replica.requestRead`. The ballot must be open. */
   requestRead(id: number, dependsOn: LogIndex): void {
     this.#reads.request({ id, index: Math.max(this.#log.commitIndex, dependsOn) });
   }
 
-  /** Our own log under this ballot is durable up to `index`. */
+  /** Records that our own log is durable up to `index` under this ballot. */
   persisted(index: LogIndex): void {
     this.#selfMatch = Math.max(this.#selfMatch, index);
   }
@@ -89,7 +89,7 @@ export class Proposer {
     this.#followers.get(from)?.accepted(message.matchIndex, nowMs);
   }
 
-  /** False: the ballot is beaten. */
+  /** Returns false if the follower has promised a higher ballot. */
   refused(from: NodeId, message: AcceptRefused, nowMs: number): boolean {
     if (compareBallots(message.promised, this.ballot) > 0) return false;
     this.#followers.get(from)?.refused(message.nextIndex, this.#log.lastIndex, nowMs);
@@ -100,7 +100,7 @@ export class Proposer {
     this.#followers.get(from)?.confirmed(message.round, nowMs);
   }
 
-  /** A majority's match index is a committed prefix, from OPEN on (R3). */
+  /** Commits up to the index that a majority has stored, provided that it includes OPEN (R3). */
   advanceCommit(): void {
     const reached = quorumReached(this.#parts.configuration, (nodeId) =>
       nodeId === this.#self ? this.#selfMatch : (this.#followers.get(nodeId)?.matchIndex ?? 0),
@@ -108,7 +108,7 @@ export class Proposer {
     if (reached >= this.openIndex) this.#log.commitTo(reached);
   }
 
-  /** Resends what was not answered. False: no majority has answered for too long (R13). */
+  /** Resends unacknowledged messages. Returns false if no majority has replied for too long (R13). */
   tick(nowMs: number): boolean {
     const { resendMs, quorumSilentMs } = this.#parts.settings;
     for (const follower of this.#followers.values()) follower.tick(nowMs, resendMs);
@@ -125,12 +125,14 @@ export class Proposer {
     return this.#workingSinceMs >= silentSince || isQuorum(this.#parts.configuration, heard);
   }
 
-  /** The link to a follower came up anew. */
+  /** Called when the link to a follower reconnects. */
   linkCameUp(peer: NodeId): void {
     this.#followers.get(peer)?.restart();
   }
 
-  /** Proposes nothing for a while, so that a follower that is up to date can take over. False: this one is not. */
+  /**
+   * Pauses proposals so that `to` can take over. Returns false if we cannot hand over now or `to` is not up to date.
+   */
   fallSilentFor(to: NodeId, nowMs: number): boolean {
     const { commitIndex, lastIndex } = this.#log;
     if (!this.mayPropose(nowMs) || this.matchIndexOf(to) !== lastIndex || commitIndex !== lastIndex)
@@ -139,7 +141,7 @@ export class Proposer {
     return true;
   }
 
-  /** The configuration has changed: its epoch, or only its learners (see `Replica.configure`). */
+  /** Handles a configuration change: either a new epoch, or only different learners (see `Replica.configure`). */
   reconfigured(isNewEpoch: boolean, nowMs: number): void {
     this.#followEveryone(nowMs);
     if (!isNewEpoch) return;
@@ -153,33 +155,33 @@ export class Proposer {
     return this.#followers.get(nodeId)?.matchIndex;
   }
 
-  /** Up to here every replica's log is known to equal ours. */
+  /** The index up to which every replica's log is known to match ours. */
   get matchedEverywhere(): LogIndex {
     let index = this.#selfMatch;
     for (const { matchIndex } of this.#followers.values()) if (matchIndex < index) index = matchIndex;
     return index;
   }
 
-  /** Whether a follower has not been told the commit index; it goes with the next entries or after `tellCommit`. */
+  /** Whether any follower still needs the commit index. It is sent with the next entries, or after `tellCommit`. */
   get hasUntoldCommit(): boolean {
     for (const follower of this.#followers.values())
       if (follower.isUntold(this.#log.commitIndex)) return true;
     return false;
   }
 
-  /** False: there is nothing to send, and no read waits. */
+  /** Whether there is anything to send or any read is waiting. */
   get hasOutput(): boolean {
     for (const follower of this.#followers.values())
       if (follower.needsEntries(this.#log.lastIndex)) return true;
     return this.#reads.any || this.hasUntoldCommit;
   }
 
-  /** No entries came along to carry the commit index: it is to be sent by itself. */
+  /** Schedules a commit notice, for when no entries have come along to carry the commit index. */
   tellCommit(): void {
     this.#tellCommit = true;
   }
 
-  /** Sends the followers what they need now, and a read round for all reads that wait. */
+  /** Sends each follower its pending entries, and starts one read round for all waiting reads. */
   sendToFollowers(nowMs: number): void {
     const { partition, configuration, settings, outgoing } = this.#parts;
     const { epoch } = configuration;
@@ -208,7 +210,7 @@ export class Proposer {
     }
   }
 
-  /** Reads whose round a majority has confirmed, and that depend on nothing that is not committed (R7). */
+  /** Removes and returns the reads whose round a majority has confirmed and whose dependencies are committed (R7). */
   takeReadsReady(): Output["readsReady"] {
     if (!this.#reads.any) return NONE;
     const confirmedRound = quorumReached(this.#parts.configuration, (nodeId) =>

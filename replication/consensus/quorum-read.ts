@@ -1,26 +1,26 @@
 /**
- * A strong read that asks no proposer (R8): a majority of the voters each say what they read, up to where they had
- * applied the log then, and how far their log goes.
+ * A strong read without the leader (R8). A majority of the voters each report their result, their applied index at the
+ * time, and the end of their log.
  *
- * The intuition: whatever was acknowledged before the read began is in the log of a voter of every majority. So if a
- * majority has nothing in its logs above index A, nothing above A was acknowledged; and if some replica has applied up to
- * A, everything up to A is committed, and its answer shows it. An entry above A that is only accepted may be committed or
- * may be lost: nobody here can tell, and the read must wait for a proposer that decides.
+ * Every majority includes a voter whose log holds each write that was acknowledged before the read began. So if a
+ * majority has no entries above index A, nothing above A was acknowledged. If some replica has applied up to A,
+ * everything up to A is committed and that replica's result reflects it. An entry above A that is merely accepted may
+ * or may not be committed. Only a leader can decide that, so the read must then wait for one.
  *
- * Rejected: asking for pending entries of the read's own keys only. It would let more reads through while others write,
- * but replication does not know the keys of a read; and while others write there is a proposer to ask.
+ * Rejected alternative: checking only the pending entries for the read's own keys. That would let more reads succeed
+ * during writes, but replication does not know a read's keys, and during writes there is a leader to ask anyway.
  *
- * Source: the rule of docs/protocol.md; Charapko et al., "Linearizable Quorum Reads in Paxos" (HotStorage 2019), section 3,
- * who let a read wait until what it saw pending is decided, where this one gives up.
+ * Source: docs/protocol.md; Charapko et al., "Linearizable Quorum Reads in Paxos" (HotStorage 2019), section 3. Their
+ * reads wait until the pending entries are decided, whereas this one gives up.
  */
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { isQuorum, votersOf, type Configuration } from "../../ring/configuration.js";
 
-/** One voter's answer. */
+/** One voter's reply. */
 export interface QuorumReadPart {
-  /** The result shows at least everything up to here. */
+  /** The result reflects at least all entries up to this index. */
   readonly appliedIndex: LogIndex;
-  /** The end of its log at the same moment: accepted, perhaps not committed. */
+  /** The end of the voter's log at the same moment, including uncommitted entries. */
   readonly lastIndex: LogIndex;
   readonly result: Uint8Array;
 }
@@ -28,14 +28,14 @@ export interface QuorumReadPart {
 export type QuorumReadOutcome =
   | { readonly kind: "open" }
   | { readonly kind: "answered"; readonly result: Uint8Array }
-  /** Every voter has answered, and too many hold entries that nobody has applied. */
+  /** Every voter has replied, but too many hold entries that no replica has applied. */
   | { readonly kind: "pending" };
 
 const OPEN: QuorumReadOutcome = { kind: "open" };
 const PENDING: QuorumReadOutcome = { kind: "pending" };
 
 export class QuorumRead {
-  /** Only answers under the same epoch count (R31). */
+  /** Only replies from this configuration's epoch count (R31). */
   readonly configuration: Configuration;
   readonly #parts = new Map<NodeId, QuorumReadPart>();
 
@@ -43,7 +43,7 @@ export class QuorumRead {
     this.configuration = configuration;
   }
 
-  /** Whoever is no voter of the configuration counts for nothing: learners, stand-ins, replaced stores (R16). */
+  /** Records a reply. Ignores nodes that are not voters, such as learners, stand-ins and replaced stores (R16). */
   add(nodeId: NodeId, part: QuorumReadPart): void {
     if (votersOf(this.configuration).includes(nodeId)) this.#parts.set(nodeId, part);
   }

@@ -1,6 +1,6 @@
 /**
- * Counting answers. A configuration has one set of voters, or two while a move is in its joint step (R30): then every
- * decision needs a majority of each.
+ * Quorum arithmetic. A configuration has one set of voters, or two during the joint step of a move (R30). With two
+ * sets, every decision needs a majority of each.
  *
  * Source: Ongaro, "Consensus: Bridging Theory and Practice", section 4.3 (joint consensus).
  */
@@ -11,25 +11,25 @@ export function isVoter(configuration: Configuration, nodeId: NodeId): boolean {
   return configuration.voters.some((set) => set.includes(nodeId));
 }
 
-/** Whether a node takes part at all: as a voter or a learner. */
+/** Whether the node is a voter or a learner. */
 export function isReplica(configuration: Configuration, nodeId: NodeId): boolean {
   return configuration.learners.includes(nodeId) || isVoter(configuration, nodeId);
 }
 
-/** Every node that takes part: the voters, then the learners. */
+/** Returns the voters, followed by the learners. */
 export function replicasOf(configuration: Configuration): NodeId[] {
   return [...votersOf(configuration), ...configuration.learners];
 }
 
 /**
- * The greatest number that a majority of every set has reached, when `reached` tells how far each voter is: the commit
- * index from match indexes, or the confirmed round from confirmed rounds.
+ * Returns the highest value that a majority of every voter set has reached, given each voter's value. Used to compute
+ * the commit index from match indexes, and the confirmed read round.
  */
 export function quorumReached(configuration: Configuration, reached: (nodeId: NodeId) => number): number {
   let lowest = Infinity;
   for (const set of configuration.voters) {
     if (set.length === 3) {
-      // The usual case, without a list and a sort: the second greatest of three.
+      // Fast path for the usual three voters: take the median without allocating or sorting.
       const [a, b, c] = [reached(set[0]!), reached(set[1]!), reached(set[2]!)];
       lowest = Math.min(lowest, Math.max(Math.min(a, b), Math.min(c, Math.max(a, b))));
       continue;
@@ -42,7 +42,7 @@ export function quorumReached(configuration: Configuration, reached: (nodeId: No
 
 export type TallyOutcome = "open" | "won" | "lost";
 
-/** Yes and no answers to one question, each voter counted once. */
+/** Counts yes and no votes, once per voter. */
 export class Tally {
   readonly #configuration: Configuration;
   readonly #answers = new Map<NodeId, boolean>();
@@ -57,7 +57,7 @@ export class Tally {
 
   get outcome(): TallyOutcome {
     if (isQuorum(this.#configuration, (nodeId) => this.#answers.get(nodeId) === true)) return "won";
-    // Lost when even all those who have not answered yet would not make a quorum.
+    // The vote is lost if there would be no quorum even if all remaining voters said yes.
     if (!isQuorum(this.#configuration, (nodeId) => this.#answers.get(nodeId) !== false)) return "lost";
     return "open";
   }

@@ -1,7 +1,7 @@
 /**
- * Strong reads at the proposer (R7): all reads that wait at the end of a turn share one round, in which a majority
- * confirms that it has promised no higher ballot. A read is ready when its round is confirmed and everything it depends
- * on is committed.
+ * Strong reads at the leader (R7). All reads waiting at the end of a turn share one round, in which a majority confirms
+ * that it has promised no higher ballot. A read is ready when its round is confirmed and everything it depends on is
+ * committed.
  *
  * Source: Ongaro's thesis, section 6.4 (read index).
  */
@@ -16,9 +16,9 @@ export interface WaitingRead {
 export class ReadRounds {
   #round = 0;
   #unsealed: WaitingRead[] = [];
-  /** In order of rounds. */
+  /** Ordered by round. */
   #sealed: { round: number; reads: WaitingRead[] }[] = [];
-  /** Confirmed, waiting for what they depend on to be committed. */
+  /** Confirmed reads that are waiting for their dependencies to commit. */
   #confirmed: WaitingRead[] = [];
   #sentMs = 0;
   #resend = false;
@@ -27,7 +27,7 @@ export class ReadRounds {
     return this.#unsealed.length > 0 || this.#sealed.length > 0;
   }
 
-  /** Whether any read waits, be it only for what it depends on. */
+  /** Whether any read is pending, including confirmed reads that only wait for a commit. */
   get any(): boolean {
     return this.waiting || this.#confirmed.length > 0;
   }
@@ -36,7 +36,9 @@ export class ReadRounds {
     this.#unsealed.push(read);
   }
 
-  /** The round that must be sent now, or undefined. */
+  /**
+   * Starts a round for the new reads, if any. Returns the round to send or resend now, or undefined if there is none.
+   */
   seal(nowMs: number): number | undefined {
     if (this.#unsealed.length === 0 && !this.#resend) return undefined;
     if (this.#unsealed.length > 0) {
@@ -53,12 +55,12 @@ export class ReadRounds {
     if (this.#sealed.length > 0 && nowMs - this.#sentMs >= resendMs) this.#resend = true;
   }
 
-  /** Others than before may have to confirm. */
+  /** Resends the current round, because the set of voters may have changed. */
   sendAgain(): void {
     this.#resend = this.#sealed.length > 0;
   }
 
-  /** Takes the reads that are ready, given the round that a majority has confirmed. */
+  /** Removes and returns the reads that are ready, given the round that a majority has confirmed. */
   takeReady(confirmedRound: number, commitIndex: LogIndex): WaitingRead[] {
     while (this.#sealed.length > 0 && this.#sealed[0]!.round <= confirmedRound) {
       this.#confirmed.push(...this.#sealed.shift()!.reads);

@@ -1,6 +1,6 @@
 /**
- * One replica's log: its end in memory, what of it is committed, and what of that is yet to be written and applied. Only
- * what is not committed can be cut off (R4).
+ * One replica's log: the in-memory tail, the commit index, and the entries still to be written or applied. Only
+ * uncommitted entries can be truncated (R4).
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
@@ -15,18 +15,18 @@ const NONE: readonly never[] = [];
 export class ReplicaLog {
   readonly tail: LogTail;
   readonly #partition: PartitionId;
-  /** Invariant: never goes down; everything up to it is the same on every replica (I12). */
+  /** Invariant: never decreases, and all entries up to it are identical on every replica (I12). */
   #commitIndex: LogIndex;
-  /** Up to where our log is known to equal the log of the proposer with this ballot. */
+  /** Our log is known to match that of this ballot's leader up to `#verifiedIndex`. */
   #verifiedBallot: Ballot = BALLOT_NONE;
   #verifiedIndex: LogIndex = 0;
-  /** Up to where every replica's log is known to equal ours. */
+  /** The index up to which every replica's log is known to match ours. */
   #matchedEverywhere: LogIndex = 0;
   #truncateFrom: LogIndex | undefined;
   #append: LogEntry[] = [];
   #committed: LogEntry[] = [];
 
-  /** What was on disk; `tail` must reach down to `commitIndex`. */
+  /** Takes the state loaded from disk. `tail` must reach back to `commitIndex`. */
   constructor(partition: PartitionId, tail: LogTail, commitIndex: LogIndex) {
     this.#partition = partition;
     this.tail = tail;
@@ -57,17 +57,17 @@ export class ReplicaLog {
     return this.tail.lastBallot;
   }
 
-  /** Whether there is something to be written. */
+  /** Whether there are changes to write. */
   get isChanged(): boolean {
     return this.#truncateFrom !== undefined || this.#append.length > 0;
   }
 
-  /** Whether there is something to be applied. */
+  /** Whether there are entries to apply. */
   get hasCommitted(): boolean {
     return this.#committed.length > 0;
   }
 
-  /** Appends an entry of this replica's own. Returns its index. */
+  /** Appends an entry proposed by this replica and returns its index. */
   append(ballot: Ballot, bytes: Uint8Array): LogIndex {
     const entry: LogEntry = { index: this.tail.lastIndex + 1, ballot, bytes };
     this.tail.append(entry);
@@ -80,11 +80,11 @@ export class ReplicaLog {
     if (index > this.#commitIndex) return false;
     const ours = this.tail.ballotAt(index);
     if (ours !== undefined) return !sameBallot(ours, ballot);
-    // Our entry is no longer in memory, but ballots never decrease along a log.
+    // Our entry is no longer in memory, but we can use the fact that ballots never decrease along a log.
     return compareBallots(ballot, this.tail.ballotAt(this.tail.baseIndex)!) > 0;
   }
 
-  /** The same for a log that holds these contiguous entries. */
+  /** Like `conflictsAt`, for a log that holds these contiguous entries. */
   conflictsWith(entries: readonly LogEntry[]): boolean {
     for (const entry of entries) {
       if (entry.index > this.#commitIndex) return this.conflictsAt(entry.index - 1, previousBallotOf(entry));
@@ -93,7 +93,9 @@ export class ReplicaLog {
     return false;
   }
 
-  /** Makes our log agree with `entries`, which follow a matching prefix: only uncommitted conflicts are cut (R4). */
+  /**
+   * Merges in `entries`, which must follow a matching prefix. Only uncommitted conflicting entries are truncated (R4).
+   */
   adopt(entries: readonly LogEntry[]): void {
     for (const entry of entries) {
       const ours = this.tail.ballotAt(entry.index);
@@ -108,7 +110,7 @@ export class ReplicaLog {
     }
   }
 
-  /** Drops `from` and everything after it. Throws if that is committed: callers check `conflictsWith` first. */
+  /** Drops `from` and everything after it. Throws if `from` is committed, so callers check `conflictsWith` first. */
   truncate(from: LogIndex): void {
     if (from <= this.#commitIndex) {
       throw new FailedAssertion(
@@ -123,7 +125,7 @@ export class ReplicaLog {
     this.#verifiedIndex = Math.min(this.#verifiedIndex, from - 1);
   }
 
-  /** The first index, above the commit index, of the run of entries that have the ballot found at `index`. */
+  /** Returns the first uncommitted index that has the same ballot as the entry at `index`. */
   startOfBallot(index: LogIndex): LogIndex {
     const ballot = this.tail.ballotAt(index)!;
     let start = index;
@@ -131,7 +133,7 @@ export class ReplicaLog {
     return start;
   }
 
-  /** Our log equals that of the proposer with this ballot up to `index`. */
+  /** Records that our log matches that of this ballot's leader up to `index`. */
   verified(ballot: Ballot, index: LogIndex): void {
     if (!this.isVerifiedBy(ballot)) {
       this.#verifiedBallot = ballot;
@@ -140,29 +142,29 @@ export class ReplicaLog {
     this.#verifiedIndex = Math.max(this.#verifiedIndex, index);
   }
 
-  /** Whether anything is known of how our log compares with that of the proposer with this ballot. */
+  /** Whether our log has been matched against that of this ballot's leader. */
   isVerifiedBy(ballot: Ballot): boolean {
     return sameBallot(this.#verifiedBallot, ballot);
   }
 
-  /** The proposer by which the log was verified has committed up to `commitIndex`: what equals its log is committed here. */
+  /** Adopts the leader's commit index, but only as far as our log is known to match the leader's. */
   learnCommit(commitIndex: LogIndex): void {
     this.commitTo(Math.min(commitIndex, this.#verifiedIndex));
   }
 
-  /** Every replica has what stands up to `index`. */
+  /** Records that every replica has the entries up to `index`. */
   learnMatched(index: LogIndex): void {
     if (index > this.#matchedEverywhere) this.#matchedEverywhere = index;
   }
 
-  /** Forgets entries up to `appliedIndex`: those that every replica has, and others beyond `bytesMax`. */
+  /** Evicts applied entries from memory: all that every replica has, and others while the tail exceeds `bytesMax`. */
   release(appliedIndex: LogIndex, bytesMax: number): void {
     const upTo = Math.min(appliedIndex, this.#commitIndex);
     this.tail.release(Math.min(upTo, this.#matchedEverywhere), 0);
     this.tail.release(upTo, bytesMax);
   }
 
-  /** Throws when the log does not go so far. */
+  /** Throws if the log ends before `index`. */
   commitTo(index: LogIndex): void {
     while (this.#commitIndex < index) {
       const entry = this.tail.entryAt(this.#commitIndex + 1);
@@ -177,7 +179,7 @@ export class ReplicaLog {
     }
   }
 
-  /** What must be written now, with the promise that goes along; its entries belong to the caller. */
+  /** Returns the pending write, including the given promise. The caller owns its entries. */
   takeWrite(mark: number, promised: Ballot | undefined): LogWrite {
     const write = { mark, truncateFrom: this.#truncateFrom, append: this.#append, promised };
     this.#truncateFrom = undefined;
@@ -185,7 +187,7 @@ export class ReplicaLog {
     return write;
   }
 
-  /** What is to be applied, in order. */
+  /** Returns the entries committed since the last call, in order. */
   takeCommitted(): readonly LogEntry[] {
     if (this.#committed.length === 0) return NONE;
     const committed = this.#committed;
@@ -193,14 +195,17 @@ export class ReplicaLog {
     return committed;
   }
 
-  /** What was to be written and applied is not, any more. */
+  /** Discards everything that was waiting to be written or applied. */
   forget(): void {
     this.#truncateFrom = undefined;
     this.#append = [];
     this.#committed = [];
   }
 
-  /** A transfer replaced everything up to `index`; the log continues after it (R18). After a conflict, it may go back (R40). */
+  /**
+   * Continues the log after `index`, once a transfer has replaced everything up to it (R18). After a conflict, this may
+   * lower the commit index (R40).
+   */
   reset(index: LogIndex, ballot: Ballot): void {
     if (index < this.#commitIndex && !this.conflictsAt(index, ballot))
       throw new FailedAssertion(

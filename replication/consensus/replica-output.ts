@@ -1,16 +1,19 @@
-/** What a replica has to have done: the effects of the pure core, and which of them must be durable before which may leave. */
+/**
+ * The effects that the pure core asks its driver to perform, and which writes must be durable before which messages are
+ * sent.
+ */
 import type { Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import type { LogEntry, ConsensusMessage } from "./messages.js";
 
-/** What must reach stable storage, in this order: truncate, append, promise. */
+/** Changes to persist, in this order: truncate, append, promise. */
 export interface LogWrite {
-  /** Passed back to `persisted`. Marks grow by one. */
+  /** A sequence number that the driver passes back to `persisted`. */
   readonly mark: number;
   /** Drop this index and everything after it first. */
   readonly truncateFrom: LogIndex | undefined;
   readonly append: readonly LogEntry[];
-  /** The new promise, when it changed. */
+  /** The new promise, if it changed. */
   readonly promised: Ballot | undefined;
 }
 
@@ -19,7 +22,10 @@ export interface Outgoing {
   readonly message: ConsensusMessage;
 }
 
-/** A peer asks for entries that are no longer in memory; the driver reads them and answers (see `Replica.fetchedFrom`). */
+/**
+ * A peer's request for entries that are no longer in memory. The driver reads them from disk and replies (see
+ * `Replica.fetchedFrom`).
+ */
 export interface DiskRequest {
   readonly to: NodeId;
   readonly ballot: Ballot;
@@ -27,8 +33,8 @@ export interface DiskRequest {
 }
 
 /**
- * What must be done, in any order but for this: `sendAfterWrite` leaves only when `write`, and every write of an earlier
- * output, is on stable storage (R14). `send` may leave at once.
+ * Effects for the driver. There is one ordering constraint: `sendAfterWrite` may be sent only after `write` and all
+ * earlier writes are on stable storage (R14). `send` may be sent immediately.
  */
 export interface Output {
   readonly write: LogWrite | undefined;
@@ -36,9 +42,9 @@ export interface Output {
   readonly sendAfterWrite: readonly Outgoing[];
   /** Newly committed entries, in order, to be applied (R5). */
   readonly committed: readonly LogEntry[];
-  /** Reads that may be answered from applied state at or above `index` (R7). */
+  /** Reads that may be served once `index` has been applied (R7). */
   readonly readsReady: readonly { readonly id: number; readonly index: LogIndex }[];
-  /** The ballot that this replica held is lost: what it had in flight has an unknown outcome (R6, R10). */
+  /** True if this replica has lost its ballot. The outcome of its writes in flight is unknown (R6, R10). */
   readonly lost: boolean;
   readonly diskRequests: readonly DiskRequest[];
 }

@@ -1,4 +1,4 @@
-/** What the acceptor, the candidate and the proposer of one replica share. */
+/** State shared by a replica's acceptor, candidate and leader roles. */
 import type { NodeId, PartitionId } from "../../core/ids.js";
 import type { Random } from "../../core/random.js";
 import type { Configuration } from "../../ring/configuration.js";
@@ -16,11 +16,11 @@ export interface ReplicaParts {
   readonly log: ReplicaLog;
   readonly promise: BallotPromise;
   readonly outgoing: OutgoingMessages;
-  /** The newest one. Only replica.ts replaces it. */
+  /** The latest configuration. Only replica.ts replaces it. */
   configuration: Configuration;
 }
 
-/** What every message of the replica begins with. */
+/** Returns the header for this replica's messages. */
 export function headerOf({ partition, configuration }: ReplicaParts): MessageHeader {
   return { partition, epoch: configuration.epoch };
 }

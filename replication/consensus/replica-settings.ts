@@ -1,20 +1,23 @@
-/** The numbers that one replica's protocol can be tuned by. */
+/** Tuning parameters of the consensus protocol. */
 export interface ReplicaSettings {
-  /** How long a voter stays loyal to a proposer it last heard from (R12). Longer: fewer duels, slower fail-over. */
+  /**
+   * How long a voter refuses pre-votes after it last heard from the leader (R12). A longer time means fewer competing
+   * elections but slower failover.
+   */
   readonly proposerSilentMs: number;
-  /** How long one attempt to take a ballot may last before it is given up. */
+  /** Timeout for one campaign. */
   readonly campaignMs: number;
-  /** Bounds of the random pause after a failed attempt. */
+  /** Range of the random backoff after a failed campaign. */
   readonly backoffMs: readonly [number, number];
-  /** After how long without an answer the same entries or the same read round are sent again. */
+  /** How long to wait for a reply before resending entries or a read round. */
   readonly resendMs: number;
-  /** A proposer with work to do that has not heard from a majority for so long steps down (R13). */
+  /** A leader with pending work steps down if it has not heard from a majority for this long (R13). */
   readonly quorumSilentMs: number;
-  /** Entries in one Accept, in bytes; at least one entry is always sent. */
+  /** Maximum bytes of entries per Accept. At least one entry is always sent. */
   readonly acceptBytesMax: number;
-  /** Entries sent to one follower and not yet acknowledged, in bytes. */
+  /** Maximum unacknowledged bytes per follower. */
   readonly windowBytesMax: number;
-  /** Log kept in memory below the commit index, for replicas that are a little behind, in bytes. */
+  /** Maximum bytes of committed log kept in memory for replicas that lag slightly. */
   readonly tailBytesMax: number;
 }
 

@@ -1,15 +1,15 @@
 /**
- * One replica of one partition's log: an acceptor (acceptor.ts) always, a candidate (campaign.ts) or the proposer
- * (proposer.ts) at times; they share its log, its promise and its outgoing messages. Pure: time comes as an argument, and
- * every effect is returned by `takeOutput`.
+ * One replica of a partition's log. It is always an acceptor (acceptor.ts), and sometimes also a candidate
+ * (campaign.ts) or the leader (proposer.ts). These roles share the log, the promise and the outgoing messages. The
+ * class is pure: time is passed in, and `takeOutput` returns all effects.
  *
- * The intuition: a Multi-Paxos log with Raft's shape. Anyone may take a ballot; whoever wins a majority adopts the most
- * advanced log among the promises (never a union), opens its ballot with a no-op, and appends from there. Entries are
- * accepted in order only, so a majority's match index is a committed prefix.
+ * The protocol is Multi-Paxos with a Raft-style log. Any voter may campaign. The winner adopts the most advanced log
+ * among the promises (logs are never merged), opens its ballot with a no-op, and appends from there. Entries are
+ * accepted only in order, so a majority's match index marks a committed prefix.
  *
- * Rejected: unordered per-item registers; a union of log tails has a counter-example (docs/adr/0003).
+ * Rejected alternative: unordered per-item registers. docs/adr/0003 has a counterexample for merging log tails.
  *
- * R1 … R36 are the rules of docs/protocol.md; the parts name their sources. Durability contract: see `Output`.
+ * R1 … R36 refer to docs/protocol.md. Each role's file cites its sources, and `Output` states the durability contract.
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
@@ -43,7 +43,7 @@ const NONE: readonly never[] = [];
 export class Replica {
   readonly partition: PartitionId;
   readonly #parts: ReplicaParts;
-  /** The newest epoch under which this replica, as the proposer, has committed an OPEN (R30); 0 for none. */
+  /** The latest epoch in which this replica committed an OPEN as leader (R30), or 0. */
   #openedEpoch: Epoch = 0;
 
   readonly #promise: BallotPromise;
@@ -51,12 +51,12 @@ export class Replica {
   readonly #outgoing = new OutgoingMessages();
   readonly #acceptor: Acceptor;
   readonly #campaign: Campaign;
-  /** As long as the ballot is held. Invariant: no campaign is under way then. */
+  /** Set while this replica holds the ballot. Invariant: no campaign runs during that time. */
   #proposer: Proposer | undefined;
   #nowMs = 0;
 
   #mark = 0;
-  /** What was the last index, and under which ballot we led, at each write that is not yet durable. */
+  /** For each write that is not yet durable, our last index and the ballot we held at that time. */
   #writesInFlight: { mark: number; lastIndex: LogIndex; ballot: Ballot }[] = [];
   #lost = false;
 
@@ -67,13 +67,13 @@ export class Replica {
     readonly configuration: Configuration;
     readonly random: Random;
     readonly settings?: ReplicaSettings;
-    /** What was on disk. `tail` must reach down to `commitIndex`. */
+    /** The state loaded from disk. `tail` must reach back to `commitIndex`. */
     readonly restored: {
       readonly promised: Ballot;
       readonly commitIndex: LogIndex;
       readonly tail: LogTail;
       readonly canVote: boolean;
-      /** The newest promise and entries may be lost: no vote until `requireAtLeast` (R39). */
+      /** The latest promise and entries may have been lost, so the replica has no vote until `requireAtLeast` (R39). */
       readonly hasDamagedTail?: boolean;
     };
   }) {
@@ -90,13 +90,13 @@ export class Replica {
     if (restored.canVote) this.promiseAtLeast(this.#log.lastBallot);
   }
 
-  // What the driver may look at.
+  // State that the driver can read.
 
   get configuration(): Configuration {
     return this.#parts.configuration;
   }
 
-  /** What every message about the partition begins with. */
+  /** The header for messages about this partition. */
   get header(): MessageHeader {
     return headerOf(this.#parts);
   }
@@ -130,12 +130,15 @@ export class Replica {
     return this.#acceptor.canVote;
   }
 
-  /** False while only a transfer can give this replica its vote back. */
+  /** False if the replica needs a transfer to regain its vote. */
   get isComplete(): boolean {
     return this.#acceptor.isComplete;
   }
 
-  /** True until the log again holds all that a damaged journal record may have held, and that is being written (R39). */
+  /**
+   * True until the log has regained everything that a damaged journal record may have held, and those entries are being
+   * written (R39).
+   */
   get isRecoveringTail(): boolean {
     return this.#acceptor.requiredEnd !== undefined;
   }
@@ -149,7 +152,7 @@ export class Replica {
     return this.#proposer !== undefined;
   }
 
-  /** True once OPEN is committed and while no hand-over is under way: only then may anything be proposed (R3). */
+  /** Whether entries may be proposed: OPEN is committed and no handover is in progress (R3). */
   get isOpen(): boolean {
     return this.#proposer?.mayPropose(this.#nowMs) === true;
   }
@@ -158,12 +161,12 @@ export class Replica {
     return this.#campaign.isUnderWay;
   }
 
-  /** The index of the OPEN entry of the ballot held; undefined when none is held. */
+  /** Index of our ballot's OPEN entry, or undefined if we are not the leader. */
   get openIndex(): LogIndex | undefined {
     return this.#proposer?.openIndex;
   }
 
-  /** The newest configuration epoch under which this replica, as the proposer, has committed an OPEN; 0 for none (R30). */
+  /** The latest configuration epoch in which this replica committed an OPEN as leader, or 0 (R30). */
   get openedEpoch(): Epoch {
     return this.#openedEpoch;
   }
@@ -173,12 +176,15 @@ export class Replica {
     return this.#proposer === undefined ? 0 : nowMs - this.#proposer.sinceMs;
   }
 
-  /** The node that this replica last promised; undefined before the first promise, or when that node votes no more. */
+  /** The node we last promised. Undefined before the first promise, or if that node is no longer a voter. */
   get proposer(): NodeId | undefined {
     return this.#acceptor.proposer;
   }
 
-  /** Who refused the last pre-vote because it still hears from the proposer: a way around a broken link (R12, R13). */
+  /**
+   * The voter that refused the last pre-vote because it still hears from the leader. Requests can go through it to
+   * bypass a broken link (R12, R13).
+   */
   get loyalVoter(): NodeId | undefined {
     return this.#campaign.loyalVoter;
   }
@@ -224,7 +230,7 @@ export class Replica {
       case "takeOver":
         return this.#onTakeOver(message);
       case "caughtUp":
-        // A proposer has everything that is committed; what it lacks is its own to commit.
+        // A leader already has every committed entry, and commits the rest itself.
         return this.isLeading ? undefined : this.#acceptor.caughtUp(message);
       default:
         return message satisfies never;
@@ -232,8 +238,8 @@ export class Replica {
   }
 
   /**
-   * Tries to become the proposer, unless an attempt is under way or the last one failed too recently. With `skipPreVote`
-   * it asks nobody first: the proposer itself told us to take over.
+   * Tries to become the leader, unless a campaign is running or we are backing off after a failed one. `skipPreVote` is
+   * for when the leader has told us to take over.
    */
   campaign(nowMs: number, options: { readonly skipPreVote?: boolean } = {}): void {
     this.#nowMs = nowMs;
@@ -244,14 +250,14 @@ export class Replica {
     else this.#campaign.begin(nowMs);
   }
 
-  /** Appends an entry under the ballot held. Returns its index; undefined when this replica may not propose now. */
+  /** Appends an entry under our ballot. Returns its index, or undefined if this replica may not propose now. */
   propose(bytes: Uint8Array): LogIndex | undefined {
     return this.isOpen ? this.#proposer!.propose(bytes) : undefined;
   }
 
   /**
-   * Asks that a read be confirmed (R7). It becomes ready when a majority has confirmed the ballot after this call and
-   * `dependsOn` is committed. False: this replica may not serve it.
+   * Registers a strong read (R7). It becomes ready once a majority has confirmed the ballot after this call and
+   * `dependsOn` is committed. Returns false if this replica may not serve it.
    */
   requestRead(id: number, dependsOn: LogIndex): boolean {
     if (this.#proposer?.isOpen !== true) return false;
@@ -259,7 +265,7 @@ export class Replica {
     return true;
   }
 
-  /** The write with this mark, and every earlier one, is on stable storage. */
+  /** Records that all writes up to this mark are on stable storage. */
   persisted(mark: number, nowMs: number): void {
     this.#nowMs = nowMs;
     const proposer = this.#proposer;
@@ -271,20 +277,20 @@ export class Replica {
     else this.#leadWith(this.#campaign.persisted(mark, nowMs));
   }
 
-  /** To be called every 50 to 100 ms while anything is under way, and at least every second. */
+  /** Call every 50 to 100 ms while there is pending work, and at least once a second otherwise. */
   tick(nowMs: number): void {
     this.#nowMs = nowMs;
     if (this.#proposer === undefined) this.#campaign.tick(nowMs);
     else if (!this.#proposer.tick(nowMs)) this.#stepDown();
   }
 
-  /** The link to a peer came up or broke. */
+  /** Called when the link to a peer comes up or breaks. */
   linkChanged(peer: NodeId, up: boolean): void {
     if (up) this.#proposer?.linkCameUp(peer);
     else this.#acceptor.linkBroke(peer);
   }
 
-  /** Hands the ballot over to a follower that is up to date; false when it is not, or nothing is held. */
+  /** Hands leadership over to a follower. Returns false if the follower is not up to date or we are not the leader. */
   handOver(to: NodeId, nowMs: number): boolean {
     this.#nowMs = nowMs;
     if (this.#proposer?.fallSilentFor(to, nowMs) !== true) return false;
@@ -293,8 +299,9 @@ export class Replica {
   }
 
   /**
-   * Gives up the ballot that this replica holds, or last promised itself, whatever is in flight, and asks `to` to take
-   * one: this replica's disk does not answer. To be repeated until another ballot was promised; the message may be lost.
+   * Steps down despite any writes in flight and asks `to` to take over, because our disk has stalled. Also works if we
+   * have only promised our own ballot. The message may be lost, so call this repeatedly until we have promised another
+   * ballot.
    */
   abdicate(to: NodeId, nowMs: number): void {
     this.#nowMs = nowMs;
@@ -305,12 +312,12 @@ export class Replica {
   }
 
   /**
-   * A newer configuration of this partition, which is on disk already. Epochs only grow (R29); under the same epoch only
-   * learners may come and go.
+   * Adopts a newer configuration, which must already be on disk. Epochs only increase (R29), and within an epoch only
+   * the learners may change.
    *
-   * A proposer keeps its ballot, if it still votes, and appends another OPEN. No follower can have accepted that one
-   * before, and messages of other epochs are not heard; so once it is committed a quorum of the new configuration has
-   * accepted it under the new epoch, and with it everything that was ever committed (R30).
+   * A leader that is still a voter keeps its ballot and appends another OPEN. No follower can have accepted that entry
+   * earlier, and messages from other epochs are ignored. So once it is committed, a quorum of the new configuration has
+   * accepted it under the new epoch, along with everything committed before (R30).
    */
   configure(configuration: Configuration, nowMs: number): void {
     this.#nowMs = nowMs;
@@ -328,7 +335,7 @@ export class Replica {
     }
   }
 
-  /** A transfer replaced everything up to `index`; the log goes on after it (R18). */
+  /** Continues the log after `index`, once a transfer has replaced everything up to it (R18). */
   installed(index: LogIndex, ballot: Ballot): void {
     this.#log.reset(index, ballot);
     this.promiseAtLeast(ballot);
@@ -336,16 +343,16 @@ export class Replica {
   }
 
   /**
-   * Takes over a promise that is at least as high as the one that this replica cannot remember (R16). Without a vote
-   * nothing depends on it yet; it is on disk before `installed` gives the vote back.
+   * Raises the promise to a ballot at least as high as any that this replica has forgotten (R16). Nothing depends on it
+   * while the replica has no vote, and it reaches the disk before `installed` restores the vote.
    */
   promiseAtLeast(ballot: Ballot): void {
     if (compareBallots(ballot, this.promised) > 0) this.#promise.raise(ballot);
   }
 
   /**
-   * Upper bounds of what a damaged journal record held (R39). From now on this replica accepts entries. Until its log
-   * reaches `end`, it does not campaign, and promises only to candidates whose logs do.
+   * Sets upper bounds on what a damaged journal record held (R39). The replica accepts entries again from now on. Until
+   * its log reaches `end`, it does not campaign, and it promises only to candidates whose logs reach `end`.
    */
   requireAtLeast(promised: Ballot, end: LogEnd): void {
     this.promiseAtLeast(promised);
@@ -353,8 +360,8 @@ export class Replica {
   }
 
   /**
-   * From now on this replica has no say, until `installed` (R16). What it had in hand must not reach the disk any more,
-   * where other data take its place.
+   * Removes this replica's vote until `installed` (R16). Pending writes are discarded, because other data is about to
+   * replace them on disk.
    */
   forget(): void {
     this.#acceptor.isComplete = false;
@@ -363,17 +370,17 @@ export class Replica {
     this.#standAside();
   }
 
-  /** Whether a follower has not been told the commit index; it goes with the next entries or after `tellCommit`. */
+  /** Whether any follower still needs the commit index. It is sent with the next entries, or after `tellCommit`. */
   get hasUntoldCommit(): boolean {
     return this.#proposer?.hasUntoldCommit === true;
   }
 
-  /** No entries came along to carry the commit index: it is to be sent by itself. */
+  /** Schedules a commit notice, for when no entries have come along to carry the commit index. */
   tellCommit(): void {
     this.#proposer?.tellCommit();
   }
 
-  /** False: `takeOutput` would answer with nothing. */
+  /** False if `takeOutput` would return no effects. */
   get hasOutput(): boolean {
     return (
       this.#proposer?.hasOutput === true ||
@@ -386,7 +393,7 @@ export class Replica {
     );
   }
 
-  /** Takes everything that is to be done since the last call. */
+  /** Returns all effects accumulated since the last call. */
   takeOutput(): Output {
     const proposer = this.#proposer;
     proposer?.sendToFollowers(this.#nowMs);
@@ -413,14 +420,17 @@ export class Replica {
     return output;
   }
 
-  /** The answer to a Fetch whose entries the driver read from disk; undefined when the promise has moved on. */
+  /**
+   * Builds the reply to a Fetch from entries that the driver read from disk. Returns undefined if the promise has
+   * changed since.
+   */
   fetchedFrom(request: DiskRequest, entries: readonly LogEntry[], trimmed: boolean): Outgoing | undefined {
     return this.#acceptor.fetchedFrom(request, entries, trimmed);
   }
 
   /**
-   * Forgets log that is applied: all that every replica has, and of what a replica lacks the oldest beyond the bound on
-   * memory; it is on disk.
+   * Evicts applied entries from memory: all that every replica has, and the oldest of the rest while the tail exceeds
+   * its limit. They remain on disk.
    */
   releaseTail(appliedIndex: LogIndex): void {
     if (this.#proposer !== undefined) this.#log.learnMatched(this.#proposer.matchedEverywhere);
@@ -433,7 +443,7 @@ export class Replica {
       throw new FailedAssertion("R1", `entry ${this.lastIndex} is newer than the promise`, this.partition);
   }
 
-  // Proposing.
+  // Leader role.
 
   #onTakeOver(message: TakeOver): void {
     this.#promise.sawRound(message.ballot.round);
@@ -481,7 +491,7 @@ export class Replica {
     if (proposer.hasOpenedEpoch) this.#openedEpoch = this.configuration.epoch;
   }
 
-  /** Someone else leads or tries to. */
+  /** Stops leading or campaigning, because another node is doing so. */
   #standAside(): void {
     if (this.#proposer !== undefined) this.#stepDown();
     this.#campaign.end();

@@ -1,4 +1,4 @@
-/** A node's count of partitions that are catching up. */
+/** Limits how many of a node's partitions catch up concurrently. */
 export class CatchUpSlots {
   readonly #max: number;
   #taken = 0;

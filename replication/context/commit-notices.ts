@@ -1,8 +1,9 @@
 /**
- * Lets commit notices ride in the frames of other messages. A notice is an Accept without entries. A frame of its own
- * would wake its receiver for news that nobody waits for: a read that needs the news asks for it (R37).
+ * Piggybacks commit notices (Accepts without entries) on the frames of other messages. A separate frame would wake the
+ * receiver needlessly, since a read that needs the commit index asks for it (R37).
  *
- * To the protocol this is a link that delays some messages and loses some. It never reorders those of a partition.
+ * To the protocol, this looks like a link that delays or drops some messages. It never reorders the messages of one
+ * partition.
  */
 import type { Clock } from "../../core/clock.js";
 import type { NodeId, PartitionId } from "../../core/ids.js";
@@ -13,15 +14,15 @@ import type { Transport } from "../transport.js";
 export interface CommitNoticesOptions {
   readonly transport: Transport;
   readonly clock: Clock;
-  /** The longest that a notice waits. Milliseconds. */
+  /** Maximum delay of a notice. */
   readonly waitMs: number;
-  /** Its notices leave at once: nodes act on what they apply there. */
+  /** Notices for this partition are sent immediately, because nodes act on its entries as soon as they apply them. */
   readonly systemPartition: PartitionId;
 }
 
 export class CommitNotices implements Transport {
   readonly #options: CommitNoticesOptions;
-  /** By receiver, oldest first. */
+  /** Keyed by receiver, oldest first. */
   readonly #held = new Map<NodeId, Accept[]>();
   #cancelTimer: (() => void) | undefined;
 
@@ -35,7 +36,7 @@ export class CommitNotices implements Transport {
     if (accept?.entries.length === 0) return this.#hold(to, accept);
     const held = this.#held.get(to);
     if (held !== undefined && held.length > 0) {
-      // Entries carry the commit index of their own partition.
+      // Skip the notices for this Accept's partition, because it carries the commit index itself.
       for (const notice of held) if (notice.partition !== accept?.partition) transport.send(to, notice);
       this.#held.set(to, []);
     }

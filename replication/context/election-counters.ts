@@ -1,4 +1,4 @@
-/** How often the replicas of a node tried to become their partition's proposer, became it, and lost the ballot again. */
+/** Counts the elections that a node's replicas started and won, and the ballots that they lost again. */
 export class ElectionCounters {
   begun = 0;
   won = 0;

@@ -1,20 +1,20 @@
-/** What a node has done for replicas that were away, and what its own have got: for metrics. */
+/** Metrics for hinted handoff and transfers. */
 
 import type { LogEntry } from "../messages.js";
 
 /** Counts since the node started. */
 export class HandoffCounters {
-  /** Entries that this node handed to replicas on other nodes that had missed them, and their bytes. */
+  /** Number and size of the missed entries that this node sent to other replicas. */
   entriesHandedOver = 0;
   bytesHandedOver = 0;
-  /** Entries that replicas on this node had missed and got from others. */
+  /** Missed entries that this node's replicas received from others. */
   entriesCaughtUp = 0;
-  /** Hints that passed their bound of bytes or age: whoever lacks them needs a transfer (R17). */
+  /** Hints dropped for exceeding the size or age limit. A replica that lacks them needs a transfer (R17). */
   entriesDropped = 0;
-  /** Transfers of which replicas on this node have begun to install the first part, and of which the last. */
+  /** Incoming transfers that have started, and finished, installing. */
   transfersBegun = 0;
   transfersFinished = 0;
-  /** Bytes of rows that transfers brought to this node. */
+  /** Bytes of rows received in transfers. */
   transferBytes = 0;
 
   handedOver(entries: readonly LogEntry[]): void {

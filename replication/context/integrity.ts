@@ -1,34 +1,34 @@
-/** What a node has learned about whether its replicas hold what they should: for metrics, and for the log. */
+/** Data integrity findings, for metrics and logging. */
 import type { LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 
 /** Counts since the node started. */
 export class IntegrityCounters {
-  /** Scrubs begun here in which replicas were compared to the end. */
+  /** Scrubs that this node started and completed. */
   scrubs = 0;
-  /** Scrubs begun here that were given up: replicas were away, or not at one index. */
+  /** Scrubs that this node started and abandoned, because replicas were unavailable or not at the same index. */
   scrubsGivenUp = 0;
-  /** Rows that went into trees on this node, for scrubs of any node. */
+  /** Rows that this node hashed into Merkle trees, for any node's scrubs. */
   rowsHashed = 0;
-  /** Rows found, by scrubs begun here, that replicas did not hold alike. */
+  /** Rows that differed between replicas, in scrubs that this node started. */
   rowsDifferent = 0;
-  /** Those of them for which no majority agreed. */
+  /** Differing rows on which no majority agreed. */
   rowsUndecided = 0;
-  /** Rows on this node that were replaced by what the majority holds. */
+  /** Local rows replaced with the majority's version. */
   rowsHealed = 0;
-  /** How often a replica on this node lost its vote because its data could not be trusted. */
+  /** Number of times a local replica lost its vote because its data could not be trusted. */
   quarantines = 0;
-  /** Commands, results and log entries that were refused because no message can carry them. */
+  /** Commands, results and log entries refused as too large for a message. */
   oversized = 0;
 }
 
-/** Something on a disk is not what was written there (R15). */
+/** A report that data on disk differs from what was written (R15). */
 export type Corruption =
   | {
       readonly kind: "rowDiffers";
       readonly partition: PartitionId;
       readonly appliedIndex: LogIndex;
       readonly leaf: number;
-      /** Who held something else than the majority; empty when no majority agreed. */
+      /** The nodes that disagreed with the majority. Empty if there was no majority. */
       readonly wrong: readonly NodeId[];
     }
   | { readonly kind: "quarantined"; readonly partition: PartitionId; readonly cause: unknown };

@@ -1,4 +1,4 @@
-/** What the replicas of one node share: who they are, their store, time and transport, and what is bounded per node. */
+/** State shared by all replicas of a node: its identity, store, clock, transport and per-node limits. */
 import type { Clock } from "../../core/clock.js";
 import type { BootId, NodeId, PartitionId } from "../../core/ids.js";
 import type { ContinueTrace } from "../../core/request-trace.js";
@@ -16,7 +16,7 @@ import type { Row } from "../machine.js";
 import type { Transport } from "../transport.js";
 import type { Wakeable } from "./turn.js";
 
-/** What the node gives to replication. */
+/** The dependencies that the node supplies to replication. */
 export interface NodeParts {
   readonly self: NodeId;
   readonly store: CachedStore;
@@ -24,36 +24,39 @@ export interface NodeParts {
   readonly random: Random;
   readonly transport: Transport;
   readonly settings: ReplicationSettings;
-  /** Default: nothing is traced. */
+  /** If omitted, nothing is traced. */
   readonly continueTrace?: ContinueTrace | undefined;
 }
 
 export interface NodeContext extends NodeParts {
   readonly boot: BootId;
-  /** Unique over the node's starts (R38), and over replicas that are closed and opened again. */
+  /** Returns an id that is unique across node restarts (R38) and across reopened replicas. */
   readonly newTransferId: () => number;
   readonly agreedTime: AgreedTime;
   readonly catchUpSlots: CatchUpSlots;
-  /** Of what replicas of this node are given while they catch up. */
+  /** Rate limit on the data that this node's replicas receive while catching up. */
   readonly catchUpPace: Pace;
   readonly elections: ElectionCounters;
   readonly handoff: HandoffCounters;
-  /** Of what scrubs read from the disk. */
+  /** Rate limit on disk reads by scrubs. */
   readonly scrubPace: Pace;
   readonly counters: IntegrityCounters;
-  /** Others are better asked: the disk has not answered for a while, or the node is about to stop and another voter is not. */
+  /**
+   * Whether this node should leave the work to others, because its disk has stalled or because it is stopping and
+   * another voter is not.
+   */
   readonly yields: (configuration: Configuration) => boolean;
-  /** The machine has thrown on a command, or a payload is oversized. The command has changed nothing. To be logged. */
+  /** Logs that the state machine threw on a command or that a payload was too large. The command had no effect. */
   readonly onCommandBug: (partition: PartitionId, error: unknown) => void;
   /**
-   * A replica of this node may have changes in its outbox that can be read from its view. `added`, if given, has all rows
-   * applied since the last call, in log order. They alias log entries.
+   * Called when a local replica's outbox may have changes that are readable from its view. If given, `added` holds all
+   * rows applied since the last call, in log order, as views into log entries.
    */
   readonly onOutbox: (partition: PartitionId, added?: readonly Row[]) => void;
-  /** To be logged. */
+  /** Logs detected corruption. */
   readonly onCorruption: (found: Corruption) => void;
-  /** Has `flush` called at the end of this turn. */
+  /** Schedules the partition's `flush` for the end of this turn. */
   readonly wake: (partition: Wakeable) => void;
-  /** The store failed or an invariant broke: the node must stop (R15). */
+  /** Stops the node after a store failure or a broken invariant (R15). */
   readonly fail: (error: unknown) => void;
 }

@@ -1,14 +1,14 @@
-/** Bounds how many bytes a second background work reads from a node's disk. */
+/** Limits background work to a number of bytes per second. */
 import type { Clock } from "../../core/clock.js";
 import { pause } from "../../core/pause.js";
 
-/** Pauses shorter than this are saved up. Milliseconds. */
+/** Shorter pauses accumulate until they reach this length. */
 const PAUSE_MS_MIN = 10;
 
 export class Pace {
   readonly #clock: Clock;
   readonly #bytesPerSecond: number;
-  /** When everything that was read so far has had its time. */
+  /** The time at which the rate limit allows the next read. */
   #nextMs = 0;
 
   constructor(clock: Clock, bytesPerSecond: number) {
@@ -16,7 +16,7 @@ export class Pace {
     this.#bytesPerSecond = bytesPerSecond;
   }
 
-  /** To be called after `bytes` were read; resolves when the next may be. */
+  /** Call after reading `bytes`. Resolves when the next read may start. */
   async spent(bytes: number): Promise<void> {
     const nowMs = this.#clock.monotonicMs();
     this.#nextMs = Math.max(nowMs, this.#nextMs) + (bytes / this.#bytesPerSecond) * 1_000;

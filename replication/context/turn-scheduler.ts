@@ -1,6 +1,6 @@
 /**
- * The turns of one node: what its partitions have to do gathers until the event loop has come round, is written as one
- * batch, is synced once, and only then leaves or is answered (group commit, R14).
+ * Schedules a node's turns. The partitions' work accumulates until the end of the event-loop turn and is then written
+ * as one batch with one sync. Only then are the dependent messages and replies sent (group commit, R14).
  */
 import { TIME_SLICE_MS } from "../time-slice.js";
 import type { NodeContext } from "./node-context.js";
@@ -10,9 +10,9 @@ export class TurnScheduler {
   readonly #options: Pick<NodeContext, "store" | "clock" | "settings" | "fail">;
   #awake = new Set<Wakeable>();
   #isScheduled = false;
-  /** Durable writes on their way to the disk. */
+  /** Number of durable writes in flight. */
   #writing = 0;
-  /** Ends the wait of a turn that gathers while the disk works; undefined when none does. */
+  /** Releases the turn that is being delayed while the disk is busy. Undefined if there is none. */
   #openGate: (() => void) | undefined;
   #failed = false;
   #stopped = false;
@@ -21,15 +21,15 @@ export class TurnScheduler {
     this.#options = options;
   }
 
-  /** Has `flush` called at the end of this turn. */
+  /** Schedules the partition's `flush` for the end of this turn. */
   wake(partition: Wakeable): void {
     this.#awake.add(partition);
     if (this.#isScheduled || this.#stopped) return;
     this.#isScheduled = true;
     const atTurnEnd = (): void => this.#options.clock.atTurnEnd(() => this.#end());
     if (this.#writing === 0 || this.#options.settings.gatherMsMax === 0) return atTurnEnd();
-    // While the disk is busy the next turn gathers: its entries could not be durable any sooner, and larger batches and
-    // frames cost far less per entry. Bounded, because reads gather with it.
+    // Delay the next turn while the disk is busy. Its entries could not become durable any sooner, and larger batches
+    // and frames cost far less per entry. The delay is bounded because it holds up reads too.
     const open = (): void => {
       if (this.#openGate !== open) return;
       this.#openGate = undefined;
@@ -40,17 +40,17 @@ export class TurnScheduler {
     this.#openGate = open;
   }
 
-  /** The node has failed: nothing is written any more, and nobody is told of what was. */
+  /** Stops all further writes and completion callbacks, because the node has failed. */
   halt(): void {
     this.#failed = true;
   }
 
-  /** No turn begins any more; those under way end. */
+  /** Starts no more turns, but lets those in progress finish. */
   stop(): void {
     this.#stopped = true;
   }
 
-  /** One write batch for everything that happened in this turn. */
+  /** Writes everything from this turn as one batch. */
   #end(): void {
     this.#isScheduled = false;
     if (this.#failed || this.#stopped) return;
@@ -74,7 +74,7 @@ export class TurnScheduler {
     }
   }
 
-  /** Partitions that the time slice does not reach come first in the next turn. */
+  /** Flushes partitions until the time slice runs out. The rest go first in the next turn. */
   #flush(turn: Turn): void {
     const { clock } = this.#options;
     const awake = this.#awake;

@@ -1,6 +1,6 @@
 /**
- * Short byte strings by place, in one typed array: no object each, nothing for the garbage collector to trace. A place may
- * hold none.
+ * An array of short byte strings, packed into one typed array so that the garbage collector has no objects to trace. A
+ * slot may be empty.
  */
 const NONE = 0xff;
 
@@ -9,14 +9,14 @@ export class BytesColumn {
   readonly #lengths: Uint8Array;
   readonly #bytes: Uint8Array;
 
-  /** Every place has room for `room` bytes, fewer than 255, and holds none. */
+  /** Creates empty slots of `room` bytes each. `room` must be less than 255. */
   constructor(places: number, room: number) {
     this.#room = room;
     this.#lengths = new Uint8Array(places).fill(NONE);
     this.#bytes = new Uint8Array(places * room);
   }
 
-  /** Holds none afterwards when they do not fit. */
+  /** Leaves the slot empty if the bytes do not fit. */
   set(place: number, bytes: Uint8Array): void {
     this.#lengths[place] = bytes.length > this.#room ? NONE : bytes.length;
     if (bytes.length > this.#room) return;
@@ -24,14 +24,14 @@ export class BytesColumn {
     for (let i = 0; i < bytes.length; i++) this.#bytes[start + i] = bytes[i]!;
   }
 
-  /** A copy. */
+  /** Returns a copy, or undefined if the slot is empty. */
   get(place: number): Uint8Array | undefined {
     const length = this.#lengths[place]!;
     if (length === NONE) return undefined;
     return this.#bytes.slice(place * this.#room, place * this.#room + length);
   }
 
-  /** What stands at `places`, in this order, in a column of so many places. */
+  /** Returns a new column with `capacity` slots, holding the values at `places` in that order. */
   pick(places: readonly number[], capacity: number): BytesColumn {
     const picked = new BytesColumn(capacity, this.#room);
     for (const [to, from] of places.entries()) {

@@ -1,8 +1,9 @@
 /**
- * The partition's lock rows, kept in memory: whoever writes an item, or reads it strongly, has to know whether a transaction holds
- * it (T4, T14), and while none does, this costs one comparison. The layer above writes these rows and knows what they say.
+ * An in-memory copy of the partition's lock rows. Every write and strong read must check whether a transaction has
+ * locked its item (T4, T14), and while there are no locks this costs one comparison. The layer above writes and
+ * interprets the rows.
  *
- * They change when entries become visible, before reads that wait for these are answered.
+ * The copy is updated when entries become visible, before any reads waiting for those entries are served.
  */
 import { bytesToMapKey } from "../../core/bytes.js";
 import { RecordKind } from "../../core/record-kind.js";
@@ -13,7 +14,7 @@ import { withoutVersion } from "./records.js";
 const LOCKS = { gte: Uint8Array.of(RecordKind.lock), lt: Uint8Array.of(RecordKind.lock + 1), limit: 1_000 };
 
 export class Locks {
-  /** By the map key of their row. */
+  /** Lock values, keyed by `bytesToMapKey` of the row key. */
   #rows: Map<string, Uint8Array>;
 
   constructor(rows: readonly Row[] = []) {
@@ -24,7 +25,7 @@ export class Locks {
     return this.#rows.size;
   }
 
-  /** What the lock row of the item says; `undefined`: nothing holds the item. */
+  /** Returns the value of the item's lock row, or undefined if the item is not locked. */
   of(itemKey: Uint8Array): Uint8Array | undefined {
     return this.#rows.size === 0 ? undefined : this.#rows.get(bytesToMapKey(lockKey(itemKey)));
   }
@@ -33,15 +34,15 @@ export class Locks {
     return [...this.#rows.values()];
   }
 
-  /** A row was written, or deleted if there is no value. */
+  /** Records that a lock row was written, or deleted if `value` is undefined. */
   changed(key: Uint8Array, value: Uint8Array | undefined): void {
     const name = bytesToMapKey(key);
     if (value === undefined) this.#rows.delete(name);
-    // Copied: the value is a piece of something larger, which it would keep alive.
+    // Copy the value, because it is a view that would keep a larger buffer alive.
     else this.#rows.set(name, new Uint8Array(value));
   }
 
-  /** A transfer has replaced everything. */
+  /** Replaces all locks after a transfer. */
   replaced(rows: readonly Row[]): void {
     this.#rows = mapOf(rows);
   }
@@ -58,7 +59,7 @@ export function isLockKey(key: Uint8Array): boolean {
   return key[0] === RecordKind.lock;
 }
 
-/** All lock rows of a partition, without their versions. */
+/** Reads all lock rows of a partition and strips their versions. */
 export async function readLocks(store: Reader, family: Family): Promise<readonly Row[]> {
   const locks: Row[] = [];
   for await (const rows of pagesOf(store, family, LOCKS))

@@ -1,15 +1,15 @@
 /**
- * How much log a replica keeps on disk, and where to find what was trimmed (R17).
+ * Decides how much log a replica keeps on disk, and finds the operations of trimmed entries (R17).
  *
- * An entry may go when it is applied here and by every replica; what is kept beyond that, up to a small bound, serves
- * short absences. When a replica is away, its entries are its hints: they stay until they pass a bound of bytes or of
- * age, after which the replica needs a transfer. Operations in trimmed entries are moved into compact records, which stay
- * until this replica has known them for the whole operation window, so that retries are still recognised (R11).
+ * An entry may be trimmed once every replica has applied it. A small amount is kept beyond that to cover short
+ * absences. The entries that an absent replica has missed are its hints. They are kept until they exceed a size or age
+ * limit, after which the replica needs a transfer. The operations in trimmed entries move to compact records, which are
+ * kept until this replica has known them for the whole operation window, so that retries are still recognized (R11).
  *
- * An entry's age is counted from the time that its proposer gave it (R24), by this node's wall clock: so it outlives
- * restarts, and a clock that is wrong costs a transfer or some disk, never data. Counting from when the replica went
- * away, on the monotonic clock, was rejected: a restart would forget it. But as a node that has just started has heard
- * of nobody yet, it drops nothing for its age before the others had a while to say how far they are.
+ * An entry's age is this node's wall clock minus the leader's timestamp (R24). It therefore survives restarts, and a
+ * wrong clock costs a transfer or some disk space, never data. Measuring the replica's absence on the monotonic clock
+ * was rejected because a restart would reset it. A node that has just started knows nothing about its peers, so it
+ * trims nothing by age until they have had time to report their progress.
  */
 import { batchesOf } from "../../core/batches.js";
 import type { LogIndex } from "../../core/ids.js";
@@ -38,23 +38,23 @@ import {
   withVersion,
 } from "./records.js";
 
-/** Entries read at once. */
+/** Maximum entries per read. */
 const READ_COUNT_MAX = 512;
-/** Entries trimmed at once: usually one record of operations, and one range deletion. */
+/** Maximum entries per trim, which usually takes one operation record and one range deletion. */
 const TRIM_COUNT_MAX = 2_000;
-/** Of a log, to be trimmed without looking at the sizes of its entries. */
+/** Minimum fraction of the log that can be trimmed using estimated entry sizes. */
 const ESTIMATED_SHARE_MIN = 0.25;
-/** Records of trimmed operations dropped at once, for each record that is added. */
+/** Maximum number of expired operation records deleted for each record added. */
 const EXPIRED_COUNT_MAX = 4;
-/** How long a node that has just started keeps hints whatever their age. Milliseconds. */
+/** How long after startup hints are kept regardless of their age. */
 const AGE_GRACE_MS = 60_000;
-/** OPEN entries carry no time; there are hardly ever so many of them in a row. */
+/** Entries to scan for a timestamp. OPEN entries have none, but this many in a row is very rare. */
 const TIMELESS_MAX = 16;
 
-/** Entries that some replica has not applied, as this replica keeps them for it. */
+/** The entries kept for a replica that has not applied them. */
 export interface Hints {
   readonly entries: number;
-  /** Entries are taken to be of equal size: exact enough for a bound and a gauge. */
+  /** An estimate that assumes equally sized entries, which is accurate enough for a limit and a gauge. */
   readonly bytes: number;
 }
 
@@ -63,21 +63,21 @@ interface LogOwner {
   readonly consensus: Pick<Replica, "partition" | "lastIndex" | "tail">;
   readonly operations: OperationTable;
   readonly visibleIndex: LogIndex;
-  /** Its data are being replaced. */
+  /** True while a transfer is replacing the replica's data. */
   readonly transferring: boolean;
   readFailed(error: unknown): void;
 }
 
-/** What is to be trimmed: up to `last`, and of that only what is older than `olderThanMs` on the wall clock. */
+/** A planned trim: the entries up to `last` whose timestamp is before `olderThanMs`. */
 interface Cut {
   readonly last: LogIndex;
   readonly olderThanMs: number;
 }
 
-/** What is trimmed. */
+/** The entries that a trim actually removes. */
 interface CutOff {
   readonly last: LogIndex;
-  /** Of the entries, on disk. */
+  /** Size of the entries on disk. */
   readonly bytes: number;
   readonly operations: readonly KnownOperation[];
 }
@@ -91,11 +91,11 @@ export class LogKeeper {
   #bytes: number;
   #trimming: Promise<void> | undefined;
   #closed = false;
-  /** Grows whenever the log is replaced: what was read before is not true of it any more. */
+  /** Incremented whenever the log is replaced, to detect stale reads. */
   #generation = 0;
-  /** All records of trimmed operations are needed until operations up to here have expired. */
+  /** No operation record can be deleted until the operations up to this index have expired. */
   #operationsNeededTo: LogIndex = 1;
-  /** The first entry that some replica has not applied, and its time once it is known. */
+  /** The first entry that some replica has not applied, and its timestamp once it has been read. */
   #oldestHint: { readonly index: LogIndex; timeMs: number | undefined } | undefined;
 
   constructor(options: { context: NodeContext; family: Family; firstIndex: LogIndex; bytes: number }) {
@@ -115,19 +115,21 @@ export class LogKeeper {
     return this.#bytes;
   }
 
-  /** When the oldest entry that some replica lacks was written, on its proposer's wall clock; undefined when none is known. */
+  /** The leader's timestamp on the oldest entry that some replica lacks, or undefined if unknown. */
   get oldestHintMs(): number | undefined {
     return this.#oldestHint?.timeMs;
   }
 
-  /** What is kept for a replica that has applied up to `appliedIndex`, of a log that is committed up to `commitIndex`. */
+  /** Returns the number and size of the committed entries kept for a replica that has applied up to `appliedIndex`. */
   hintsAfter(appliedIndex: LogIndex, commitIndex: LogIndex, lastIndex: LogIndex): Hints {
     const entries = Math.max(0, commitIndex - Math.max(appliedIndex, this.#firstIndex - 1));
     const count = lastIndex - this.#firstIndex + 1;
     return { entries, bytes: count > 0 ? Math.round((this.#bytes * entries) / count) : 0 };
   }
 
-  /** Entries from `fromIndex` on, up to the bound on a chunk, and whether some of those that were there are trimmed. */
+  /**
+   * Reads up to one chunk of entries starting at `fromIndex`. `trimmed` is true if that index is no longer in the log.
+   */
   async read(fromIndex: LogIndex): Promise<{ entries: LogEntry[]; trimmed: boolean }> {
     if (fromIndex < this.#firstIndex) return { entries: [], trimmed: true };
     const range = { gte: logKey(fromIndex), lt: LOG_END, limit: READ_COUNT_MAX };
@@ -144,7 +146,9 @@ export class LogKeeper {
     return { entries, trimmed: false };
   }
 
-  /** A committed entry may still be on its way to our own disk: then it is in memory. */
+  /**
+   * Finds the operation at `index`. Checks memory first, because a committed entry may not have reached our disk yet.
+   */
   async findOperation(
     replica: LogOwner,
     index: LogIndex,
@@ -164,7 +168,7 @@ export class LogKeeper {
     this.#bytes += bytes;
   }
 
-  /** A transfer has replaced the log. */
+  /** Resets after a transfer has replaced the log. */
   reset(firstIndex: LogIndex): void {
     this.#generation++;
     this.#firstIndex = firstIndex;
@@ -173,7 +177,10 @@ export class LogKeeper {
     this.#oldestHint = undefined;
   }
 
-  /** Trims, part by part, while there is reason to; `appliedEverywhere` is what every replica is known to have applied. */
+  /**
+   * Trims the log in batches for as long as needed. `appliedEverywhere` is the index that every replica is known to
+   * have applied.
+   */
   trim(replica: LogOwner, appliedEverywhere: LogIndex): void {
     if (this.#trimming !== undefined || this.#closed || replica.transferring) return;
     const allApplied = Math.min(appliedEverywhere, replica.visibleIndex);
@@ -184,7 +191,7 @@ export class LogKeeper {
     this.#trimming = this.#trimTo(replica, cut, allApplied).then(
       () => {
         this.#trimming = undefined;
-        // More than one part a second may be written.
+        // Continue immediately, because the log can grow by more than one batch per second.
         if (this.#firstIndex === first + TRIM_COUNT_MAX) this.trim(replica, appliedEverywhere);
       },
       (error: unknown) => {
@@ -194,7 +201,7 @@ export class LogKeeper {
     );
   }
 
-  /** Nothing is trimmed any more once the returned promise has resolved. */
+  /** Stops trimming. Resolves when the current trim has finished. */
   async close(): Promise<void> {
     this.#closed = true;
     await this.#trimming;
@@ -223,7 +230,10 @@ export class LogKeeper {
     return { last: Math.min(replica.visibleIndex, this.#firstIndex + TRIM_COUNT_MAX - 1), olderThanMs };
   }
 
-  /** Reads the time of the first entry that somebody lacks, once that has not moved since the last look. */
+  /**
+   * Reads the timestamp of the first entry that some replica lacks, but only once that index is unchanged since the
+   * last check.
+   */
   #lookForOldestHint(replica: LogOwner, allApplied: LogIndex): void {
     const index = Math.max(this.#firstIndex, allApplied + 1);
     if (index > replica.visibleIndex) {
@@ -262,7 +272,7 @@ export class LogKeeper {
       mutations.push({ family, key, value: withVersion(last, encodeOperations(record)) });
     }
     mutations.push(...(await this.#expiredOperations(expiredTo, last, records.length)));
-    // A transfer that began meanwhile replaces the log, and these operations are none of what it brings (R18).
+    // A transfer that started meanwhile replaces the log, and these operations do not belong to its snapshot (R18).
     if (this.#closed || replica.transferring || generation !== this.#generation) return;
     if (last > replica.visibleIndex)
       throw new FailedAssertion(
@@ -279,8 +289,8 @@ export class LogKeeper {
   }
 
   /**
-   * What is cut off, without reading it: the entries are taken to be of equal size, and their operations are known. Not
-   * when it is a small part of the log: what a part is off by would add up.
+   * Computes a trim without reading the disk, from the operations in memory and the average entry size. Returns
+   * undefined for a small fraction of the log, because the estimation errors would add up.
    */
   #inMemory(replica: LogOwner, { last, olderThanMs }: Cut): CutOff | undefined {
     const first = this.#firstIndex;
@@ -308,8 +318,8 @@ export class LogKeeper {
   }
 
   /**
-   * Records of operations that all expired. The version of a record is the index of its last operation, or above it; `next`
-   * is that of the `added` records about to be written.
+   * Returns deletions for the records whose operations have all expired. A record's version is at least the index of
+   * its last operation. `next` is the version of the `added` records that are about to be written.
    */
   async #expiredOperations(expiredTo: LogIndex, next: LogIndex, added: number): Promise<Mutation[]> {
     if (expiredTo < this.#operationsNeededTo) return [];
@@ -326,13 +336,13 @@ export class LogKeeper {
   }
 }
 
-/** The operation of an entry; `undefined` when the entry is another one's. */
+/** Returns the entry's operation, or undefined if it has a different id. */
 function operationIn(entry: LogEntry, operationId: string): KnownOperation | undefined {
   const operation = operationOf(entry.bytes);
   return operation?.operationId === operationId ? { ...operation, index: entry.index } : undefined;
 }
 
-/** The operation at `index`, from the log on disk or from the records of trimmed operations. */
+/** Reads the operation at `index` from the log on disk or from the records of trimmed operations. */
 export async function findOperation(
   store: Reader,
   family: Family,

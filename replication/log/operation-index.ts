@@ -1,37 +1,44 @@
 /**
- * Log indexes of the operations of the last minutes, by a 64-bit hash of their ids: about 30 bytes each, in typed arrays
- * that the garbage collector does not trace.
+ * Maps a 64-bit hash of each recent operation id to its log index. An entry takes about 30 bytes, in typed arrays that
+ * the garbage collector does not trace.
  *
- * A busy partition remembers millions, so the table never moves as a whole: it consists of buckets, each a small hash table
- * by open addressing, and a bucket that is full is split in two. Forgetting raises a floor; entries at or below it are
- * dropped when their bucket is laid out anew.
+ * A busy partition has millions of entries, so the table is never rehashed as a whole. It consists of buckets, each a
+ * small open-addressing hash table that is split in two when full. Entries are forgotten by raising a floor. Those at
+ * or below it are dropped when their bucket is next rehashed.
  *
- * Source: Fagin, Nievergelt, Pippenger, Strong, "Extendible Hashing: A Fast Access Method for Dynamic Files" (1979), §2.
+ * Source: Fagin, Nievergelt, Pippenger, Strong, "Extendible Hashing: A Fast Access Method for Dynamic Files" (1979),
+ * §2.
  */
 import type { LogIndex } from "../../core/ids.js";
 
-/** Slots of a bucket: powers of two. Laying out the largest one takes well below a millisecond. */
+/**
+ * Limits on a bucket's slot count, which is a power of two. Rehashing the largest bucket takes well under a
+ * millisecond.
+ */
 const SLOTS_MIN = 16;
 const SLOTS_MAX = 8_192;
-/** Above it a bucket is laid out anew: longer probe sequences cost more than memory. */
+/** Load factor at which a bucket is rehashed. Longer probe sequences would cost more than the memory they save. */
 const FILL_MAX = 0.75;
-/** A bucket shrinks when that makes it so many times smaller. */
+/** A bucket shrinks only if it can shrink by at least this factor. */
 const SHRINK = 4;
-/** The directory has at most 2^12 places; ids that collide on purpose make one bucket grow beyond `SLOTS_MAX` instead. */
+/** Limits the directory to 2^12 entries. Deliberately colliding ids make one bucket grow beyond `SLOTS_MAX` instead. */
 const DEPTH_MAX = 12;
 
-/** Slot markers; log indexes are greater. */
+/** Slot markers. Real log indexes are positive. */
 const FREE = 0;
 const REMOVED = -1;
 
-/** Both halves of an id's hash. One object is used again and again: an allocation per write would cost more than the hash. */
+/**
+ * The two halves of an id's hash. The object is reused, because an allocation per write would cost more than the
+ * hashing.
+ */
 export class IdHash {
   low = 0;
   high = 0;
   #id: string | undefined;
 
   of(id: string): this {
-    // A new operation is looked for and then added.
+    // A new operation is looked up and then added, so the same id is often hashed twice in a row.
     if (id === this.#id) return this;
     this.#id = id;
     let low = 0x811c9dc5;
@@ -42,7 +49,7 @@ export class IdHash {
       high = Math.imul(high ^ unit, 0x5bd1e995);
       high ^= high >>> 15;
     }
-    // The low bits choose the slot and the bucket.
+    // Mix into the low bits, because they select the slot and the bucket.
     this.low = (low ^ (low >>> 15)) >>> 0;
     this.high = (high ^ (high >>> 13)) >>> 0;
     return this;
@@ -50,14 +57,14 @@ export class IdHash {
 }
 
 class Bucket {
-  /** How many low bits of `high` its entries share. */
+  /** Number of low bits of `high` that all entries in this bucket share. */
   readonly depth: number;
   readonly low: Uint32Array;
   readonly high: Uint32Array;
   readonly indexes: Float64Array;
   /** Slots that are not free. */
   used = 0;
-  /** Up to this floor, too much of it is remembered for it to shrink. */
+  /** The bucket holds too many live entries to shrink until the floor passes this index. */
   neededTo: LogIndex = -1;
 
   constructor(depth: number, slots: number) {
@@ -67,7 +74,7 @@ class Bucket {
     this.indexes = new Float64Array(slots);
   }
 
-  /** The slot that holds the hash, or the free one where it belongs. */
+  /** Returns the slot that holds the hash, or the free slot where it belongs. */
   slotOf({ low, high }: IdHash): number {
     const mask = this.indexes.length - 1;
     let slot = low & mask;
@@ -96,16 +103,16 @@ class Bucket {
 }
 
 export class OperationIndex {
-  /** 2^depth places; buckets of a lesser depth stand at several. */
+  /** Has 2^depth entries. A bucket with a smaller depth appears in several of them. */
   #directory: Bucket[] = [new Bucket(0, SLOTS_MIN)];
   #depth = 0;
-  /** Everything at or below it is forgotten. */
+  /** Entries at or below this index are forgotten. */
   #floor: LogIndex = 0;
   readonly #hash = new IdHash();
-  /** The next place of the directory whose bucket is looked at by `tidy`. */
+  /** The directory position that `tidy` has reached. */
   #tidied = 0;
 
-  /** `undefined`: not remembered. */
+  /** Returns the operation's log index, or undefined if it is not remembered. */
   find(id: string): LogIndex | undefined {
     const hash = this.#hash.of(id);
     const bucket = this.#bucketOf(hash);
@@ -113,7 +120,7 @@ export class OperationIndex {
     return index > this.#floor ? index : undefined;
   }
 
-  /** An id that is there already gets the new index. */
+  /** Overwrites the index if the id is already present. */
   add(id: string, index: LogIndex): void {
     const hash = this.#hash.of(id);
     let bucket = this.#bucketOf(hash);
@@ -124,12 +131,12 @@ export class OperationIndex {
     bucket.put(hash, index);
   }
 
-  /** Forgets what is at or below `floor`. With a lower floor than before, some of what was forgotten may be known again. */
+  /** Forgets the entries at or below `floor`. Lowering the floor may bring forgotten entries back. */
   forgetTo(floor: LogIndex): void {
     this.#floor = floor;
   }
 
-  /** Forgets what is at or above `index`: rare, so a walk through everything will do. */
+  /** Forgets the entries at or above `index`. This is rare, so a full scan is fine. */
   removeFrom(index: LogIndex): void {
     for (const bucket of new Set(this.#directory)) {
       const { indexes } = bucket;
@@ -144,7 +151,7 @@ export class OperationIndex {
     this.#floor = 0;
   }
 
-  /** Gives back the memory of what was forgotten, a few buckets at each call. */
+  /** Frees the memory of forgotten entries, a few buckets per call. */
   tidy(): void {
     const count = Math.ceil(this.#directory.length / 64);
     for (let i = 0; i < count; i++) {
@@ -155,12 +162,12 @@ export class OperationIndex {
       const slots = slotsFor(remembered);
       const { length } = bucket.indexes;
       if (SHRINK * slots <= length) this.#replace(bucket, [this.#copy(bucket, bucket.depth, slots)]);
-      // Each step of the floor forgets one entry at most.
+      // Raising the floor by one forgets at most one entry.
       else bucket.neededTo = this.#floor + Math.max(0, remembered - length / SHRINK / 2);
     }
   }
 
-  /** Bytes of its arrays. */
+  /** Total size of the typed arrays. */
   get bytes(): number {
     let slots = 0;
     for (const bucket of new Set(this.#directory)) slots += bucket.indexes.length;
@@ -184,7 +191,10 @@ export class OperationIndex {
     this.#replace(bucket, halves);
   }
 
-  /** What is remembered of a bucket; with `bit`, only the entries that have it next after the shared ones. */
+  /**
+   * Copies a bucket's live entries into a new bucket. If `bit` is given, copies only those whose next hash bit after
+   * the shared ones equals it.
+   */
   #copy(from: Bucket, depth: number, slots: number, bit?: number): Bucket {
     const to = new Bucket(depth, slots);
     const hash = this.#hash;
@@ -201,7 +211,7 @@ export class OperationIndex {
     return to;
   }
 
-  /** Puts one bucket, or two halves, wherever `old` stands. */
+  /** Replaces every directory reference to `old` with one bucket or with its two halves. */
   #replace(old: Bucket, by: readonly Bucket[]): void {
     for (let place = 0; place < this.#directory.length; place++)
       if (this.#directory[place] === old)
@@ -209,7 +219,7 @@ export class OperationIndex {
   }
 }
 
-/** Slots for so many entries, with room for as many again. */
+/** Returns a slot count that holds `count` entries with room to grow. */
 function slotsFor(count: number): number {
   let slots = SLOTS_MIN;
   while (slots * FILL_MAX < 1.5 * count + 1) slots *= 2;

@@ -1,12 +1,13 @@
 /**
- * Which operations are in the log already, so that a client's retry is answered from its first result and never executed
- * twice (R11). Every replica keeps the table for its own log, uncommitted entries included: a new proposer must recognise
- * the entries that it adopted.
+ * Tracks the operations that are already in the log, so that a client's retry gets the first result instead of being
+ * executed twice (R11). Every replica keeps a table for its own log. It includes uncommitted entries, because a new
+ * leader must recognize the entries that it adopted.
  *
- * An operation is forgotten when this replica has known it for the whole window, by its own monotonic clock; the clocks of
- * other nodes and all wall clocks may be wrong by hours. When a node remembers too many operations, the oldest of its
- * busiest partition are forgotten before that. Either way the table knows up to what time it has forgotten some, and a request whose operation may have
- * begun before it must be refused, not executed: an earlier attempt may have succeeded.
+ * An operation is forgotten once this replica has known it for the whole window, measured on its own monotonic clock,
+ * since wall clocks and other nodes' clocks may be off by hours. If a node remembers too many operations, it forgets
+ * the oldest ones of its busiest partition early. Either way, the table records the time up to which it has forgotten
+ * operations. A request whose operation may have begun before then must be refused, because an earlier attempt may have
+ * succeeded.
  *
  * Source: Lee et al., "Implementing Linearizability at Large Scale and Low Latency" (RIFL), section 3.
  */
@@ -19,20 +20,20 @@ import type { ReplicationSettings } from "../settings.js";
 
 export interface FoundOperation {
   readonly index: LogIndex;
-  /** Absent: to be read from the log, or from the records of trimmed operations. */
+  /** If undefined, the operation must be read from the log or from the records of trimmed operations. */
   readonly known: KnownOperation | undefined;
 }
 
 export interface OperationBounds {
   /** How long each operation is remembered, in milliseconds. */
   readonly windowMs: number;
-  /** How long an operation is remembered however many there are, in milliseconds: first attempts are never refused. */
+  /** Minimum time an operation is remembered, however many there are, so that first attempts are never refused. */
   readonly windowMsMin: number;
 }
 
 /**
- * How long a replica remembers an operation: until the last attempt that its client may make has reached a node and run out
- * of time there, however it was forwarded.
+ * Computes how long a replica remembers an operation: until the client's last possible attempt has reached a node and
+ * timed out there, however it was forwarded.
  */
 export function operationBoundsOf(settings: ReplicationSettings): OperationBounds {
   const { operationWindowMs, arrivalMs, requestTimeoutMs } = settings;
@@ -40,7 +41,7 @@ export function operationBoundsOf(settings: ReplicationSettings): OperationBound
   return { windowMs: operationWindowMs + windowMsMin, windowMsMin };
 }
 
-/** Of what is remembered, the part that stays when there is too much. */
+/** Fraction of the operations that is kept when there are too many. */
 const KEPT_SHARE = 0.75;
 
 export class OperationTable {
@@ -50,7 +51,7 @@ export class OperationTable {
   /** The operations above `#floor`, up to `#newest`, are remembered. */
   #floor: LogIndex = 0;
   #newest: LogIndex = 0;
-  /** By `atMs`, this replica had everything up to `index`. Ascending. */
+  /** Marks in ascending order. Each says that this replica had received everything up to `index` by `atMs`. */
   #received: { readonly atMs: number; readonly index: LogIndex }[] = [];
   #expiredTo: LogIndex = 0;
   #forgottenMs = -Infinity;
@@ -64,17 +65,17 @@ export class OperationTable {
     return this.#newest;
   }
 
-  /** Entries of the log whose operations are remembered. */
+  /** Number of log entries whose operations are remembered. */
   get size(): number {
     return this.#newest - this.#floor;
   }
 
-  /** Bytes of the table, but for the newest operations. */
+  /** Memory used by the table, excluding the cache of recent operations. */
   get bytes(): number {
     return this.#indexes.bytes;
   }
 
-  /** Operations up to here were known for the whole window: nothing on disk needs to remember them. */
+  /** Operations up to this index have been known for the whole window, so their records on disk can be deleted. */
   get expiredTo(): LogIndex {
     return this.#expiredTo;
   }
@@ -84,7 +85,7 @@ export class OperationTable {
     return index === undefined ? undefined : { index, known: this.#recent.find(index, operationId) };
   }
 
-  /** Whether an operation that began at `beganMs`, on the monotonic clock, may be one that was forgotten. */
+  /** Whether an operation that began at `beganMs` on the monotonic clock may have been forgotten. */
   mayHaveForgotten(beganMs: number): boolean {
     return beganMs <= this.#forgottenMs;
   }
@@ -94,7 +95,7 @@ export class OperationTable {
     return this.#recent.between(first, last);
   }
 
-  /** To be called in log order. */
+  /** Must be called in log order. */
   add(operation: KnownOperation): void {
     const { operationId, index } = operation;
     if (index <= this.#newest) return;
@@ -104,9 +105,9 @@ export class OperationTable {
     this.#recent.add(operation);
   }
 
-  /** Adds what an entry of the log holds, whoever proposed it. To be called in log order. */
+  /** Adds the operation of a log entry, whichever node proposed it. Must be called in log order. */
   addLogged({ index, bytes }: LogEntry): void {
-    // The proposer knows it since it evaluated it.
+    // The leader already added the operation when it evaluated it.
     if (index <= this.#newest) return;
     const operation = operationOf(bytes);
     if (operation === undefined) return;
@@ -114,25 +115,25 @@ export class OperationTable {
     this.add({ operationId, index, commandHash, result });
   }
 
-  /** Uncommitted entries were cut off the log, from `index` on. */
+  /** Removes the operations from `index` on, after uncommitted entries were truncated. */
   removeFrom(index: LogIndex): void {
     if (index > this.#newest) return;
     const last = index - 1;
     this.#newest = last;
     this.#expiredTo = Math.min(this.#expiredTo, last);
     this.#indexes.removeFrom(index);
-    // Uncommitted entries may have been there for longer than the window.
+    // Uncommitted entries can be older than the window.
     if (last < this.#floor) this.#indexes.forgetTo((this.#floor = last));
     this.#recent.removeFrom(index);
     this.#received = this.#received.map((mark) => ({ ...mark, index: Math.min(mark.index, last) }));
   }
 
-  /** The log was trimmed up to `last`: what is known of its operations is on disk. */
+  /** Called after the log is trimmed up to `last`. The details of those operations are now on disk. */
   trimmed(last: LogIndex): void {
     this.#recent.forgetTo(last);
   }
 
-  /** To be called about once a second: forgets what is old enough. */
+  /** Forgets expired operations. Call about once a second. */
   expire(nowMs: number): void {
     const { windowMs } = this.#bounds;
     if (this.#newest > (this.#received.at(-1)?.index ?? this.#floor))
@@ -146,7 +147,7 @@ export class OperationTable {
     this.#indexes.tidy();
   }
 
-  /** Another copy's operations are about to be added. */
+  /** Empties the table before the operations from a transfer are added. */
   clear(): void {
     this.#indexes.clear();
     this.#recent.clear();
@@ -154,7 +155,10 @@ export class OperationTable {
     this.#received = [];
   }
 
-  /** There are too many: forgets the oldest quarter before its time, but for what came within the shortest window. */
+  /**
+   * Frees memory by forgetting the oldest quarter of the operations early, except those received within the minimum
+   * window.
+   */
   forgetSome(nowMs: number): void {
     const floor = this.#newest - Math.floor(KEPT_SHARE * this.size);
     const old = this.#received.filter(({ atMs }) => atMs <= nowMs - this.#bounds.windowMsMin);
@@ -162,7 +166,7 @@ export class OperationTable {
     if (mark !== undefined) this.#forget(Math.min(mark.index, floor), mark.atMs);
   }
 
-  /** `atMs`: when the last of them had been received. */
+  /** `atMs` is when the newest of the forgotten operations was received. */
   #forget(floor: LogIndex, atMs: number): void {
     this.#forgottenMs = Math.max(this.#forgottenMs, atMs);
     if (floor <= this.#floor) return;

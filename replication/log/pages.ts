@@ -1,7 +1,7 @@
-/** A walk through a range of the store that may be too long to be read at once. */
+/** Paged scans, for ranges that may be too large to read in one go. */
 import type { Family, Range, Reader, Row } from "../../storage/store.js";
 
-/** The rows in ascending order, at most `limit` at a time. No page is empty. */
+/** Yields the rows in ascending order, at most `limit` at a time. No page is empty. */
 export async function* pagesOf(
   reader: Reader,
   family: Family,
@@ -15,7 +15,7 @@ export async function* pagesOf(
   }
 }
 
-/** The first key after `key`. */
+/** Returns the smallest key greater than `key`. */
 export function keyAfter(key: Uint8Array): Uint8Array {
   return Buffer.concat([key, Uint8Array.of(0)]);
 }

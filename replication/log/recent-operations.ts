@@ -1,7 +1,7 @@
 /**
- * Everything about the newest operations of a log, in log order: their ids, the hashes of their payloads and short results.
- * It answers a quick retry, and lets the log be trimmed without being read. The columns are typed arrays: as objects, the
- * records were a sixth of what a write cost, all of it the garbage collector's.
+ * A ring buffer of a log's newest operations, with their ids, command hashes and short results. It serves quick retries
+ * and lets the log be trimmed without reading it. The columns are typed arrays because, with objects, garbage
+ * collection made up a sixth of the cost of a write.
  */
 import type { LogIndex } from "../../core/ids.js";
 import { BytesColumn } from "./bytes-column.js";
@@ -10,31 +10,31 @@ import { TextColumn } from "./text-column.js";
 export interface KnownOperation {
   readonly operationId: string;
   readonly index: LogIndex;
-  /** Of the command, to refuse the same id with another one (R11). */
+  /** Used to reject a different command with the same operation id (R11). */
   readonly commandHash: number;
   readonly result: Uint8Array;
 }
 
-/** Longer results are not kept in memory: those of writes that return attributes. */
+/** Longer results, which come from writes that return attributes, are not kept in memory. */
 const RESULT_BYTES_MAX = 32;
-/** Powers of two. */
+/** The capacity is always a power of two. */
 const CAPACITY_MIN = 16;
 const CAPACITY_MAX = 8_192;
 
 export class RecentOperations {
   #capacity = CAPACITY_MIN;
-  /** Numbers of the oldest record and of the next one; a record's place is its number modulo the capacity. */
+  /** Sequence numbers of the oldest record and the next one. A record's slot is its number modulo the capacity. */
   #first = 0;
   #next = 0;
-  /** No operation at or above this index is missing. */
+  /** The buffer holds every operation at or above this index. */
   #completeFrom: LogIndex = 0;
-  // By place.
+  // Columns, indexed by slot.
   #ids = new TextColumn(CAPACITY_MIN);
   #indexes = new Float64Array(CAPACITY_MIN);
   #commandHashes = new Uint32Array(CAPACITY_MIN);
   #results = new BytesColumn(CAPACITY_MIN, RESULT_BYTES_MAX);
 
-  /** `index` must be greater than all before. */
+  /** `index` must be greater than all earlier ones. */
   add({ operationId, index, commandHash, result }: KnownOperation): void {
     if (this.#next - this.#first === this.#capacity) {
       if (this.#capacity < CAPACITY_MAX) this.#resize(2 * this.#capacity);
@@ -47,7 +47,10 @@ export class RecentOperations {
     this.#results.set(place, result);
   }
 
-  /** The operation at `index`; `undefined` when it is not among the newest, is another one, or has a long result. */
+  /**
+   * Returns the operation at `index`, or undefined if it is not in the buffer, has a different id, or has a long
+   * result.
+   */
   find(index: LogIndex, operationId: string): KnownOperation | undefined {
     const place = this.#numberFrom(index) & (this.#capacity - 1);
     if (this.#indexes[place] !== index || !this.#ids.equals(place, operationId)) return undefined;
@@ -55,8 +58,8 @@ export class RecentOperations {
   }
 
   /**
-   * The operations at `first` to `last`, in log order; `undefined` when one of them is not among the newest or has a long
-   * result.
+   * Returns the operations from `first` to `last` in log order, or undefined if any of them is not in the buffer or has
+   * a long result.
    */
   between(first: LogIndex, last: LogIndex): KnownOperation[] | undefined {
     if (first < this.#completeFrom) return undefined;
@@ -71,7 +74,7 @@ export class RecentOperations {
     return operations;
   }
 
-  /** The log was trimmed up to `last`. */
+  /** Drops the operations up to `last`, after the log was trimmed. */
   forgetTo(last: LogIndex): void {
     this.#completeFrom = Math.max(this.#completeFrom, last + 1);
     this.#first = this.#numberFrom(last + 1);
@@ -79,7 +82,7 @@ export class RecentOperations {
       this.#resize(this.#capacity / 2);
   }
 
-  /** The log was cut off from `index` on. */
+  /** Drops the operations from `index` on, after the log was truncated. */
   removeFrom(index: LogIndex): void {
     this.#next = this.#numberFrom(index);
   }
@@ -97,7 +100,7 @@ export class RecentOperations {
     return { operationId: this.#ids.get(place), index, commandHash, result };
   }
 
-  /** The number of the first record at or above `index`; that of the next one when there is none. */
+  /** Returns the sequence number of the first record at or above `index`, or `#next` if there is none. */
   #numberFrom(index: LogIndex): number {
     let [low, high] = [this.#first, this.#next];
     while (low < high) {
@@ -113,7 +116,7 @@ export class RecentOperations {
     this.#first++;
   }
 
-  /** Lays everything out anew; `capacity` has room for it. */
+  /** Copies the records into new columns. `capacity` must be large enough for all of them. */
   #resize(capacity: number): void {
     const places: number[] = [];
     for (let number = this.#first; number < this.#next; number++) places.push(number & (this.#capacity - 1));

@@ -1,10 +1,11 @@
 /**
- * Replication's own records in a partition's column family: the log, the operations that were trimmed from it, and what
- * is true of this replica only (its promise, how far it has applied). Everything else there belongs to the layer above;
- * its values are stored behind the log index that wrote them, their version.
+ * Replication's own records in a partition's column family: the log, the operations trimmed from it, and the replica's
+ * local state (its promise and applied index). All other rows belong to the layer above. Their values are prefixed with
+ * a version, which is the index of the entry that wrote them.
  *
- * Promises, applied indexes and log entries stand behind a CRC-32 of their own. A database's checksums vouch for what it
- * was given and not for what memory did to it before; and these records decide what a majority has agreed to (R15).
+ * Promises, applied indexes and log entries are prefixed with their own CRC-32, because they determine what a majority
+ * has agreed on (R15). The database's checksums would not catch data that was corrupted in memory before it was
+ * written.
  */
 import { crc32 } from "node:zlib";
 import { BALLOT_NONE, compareBallots, readBallot, writeBallot, type Ballot } from "../../core/ballot.js";
@@ -15,17 +16,17 @@ import type { LogEntry } from "../messages.js";
 import type { KnownOperation } from "./recent-operations.js";
 
 const LOG = 0x10;
-/** Operations whose entries were trimmed: part of the partition's state, so they move with it (R11). */
+/** Operations whose entries were trimmed. They are part of the partition's state, so transfers include them (R11). */
 const OPERATIONS = 0x21;
-/** True of this replica only; never transferred. */
+/** State local to this replica, which is never transferred. */
 const LOCAL = 0x30;
 
-/** In the node's own family: entries kept for replicas on other nodes (see stand-ins.ts). */
+/** Entries kept for replicas on other nodes, stored in the node's own column family (see stand-ins.ts). */
 const HINT = 0x31;
 
 export const PROMISE_KEY = Uint8Array.of(LOCAL, 1);
 export const APPLIED_KEY = Uint8Array.of(LOCAL, 2);
-/** Present while a transfer is being installed: the replica's data are incomplete (R16). */
+/** Present while a transfer is being installed, to mark the replica's data as incomplete (R16). */
 export const INSTALLING_KEY = Uint8Array.of(LOCAL, 3);
 
 export const LOG_START = Uint8Array.of(LOG);
@@ -35,15 +36,18 @@ export const HINTS_END = Uint8Array.of(HINT + 1);
 export const OPERATIONS_START = Uint8Array.of(OPERATIONS);
 export const OPERATIONS_END = Uint8Array.of(OPERATIONS + 1);
 
-/** The key ranges that make up a partition's replicated state, in key order: all but the log and the local records. */
+/**
+ * The key ranges of a partition's replicated state, in key order. They cover everything except the log and the local
+ * records.
+ */
 export const STATE_RANGES: readonly { readonly gte: Uint8Array; readonly lt: Uint8Array }[] = [
   { gte: Uint8Array.of(0), lt: LOG_START },
   { gte: LOG_END, lt: Uint8Array.of(LOCAL) },
 ];
 
 /**
- * What all replicas hold alike at the same applied index: their state but for the trimmed operations, which each replica
- * moves out of its log when it trims it, by its own clock.
+ * The key ranges that are identical on all replicas at the same applied index. They exclude the trimmed operations,
+ * because each replica trims its log on its own schedule.
  */
 export const SCRUBBED_RANGES: typeof STATE_RANGES = [
   { gte: Uint8Array.of(0), lt: LOG_START },
@@ -51,7 +55,7 @@ export const SCRUBBED_RANGES: typeof STATE_RANGES = [
   { gte: OPERATIONS_END, lt: Uint8Array.of(LOCAL) },
 ];
 
-/** The bytes of the version in front of every stored value. */
+/** Length of the version prefix on every stored value. */
 export const VERSION_BYTES = 6;
 
 const CHECKSUM_BYTES = 4;
@@ -60,7 +64,7 @@ export function logKey(index: LogIndex): Buffer {
   return new ByteWriter(7).byte(LOG).uint48(index).finish();
 }
 
-/** Which entry of which partition is kept for whom, and under which configuration epoch of the partition it was got. */
+/** Identifies a hint by its partition, target node, log index, and the configuration epoch in which it was fetched. */
 export interface HintPosition {
   readonly partition: PartitionId;
   readonly target: NodeId;
@@ -68,7 +72,10 @@ export interface HintPosition {
   readonly index: LogIndex;
 }
 
-/** Entries that are kept together lie together, in order of their indexes. The value is that of a log entry. */
+/**
+ * Returns a hint's key. The hints for one partition, target and epoch are adjacent and sorted by index. The value is an
+ * encoded log entry.
+ */
 export function hintKey({ partition, target, epoch, index }: HintPosition): Buffer {
   const writer = new ByteWriter(24 + target.length).byte(HINT).uint32(partition).string(target);
   return writer.uint48(epoch).uint48(index).finish();
@@ -80,23 +87,23 @@ export function hintOf(key: Uint8Array): HintPosition {
   return { partition, target, epoch: reader.uint48(), index: reader.uint48() };
 }
 
-/** A record of replication's own whose checksum does not hold, or that is missing where there must be one. */
+/** Thrown when a replication record fails its checksum or a required record is missing. */
 export class CorruptRecordError extends MalformedRecordError {
   override readonly name = "CorruptRecordError";
 }
 
-/** Whether a read failed because of what is stored, and would fail again. */
+/** Whether a read failed because the stored data is corrupt, so that a retry would fail too. */
 export function isCorrupt(error: unknown): boolean {
   return error instanceof CorruptRecordError || isCorruption(error);
 }
 
-/** The index of an entry seeds its checksum, so that no entry passes for another one. */
+/** Encodes an entry. The index seeds the checksum, so an entry stored under the wrong key is detected. */
 export function encodeLogEntry(entry: LogEntry): Buffer {
   const writer = new ByteWriter(CHECKSUM_BYTES + 48 + entry.bytes.length).uint32(0);
   return seal(writeBallot(writer, entry.ballot).raw(entry.bytes).finish(), seedOf(entry.index));
 }
 
-/** The entry's bytes alias `value`. Throws CorruptRecordError. */
+/** Decodes an entry, whose bytes are a view into `value`. Throws CorruptRecordError. */
 export function decodeLogEntry(key: Uint8Array, value: Uint8Array): LogEntry {
   const index = indexOfLogKey(key);
   const reader = unseal(value, seedOf(index), `log entry ${index}`);
@@ -104,7 +111,7 @@ export function decodeLogEntry(key: Uint8Array, value: Uint8Array): LogEntry {
   return { index, ballot, bytes: value.subarray(reader.position) };
 }
 
-/** Also of the key of a record of operations. */
+/** Returns the index in a log key. Also works for the key of an operation record. */
 export function indexOfLogKey(key: Uint8Array): LogIndex {
   return new ByteReader(key, 1).uint48();
 }
@@ -113,7 +120,7 @@ export function encodeBallot(ballot: Ballot): Buffer {
   return seal(writeBallot(new ByteWriter(CHECKSUM_BYTES + 48).uint32(0), ballot).finish(), 0);
 }
 
-/** Throws CorruptRecordError. */
+/** Decodes a stored promise. Throws CorruptRecordError. */
 export function decodeBallot(value: Uint8Array | undefined): Ballot {
   return value === undefined ? BALLOT_NONE : readBallot(unseal(value, 0, "promise"));
 }
@@ -126,8 +133,10 @@ export interface Applied {
 }
 
 /**
- * Which of two ends of logs is the greater (R2); negative when `a` is less. A log whose last entry is committed lacks
- * nothing that was committed with the help of one with a lesser end: entries of older ballots beyond its own end are dead.
+ * Compares two log ends (R2). Returns a negative number if `a` is behind `b`.
+ *
+ * If a log's last entry is committed, it contains every entry that was committed with the help of a log with a lower
+ * end. Entries of older ballots beyond its end can never be committed.
  */
 export function compareEnds(a: Applied, b: Applied): number {
   return compareBallots(a.ballot, b.ballot) || (a.index === b.index ? 0 : a.index - b.index);
@@ -138,7 +147,7 @@ export function encodeApplied(applied: Applied): Buffer {
   return seal(writeBallot(writer, applied.ballot).finish(), 0);
 }
 
-/** Throws CorruptRecordError. */
+/** Decodes a stored applied index and ballot. Throws CorruptRecordError. */
 export function decodeApplied(value: Uint8Array | undefined): Applied {
   if (value === undefined) return { index: 0, ballot: BALLOT_NONE };
   const reader = unseal(value, 0, "applied index");
@@ -164,7 +173,7 @@ export function operationsKey(firstIndex: LogIndex): Buffer {
   return new ByteWriter(7).byte(OPERATIONS).uint48(firstIndex).finish();
 }
 
-/** The most that an operation takes in a record. Its result may hold a whole item. */
+/** Returns an upper bound on an operation's encoded size. Its result can hold a whole item. */
 export function operationBytes({ operationId, result }: KnownOperation): number {
   return 20 + 3 * operationId.length + result.length;
 }
@@ -193,13 +202,13 @@ export function decodeOperations(value: Uint8Array): KnownOperation[] {
   return operations;
 }
 
-/** Fills in the checksum, for which `record` has room at its beginning. */
+/** Writes the checksum into the space reserved at the start of `record`. */
 function seal(record: Buffer, seed: number): Buffer {
   record.writeUInt32BE(crc32(record.subarray(CHECKSUM_BYTES), seed), 0);
   return record;
 }
 
-/** A reader behind the checksum, which holds. */
+/** Verifies the checksum and returns a reader positioned after it. */
 function unseal(value: Uint8Array, seed: number, what: string): ByteReader {
   if (value.length > CHECKSUM_BYTES) {
     const reader = new ByteReader(value);

@@ -1,4 +1,4 @@
-/** Reads what one replica had on disk when its node starts. */
+/** Loads a replica's state from disk at startup. */
 import { BALLOT_NONE, compareBallots, type Ballot } from "../../core/ballot.js";
 import type { LogIndex } from "../../core/ids.js";
 import type { Family, Reader, Row } from "../../storage/store.js";
@@ -36,20 +36,23 @@ export interface Restored {
   readonly locks: readonly Row[];
   readonly firstIndex: LogIndex;
   readonly logBytes: number;
-  /** False: a transfer was interrupted, and this replica has no say until one is complete (R16). */
+  /** False if a transfer was interrupted. The replica then has no vote until a transfer completes (R16). */
   readonly complete: boolean;
-  /** The greatest end that an incomplete replica's log may have had: it votes again only with a transfer that reaches it. */
+  /**
+   * The furthest end that an incomplete replica's log may have had. It regains its vote only through a transfer that
+   * reaches this end.
+   */
   readonly accepted: Applied;
-  /** What was read and cannot be trusted (R15); then the replica is incomplete. */
+  /** The error, if corrupt data was found (R15). The replica is then incomplete. */
   readonly corruption?: unknown;
-  /** What the replica has promised, or how much it has accepted, is not known (see lost-memory.ts). */
+  /** True if the replica's promise or the end of its log is unknown (see lost-memory.ts). */
   readonly forgotten: boolean;
-  /** Its newest promise and entries may have been in a damaged journal record (R39). */
+  /** True if the latest promise and entries may have been in a damaged journal record (R39). */
   readonly hasDamagedTail?: boolean;
 }
 
 const WHOLE_LOG = { gte: LOG_START, lt: LOG_END, limit: 1_000 };
-/** Greater than any. */
+/** Higher than any real ballot. */
 const BALLOT_UNKNOWN: Ballot = { round: Infinity, nodeId: "", boot: 0 };
 
 export async function restorePartition(
@@ -114,7 +117,10 @@ async function restoreAll(store: Reader, family: Family, settings: ReplicationSe
   };
 }
 
-/** What a replica begins with whose records contradict their checksums: nothing but what it must not fall behind. */
+/**
+ * Returns the initial state of a replica with corrupt records: no data, only the promise and log end that it must not
+ * fall behind.
+ */
 async function restoreNothing(
   store: Reader,
   family: Family,
@@ -138,7 +144,7 @@ async function restoreNothing(
   const logged = await lastAccepted(store, family, applied);
   const known = applied ?? { index: 0, ballot: BALLOT_NONE };
   const acceptedIndex = Math.max(logged, installing?.index ?? Infinity);
-  // Nothing is accepted under a ballot above the promise, and what was installed says its own.
+  // No accepted entry has a ballot above the promise. A snapshot may, but it records its own ballot.
   const ballots = [promised ?? BALLOT_UNKNOWN, known.ballot, installing?.ballot ?? BALLOT_NONE];
   const ballot = ballots.reduce((a, b) => (compareBallots(a, b) > 0 ? a : b));
   return {
@@ -157,8 +163,9 @@ async function restoreNothing(
 }
 
 /**
- * The same replica in a store that may have forgotten what it had synced (R16): what is there is true, but its promise may
- * have been higher and its log longer. So it has no say until it has learned how much, and was copied anew.
+ * Adjusts the restored state for a store that may have lost synced writes (R16). The data is valid, but the promise may
+ * have been higher and the log longer. So the replica has no vote until it has learned both bounds and received a
+ * transfer.
  */
 export function amnesiac(found: Restored): Restored {
   const { applied } = found;
@@ -174,8 +181,9 @@ export function amnesiac(found: Restored): Restored {
 }
 
 /**
- * The last index that a log can have held whose entries or keys may be corrupt. Entries are contiguous: those that cannot
- * be trusted fill the gaps between the others first, and the rest may lie above. Infinity when that cannot be known.
+ * Returns the highest index that a log with corrupt entries or keys can have held, or Infinity if that is unknown.
+ * Since entries are contiguous, the corrupt ones first fill the gaps between valid ones, and any that remain may come
+ * after them.
  */
 async function lastAccepted(store: Reader, family: Family, applied: Applied | undefined): Promise<LogIndex> {
   let last = applied?.index;
@@ -214,12 +222,12 @@ function isTrusted(key: Uint8Array, value: Uint8Array): boolean {
   }
 }
 
-/** Whether a replica has never been given anything. */
+/** Whether the replica has never made a promise or received any data. */
 export function isBlank({ applied, tail, promised }: Restored): boolean {
   return applied.index === 0 && tail.lastIndex === 0 && promised.round === 0;
 }
 
-/** The tail must reach down to what is applied; the ballot of the entry before it must be known. */
+/** Returns an empty tail that starts at or before the applied index, at a position whose ballot is known. */
 function startOfTail(first: LogEntry, applied: Applied): LogTail {
   if (first.index === applied.index + 1) return new LogTail(applied.index, applied.ballot);
   if (first.index === 1) return new LogTail();
@@ -227,13 +235,13 @@ function startOfTail(first: LogEntry, applied: Applied): LogTail {
   throw new CorruptRecordError(`log entries ${applied.index + 1} to ${first.index - 1} are missing`);
 }
 
-/** Adds the operations whose entries were trimmed. */
+/** Loads the operations whose entries were trimmed into `operations`. */
 export async function restoreOperations(
   store: Reader,
   family: Family,
   operations: OperationTable,
 ): Promise<void> {
-  // A row holds up to 2,000 operations: with more at once, the event loop would stand still.
+  // A row holds up to 2,000 operations, so larger pages would block the event loop.
   const range = { gte: OPERATIONS_START, lt: OPERATIONS_END, limit: 4 };
   for await (const rows of pagesOf(store, family, range)) {
     for (const { value } of rows)

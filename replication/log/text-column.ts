@@ -1,9 +1,9 @@
 /**
- * Short texts by place, as UTF-16 code units in one typed array: no object each, nothing for the garbage collector to trace,
- * and no text that keeps a longer one alive. Every place has room for the longest text so far.
+ * An array of short strings, stored as UTF-16 code units in one typed array. The garbage collector has no objects to
+ * trace, and no substring keeps a longer string alive. Every slot is as wide as the longest string stored so far.
  */
 
-/** A UUID fits. Code units. */
+/** Initial slot width in code units, enough for a UUID. */
 const ROOM_MIN = 36;
 
 export class TextColumn {
@@ -35,7 +35,7 @@ export class TextColumn {
     return true;
   }
 
-  /** The texts at `places`, in this order, in a column of so many places. */
+  /** Returns a new column with `capacity` slots, holding the strings at `places` in that order. */
   pick(places: readonly number[], capacity: number): TextColumn {
     const picked = new TextColumn(capacity);
     picked.#makeRoom(this.#room);

@@ -1,6 +1,6 @@
 /**
- * What one replica has applied: committed effects, in order, written beside the log (R5), and what is read from them.
- * Eventual reads see nothing else, and strong ones only once what they must see is here.
+ * A replica's applied state. Committed effects are written in order, alongside the log (R5). Eventual reads see only
+ * this state, and strong reads wait until it includes everything that they must see.
  */
 import { CoveyError, isPassing } from "../../core/errors.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
@@ -20,8 +20,8 @@ import { isLockKey, Locks } from "../log/locks.js";
 import type { Turn } from "../context/turn.js";
 
 /**
- * Called when effects up to `index` can be read from the store. `keys` are the ones written; undefined when everything
- * may have changed.
+ * Called when the effects up to `index` are readable from the store. `keys` lists the written keys, or is undefined if
+ * anything may have changed.
  */
 export type OnApplied = (index: LogIndex, keys: readonly Uint8Array[] | undefined) => void;
 
@@ -30,18 +30,20 @@ export interface AppliedStateOptions {
   readonly partition: PartitionId;
   readonly family: Family;
   readonly machine: PartitionMachine;
-  /** What is applied at the start. */
+  /** The initial applied index. */
   readonly index: LogIndex;
   readonly locks: Locks;
-  /** `keys` are none if `namesKeys` is false. */
+  /** Receives an empty `keys` list if `namesKeys` is false. */
   readonly onVisible: OnApplied;
   readonly namesKeys: boolean;
-  /** Rows of the outbox can be read; see `NodeContext.onOutbox`. */
+  /** Called when outbox rows become readable. See `NodeContext.onOutbox`. */
   readonly onOutbox: (added?: readonly Row[]) => void;
-  /** A pause has ended: there may be something to apply. */
+  /** Called when a pause ends, since there may be entries to apply. */
   readonly wake: () => void;
   readonly readFailed: (error: unknown) => void;
-  /** The machine has thrown on a read, and the store is not the cause; or its result is oversized. */
+  /**
+   * Called when the state machine throws on a read for a reason other than the store, or returns an oversized result.
+   */
   readonly onBug: (error: unknown) => void;
 }
 
@@ -50,12 +52,12 @@ export class AppliedState {
   readonly cachedView: CachedView;
   readonly #options: AppliedStateOptions;
   #appliedIndex: LogIndex;
-  /** Invariant: every effect up to here can be read from the store. */
+  /** Invariant: all effects up to this index are readable from the store. */
   #visibleIndex: LogIndex;
   #pause: ApplyPause | undefined;
-  /** Committed entries that a pause, which is over, has held back. */
+  /** Committed entries held back by a pause that has since ended. */
   #heldBack: readonly LogEntry[] = [];
-  /** How often the state was replaced. */
+  /** Incremented whenever the state is replaced. */
   #generation = 0;
   #isAbandoned = false;
 
@@ -75,17 +77,17 @@ export class AppliedState {
     return this.#visibleIndex;
   }
 
-  /** To be taken before a read of `view`, for `isIntactSince`. */
+  /** Capture this before reading from `view`, and pass it to `isIntactSince` afterwards. */
   get generation(): number {
     return this.#generation;
   }
 
-  /** False: rows may have been missing from `view` at some time since `generation` was taken. */
+  /** Returns false if rows may have been missing from `view` at any time since `generation` was captured. */
   isIntactSince(generation: number): boolean {
     return !this.#isAbandoned && generation === this.#generation;
   }
 
-  /** Answers from what is applied, if that stays intact during the read. */
+  /** Serves a read from the applied state. If the state is replaced during the read, the read is redirected. */
   answer(request: Uint8Array, settle: Settle, readHere?: ViewRead): void {
     const generation = this.#generation;
     const reading = readHere?.(this.view) ?? this.#options.machine.read(request, this.view);
@@ -101,7 +103,7 @@ export class AppliedState {
       },
       (error: unknown) => {
         if (error instanceof CoveyError && !isPassing(error)) return settle({ kind: "refused", error });
-        // The store throws neither of these. Passed on, the read would fail at every replica.
+        // The store never throws these errors, so this is a bug. The read would fail at every other replica too.
         if (error instanceof RangeError || error instanceof TypeError) {
           this.#options.onBug(error);
           return settle({
@@ -115,7 +117,7 @@ export class AppliedState {
     );
   }
 
-  /** What may be applied now that `committed`, which follows everything before, has been committed. */
+  /** Takes the newly committed entries and returns those that may be applied now, including any held back earlier. */
   due(committed: readonly LogEntry[]): readonly LogEntry[] {
     let due = committed;
     if (this.#heldBack.length > 0) {
@@ -125,7 +127,7 @@ export class AppliedState {
     return this.#pause === undefined ? due : this.#pause.admit(due);
   }
 
-  /** Has the effects of `entries`, at least one, written with the turn. */
+  /** Adds the effects of `entries`, which must not be empty, to the turn's writes. */
   apply(entries: readonly LogEntry[], commitIndex: LogIndex, turn: Turn): void {
     const { family, locks, namesKeys } = this.#options;
     let next = this.#appliedIndex + 1;
@@ -162,8 +164,8 @@ export class AppliedState {
   }
 
   /**
-   * Applies nothing above `index`, from when it is reached until the pause is ended. Undefined: there is another pause, or
-   * something above `index` was applied.
+   * Stops applying entries above `index` until the pause is ended. Returns undefined if another pause is active or
+   * `index` has already been passed.
    */
   pauseAt(index: LogIndex): ApplyPause | undefined {
     if (this.#pause !== undefined || this.#appliedIndex > index) return undefined;
@@ -176,23 +178,23 @@ export class AppliedState {
     return this.#pause;
   }
 
-  /** Ends a pause; nothing that it has held back is applied any more. */
+  /** Ends any pause and discards the entries that it held back. */
   dropHeldBack(): void {
     this.#pause?.end();
     this.#heldBack = [];
   }
 
-  /** The rows are about to be replaced or deleted: no read is answered until `replaced`. */
+  /** Stops serving reads until `replaced`, because the rows are about to be replaced or deleted. */
   abandon(): void {
     this.#isAbandoned = true;
   }
 
-  /** A transfer has replaced all of it. */
+  /** Called after a transfer has replaced the whole state. */
   replaced(index: LogIndex, locks: readonly Row[]): void {
     this.#generation++;
     this.#isAbandoned = false;
     this.#appliedIndex = index;
-    // After a conflict, the copy may end before our old log did (R40).
+    // After a conflict, the snapshot may end before our old log did (R40).
     this.#visibleIndex = index;
     this.#options.locks.replaced(locks);
     this.#becameVisible(index, undefined);
@@ -206,7 +208,7 @@ export class AppliedState {
   }
 }
 
-/** Applied state as the layer above reads it: no versions, no records of replication's own. */
+/** Returns the applied state as the layer above sees it, without versions or replication's own records. */
 export function partitionView(store: Reader, family: Family, locks = new Locks()): PartitionView {
   return {
     get: async (key) => bareValue(await store.get(family, key)),
@@ -220,7 +222,7 @@ export function partitionView(store: Reader, family: Family, locks = new Locks()
   };
 }
 
-/** The same for what is in memory. */
+/** Like `partitionView`, for cached rows. */
 function cachedView(cache: RowCache, family: Family): CachedView {
   return {
     getMany: (keys) => {

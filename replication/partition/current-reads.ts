@@ -1,12 +1,12 @@
 /**
- * Eventual reads that would miss a write acknowledged before them, and wait a moment for it (R37). A replica knows when that
- * may be: it holds an entry that it does not know to be committed, or has not applied yet; or the node that asks has
- * acknowledged a later one. Then it asks the proposer how far the log is committed, once for all reads that wait, and
- * answers as soon as that is applied.
+ * Briefly delays eventual reads that could miss an acknowledged write (R37). That can happen if the replica holds an
+ * entry that it has not applied or does not know to be committed, or if the requesting node has acknowledged a later
+ * entry. The replica then asks the leader for its commit index, once for all waiting reads, and serves them as soon as
+ * that index is applied.
  *
- * A read that comes when a question has left belongs to the next one: the answer may be older than what was acknowledged
- * meanwhile. Nobody waits longer than `WAIT_MS`. Then the read is answered as it is, or sent to the proposer if
- * this node has acknowledged more than it would show.
+ * A read that arrives after a request was sent waits for the next request, because the reply could predate a write
+ * acknowledged in between. No read waits longer than `WAIT_MS`. After that it is served from the current state, or
+ * redirected to the leader if it would miss a write that the requesting node has acknowledged.
  */
 import type { Clock } from "../../core/clock.js";
 import { firstIdOf, type BootId, type LogIndex, type NodeId } from "../../core/ids.js";
@@ -16,14 +16,14 @@ import type { PendingRequest } from "./request.js";
 import type { Replica } from "../consensus/replica.js";
 import type { Transport } from "../transport.js";
 
-/** Several round trips within a data centre, and no more than people notice. Milliseconds. */
+/** Long enough for several round trips within a data center, but too short for people to notice. */
 const WAIT_MS = 25;
 
 interface Waiting {
   readonly read: PendingRequest;
-  /** The question whose answer may shorten the wait; 0: none any more. */
+  /** Id of the commit-index request whose reply may shorten the wait, or 0 if there is none. */
   question: number;
-  /** It waits until this can be read from the store. */
+  /** The read waits until this index is readable from the store. */
   index: LogIndex;
   readonly untilMs: number;
 }
@@ -34,7 +34,7 @@ export interface CurrentReadsOptions {
   readonly clock: Clock;
   readonly transport: Transport;
   readonly consensus: Replica;
-  /** Every effect up to here can be read from the store. */
+  /** Returns the index up to which all effects are readable from the store. */
   readonly visibleIndex: () => LogIndex;
   readonly answer: (read: PendingRequest) => void;
 }
@@ -42,29 +42,29 @@ export interface CurrentReadsOptions {
 export class CurrentReads {
   readonly #options: CurrentReadsOptions;
   readonly #waiting: Waiting[] = [];
-  /** The newest question, and the newest one that was answered. */
+  /** Ids of the latest commit-index request and of the latest one that got a reply. */
   #asked: number;
   #answered: number;
-  /** The newest question leaves at the end of this turn. */
+  /** True if the latest request is still to be sent at the end of this turn. */
   #isLeaving = false;
   #isTimed = false;
 
   constructor(options: CurrentReadsOptions) {
     this.#options = options;
-    // R38. A reopened replica repeats these numbers, but under a new epoch (R31).
+    // Ids derive from the boot id (R38). A reopened replica reuses them, but under a new epoch (R31).
     this.#asked = this.#answered = firstIdOf(options.boot);
   }
 
-  /** Whether a read that must show the log up to `afterIndex` has nothing to wait for. */
+  /** Whether a read that must reflect the log up to `afterIndex` can be served without waiting. */
   isCurrent(afterIndex: LogIndex): boolean {
     const { consensus, visibleIndex } = this.#options;
     const visible = visibleIndex();
     if (afterIndex > visible) return false;
-    // Without a proposer, nobody can tell more.
+    // Without a reachable leader there is no one to ask, so waiting would not help.
     return this.#dueIndex <= visible || (!consensus.isLeading && this.#otherProposer === undefined);
   }
 
-  /** Answers at once, unless something newer is due. */
+  /** Serves the read immediately, unless newer entries may be committed. */
   read(read: PendingRequest): void {
     const { afterIndex } = read.request;
     const { clock, consensus, answer } = this.#options;
@@ -81,7 +81,7 @@ export class CurrentReads {
     this.#watch();
   }
 
-  /** The proposer tells how far the log is committed; the replica has heard it. */
+  /** Handles the leader's reply with its commit index. The consensus replica has already processed it. */
   told({ question, commitIndex }: CommitAnswer): void {
     if (question <= this.#answered || question > this.#asked) return;
     this.#answered = question;
@@ -94,7 +94,7 @@ export class CurrentReads {
     this.#askForOthers();
   }
 
-  /** More can be read from the store. */
+  /** Serves the reads whose index has become visible. */
   visible(): void {
     if (this.#waiting.length === 0) return;
     const visible = this.#options.visibleIndex();
@@ -102,12 +102,12 @@ export class CurrentReads {
       this.#options.answer(read);
   }
 
-  /** This replica has no say any more. */
+  /** Redirects all waiting reads, because this replica can no longer serve them. */
   sendElsewhere(): void {
     for (const { read } of this.#waiting.splice(0)) read.settle({ kind: "elsewhere", hint: undefined });
   }
 
-  /** How far the log may be committed. */
+  /** The highest index that may be committed. */
   get #dueIndex(): LogIndex {
     const { consensus } = this.#options;
     return consensus.isLeading ? consensus.commitIndex : consensus.lastIndex;
@@ -119,12 +119,15 @@ export class CurrentReads {
     return proposer !== undefined && proposer !== self && transport.isLinked(proposer) ? proposer : undefined;
   }
 
-  /** Reads that came after the last question had left. */
+  /** Sends another request for the reads that arrived after the last one was sent. */
   #askForOthers(): void {
     if (this.#waiting.some(({ question }) => question > this.#answered)) this.#ask();
   }
 
-  /** The transport gets the question only when no more reads can join it: it may send a frame before our turn has ended. */
+  /**
+   * Sends the request at the end of the turn, when no more reads can join it. The transport could otherwise flush it
+   * before the turn ends.
+   */
   #ask(): void {
     this.#asked++;
     if (this.#isLeaving) return;
@@ -133,7 +136,7 @@ export class CurrentReads {
       this.#isLeaving = false;
       const { transport, consensus } = this.#options;
       const proposer = this.#otherProposer;
-      // Without an answer it is given up with the reads that wait for it.
+      // The request then expires together with the reads that are waiting for it.
       if (proposer === undefined) return;
       transport.send(proposer, { kind: "commitQuestion", ...consensus.header, question: this.#asked });
     });

@@ -1,21 +1,21 @@
 /**
- * Traces of requests whose log entries are on their way through a replica. The proposer sends them along with the entries,
- * so that the other replicas can add what they do. Nothing is here, and nothing costs anything, unless a request is traced.
+ * Tracks the traces of requests whose log entries are in flight on a replica. The leader sends them with the entries,
+ * so that followers can add their own spans. This costs nothing unless a request is traced.
  */
 import type { ContinueTrace, RequestTrace, TracePart } from "../../core/request-trace.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import type { Accept, PeerMessage } from "../messages.js";
 import type { Turn } from "../context/turn.js";
 
-/** What one message carries; further entries are not traced at other replicas. */
+/** Maximum traces per message. Further entries are not traced on the followers. */
 const TRACES_MAX = 32;
 
 export class EntryTraces {
   readonly #partition: PartitionId;
   readonly #continueTrace: ContinueTrace | undefined;
-  /** At the proposer: of entries that are not committed. */
+  /** Traces of the leader's uncommitted entries. */
   readonly #proposed = new Map<LogIndex, RequestTrace>();
-  /** Parts that end when what this turn writes is on disk. */
+  /** Spans that end when this turn's writes are on disk. */
   #writing: TracePart[] = [];
 
   constructor(partition: PartitionId, continueTrace: ContinueTrace | undefined) {
@@ -23,7 +23,7 @@ export class EntryTraces {
     this.#continueTrace = continueTrace;
   }
 
-  /** The proposer has appended the entry of a traced request. */
+  /** Records that the leader has appended a traced request's entry. */
   proposed(index: LogIndex, trace: RequestTrace): void {
     this.#proposed.set(index, trace);
     this.#writing.push(trace.begin("disk", { partition: this.#partition }));
@@ -37,14 +37,14 @@ export class EntryTraces {
     this.#proposed.clear();
   }
 
-  /** `message` with the traces of the entries in it. */
+  /** Returns `message` with the traces of its entries attached. */
   sent<Message extends PeerMessage>(message: Message): Message {
     if (this.#proposed.size === 0 || message.kind !== "accept") return message;
     const found = message.entries.flatMap(({ index }) => this.#proposed.get(index)?.text ?? []);
     return found.length === 0 ? message : { ...message, traces: found.slice(0, TRACES_MAX).join("\n") };
   }
 
-  /** Another replica sends entries to be accepted. */
+  /** Continues the traces in an incoming Accept. */
   received({ traces }: Accept): void {
     if (traces === undefined || traces === "") return;
     for (const text of traces.split("\n", TRACES_MAX)) {
@@ -53,7 +53,7 @@ export class EntryTraces {
     }
   }
 
-  /** The end of a turn, in which something was written or not. */
+  /** Ends this turn's spans once its write is durable, or immediately if nothing was written. */
   flushed(turn: Turn, isWriting: boolean): void {
     if (this.#writing.length === 0) return;
     const parts = this.#writing;

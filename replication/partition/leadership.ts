@@ -1,6 +1,6 @@
 /**
- * Whether a replica should take the ballot, leave it to another, or give it away (R12). A wrong guess costs a duel or a
- * hop: what is safe is decided in replica.ts alone.
+ * Decides whether a replica should campaign, defer to another, or hand over its ballot (R12). A wrong guess only costs
+ * a competing election or an extra hop, because replica.ts alone ensures safety.
  */
 import { BALLOT_NONE, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
@@ -9,16 +9,16 @@ import type { NodeContext } from "../context/node-context.js";
 import { isVoter } from "../consensus/quorum.js";
 import type { Replica } from "../consensus/replica.js";
 
-/** How long entries may wait for the replica whose turn it is to commit them, before it is the next one's. Milliseconds. */
+/** How long each replica in turn gets to commit leftover entries before the next one tries. */
 const FINISH_MS = 3_000;
-/** The same when their proposer is gone or may have restarted: they may lock items (T8). */
+/** The shorter wait used when the entries' leader is gone or may have restarted, because they may lock items (T8). */
 const FINISH_ORPHANED_MS = 200;
 
-/** What to do with a request that only a proposer can answer. */
+/** Where to handle a request that only the leader can serve. */
 export type Lead =
-  /** This replica leads or is about to. */
+  /** This replica is the leader or is campaigning. */
   | "here"
-  /** Another one is to be asked; `hint` when it is known which. */
+  /** Try another replica, namely `hint` if it is known. */
   | { readonly hint: NodeId | undefined };
 
 type LeadershipContext = Pick<NodeContext, "self" | "transport" | "settings" | "yields" | "elections">;
@@ -26,15 +26,15 @@ type LeadershipContext = Pick<NodeContext, "self" | "transport" | "settings" | "
 export class Leadership {
   readonly #context: LeadershipContext;
   readonly #consensus: Replica;
-  /** As it was when `count` was last called. */
+  /** The role at the last call to `count`. */
   #was: "campaigning" | "leading" | undefined;
-  /** The ballot whose owner said that it does not lead. */
+  /** The ballot whose owner has said that it no longer leads. */
   #declined: Ballot = BALLOT_NONE;
-  /** The ballot to whose owner the link broke. If it has restarted, it leads no more, though it can be reached again. */
+  /** The ballot whose owner's link broke. If that node restarted, it is reachable again but no longer leads. */
   #interrupted: Ballot = BALLOT_NONE;
-  /** Since when entries after this index have been waiting for a proposer. */
+  /** When the entries after this commit index started waiting for a leader. */
   #unfinished: { readonly commitIndex: LogIndex; readonly sinceMs: number } | undefined;
-  /** How often another voter was asked to take our ballot, because our disk hangs. */
+  /** Number of times we have asked another voter to take over. Used to rotate through the voters. */
   #abdications = 0;
 
   constructor(context: LeadershipContext, consensus: Replica) {
@@ -42,7 +42,7 @@ export class Leadership {
     this.#consensus = consensus;
   }
 
-  /** Counts elections. To be called in every turn; `lost`: the ballot was lost in this one. */
+  /** Updates the election counters. Call in every turn, with `lost` set if the ballot was lost in that turn. */
   count(lost: boolean): void {
     const { elections } = this.#context;
     const { isLeading, isCampaigning } = this.#consensus;
@@ -52,7 +52,7 @@ export class Leadership {
     this.#was = isLeading ? "leading" : isCampaigning ? "campaigning" : undefined;
   }
 
-  /** Has no vote, or others are better asked. */
+  /** Whether this replica has no vote, is still recovering its log, or should leave the work to others. */
   get isUnfit(): boolean {
     const { canVote, isRecoveringTail, configuration } = this.#consensus;
     return !canVote || isRecoveringTail || this.#context.yields(configuration);
@@ -62,7 +62,7 @@ export class Leadership {
     return isVoter(this.#consensus.configuration, this.#context.self) && !this.isUnfit;
   }
 
-  /** Takes the ballot for a request that has arrived, unless somebody else is to be asked. */
+  /** Campaigns for a newly arrived request, unless the request should go to another replica. */
   lead(nowMs: number): Lead {
     if (this.#consensus.isLeading || this.#consensus.isCampaigning) return "here";
     const { self, transport } = this.#context;
@@ -75,7 +75,7 @@ export class Leadership {
     return "here";
   }
 
-  /** Tries again to take the ballot for requests that wait for it, unless they are to go elsewhere. */
+  /** Campaigns again for the waiting requests, unless they should go to another replica. */
   seek(nowMs: number): Lead {
     if (this.#consensus.isLeading || this.#consensus.isCampaigning) return "here";
     const { self, transport } = this.#context;
@@ -88,8 +88,8 @@ export class Leadership {
   }
 
   /**
-   * A peer sends requests elsewhere. If that is the proposer, it does not lead any more, though it can be reached: it may
-   * have lost its vote with its data. From now on this replica does not wait for that ballot.
+   * Records that a peer redirected a request. If the peer is our leader, it is reachable but no longer leads, perhaps
+   * because it lost its data and its vote. This replica then stops deferring to that ballot.
    */
   declined(peer: NodeId): void {
     if (peer === this.#consensus.proposer) this.#declined = this.#consensus.promised;
@@ -99,7 +99,10 @@ export class Leadership {
     if (peer === this.#consensus.proposer) this.#interrupted = this.#consensus.promised;
   }
 
-  /** Commits what a proposer that is gone has left, or the configuration that a move waits for, when it is our turn. */
+  /**
+   * Campaigns, when it is our turn, to commit the entries left by a failed leader or the configuration that a move is
+   * waiting for.
+   */
   finish(nowMs: number): void {
     const consensus = this.#consensus;
     if (consensus.isLeading || consensus.isCampaigning) return;
@@ -108,8 +111,8 @@ export class Leadership {
   }
 
   /**
-   * Our disk hangs, or we have no vote, and others may still wait for us to lead: they get the ballot, one after another
-   * until one has taken it.
+   * Hands over the ballot because our disk has stalled or we have no vote, while others may still expect us to lead.
+   * Each call tries the next voter, until one takes over.
    */
   giveWay(nowMs: number): void {
     const { self, transport } = this.#context;
@@ -118,7 +121,7 @@ export class Leadership {
     if (others.length > 0) this.#consensus.abdicate(others[this.#abdications++ % others.length]!, nowMs);
   }
 
-  /** The ballot goes back to the preferred replica after a pause, when that one is up to date. */
+  /** Hands the ballot back to the preferred replica after a delay, if that replica is up to date. */
   restore(preferred: NodeId | undefined, nowMs: number): void {
     const { self, settings, transport } = this.#context;
     if (
@@ -131,7 +134,7 @@ export class Leadership {
     }
   }
 
-  /** Who else is to be asked for what only a proposer can do; undefined when nobody is to be reached who may be one. */
+  /** The other node that may be the leader, or undefined if no such node is reachable. */
   get #otherProposer(): NodeId | undefined {
     const { self, transport } = this.#context;
     const { proposer, promised } = this.#consensus;
@@ -140,8 +143,9 @@ export class Leadership {
   }
 
   /**
-   * Entries of a proposer that is gone are committed again by the first replica that is there. If that one does not know
-   * of them, or has no vote, the others try in turn: a replica that lost its data may wait for what becomes of them (R16).
+   * Whether it is our turn to commit a failed leader's entries. The first reachable voter goes first. If it lacks the
+   * entries or has no vote, the others try in order, because a replica that lost its data may be waiting for their
+   * outcome (R16).
    */
   #mayFinish(nowMs: number): boolean {
     const { self, transport } = this.#context;
@@ -150,7 +154,7 @@ export class Leadership {
     if (lastIndex > commitIndex && this.#unfinished?.commitIndex !== commitIndex)
       this.#unfinished = { commitIndex, sinceMs: nowMs };
     const { sinceMs } = this.#unfinished ?? { sinceMs: nowMs };
-    // As just after a start. A campaign would only time out, and delay the next one.
+    // No quorum is reachable, as happens just after startup. A campaign would only time out and delay the next one.
     if (!isQuorum(configuration, (id) => here.includes(id))) return false;
     const mayBeOrphaned =
       this.#otherProposer === undefined || sameBallot(this.#consensus.promised, this.#interrupted);

@@ -15,7 +15,7 @@ export interface LogWriterOptions {
   readonly log: Pick<LogKeeper, "appended">;
   readonly operations: Pick<OperationTable, "addLogged" | "removeFrom">;
   readonly transport: Pick<Transport, "send">;
-  /** The write with this mark, and every earlier one, is durable. */
+  /** Called when all writes up to this mark are durable. */
   readonly onDurable: (mark: number) => void;
 }
 

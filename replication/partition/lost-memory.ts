@@ -1,23 +1,23 @@
 /**
- * What a replica has promised, and how far its log went, when it does not know that any more: its record cannot be read,
- * or its store has forgotten what it had synced.
+ * Recovers upper bounds on a replica's promise and log end after it has lost them, because its records are unreadable
+ * or its store lost synced writes.
  *
- * A replica that forgot and votes is amnesiac (R16). It may help an older ballot to commit what the owner of a newer one,
- * to whom it promised its log as it was, does not know of; and it may help to elect a proposer without an entry that was
- * committed because this replica had it. The others know enough, if *all* other voters are asked after the loss:
+ * Such a replica must not vote (R16). It could help an older ballot commit entries unknown to the newer leader that it
+ * had promised. It could also help elect a leader that lacks an entry committed with this replica's vote. The other
+ * voters know enough to prevent both, provided that *all* of them are asked after the loss:
  *
- * - A candidate persists its own ballot before it asks anybody (R1), and what a replica has promised never goes down. So
- *   one of their promises is at least as high as ours was, unless ours was given to ourselves, in an earlier life whose
- *   ballots nobody continues. Promising the highest is safe.
- * - An entry that was committed with our help is in the log of at least one of them, and stays there. So nothing above
- *   the greatest of their ends, by (last ballot, last index), counts on us, and a copy that reaches it lacks nothing.
+ * - A candidate persists its own ballot before sending any Prepare (R1), and promises never decrease. So one of their
+ *   promises is at least as high as ours was. The exception is a promise to ourselves, but ballots from before a
+ *   restart are never resumed. Promising the highest one is therefore safe.
+ * - An entry committed with our vote is in at least one of their logs, and stays there. So nothing beyond their
+ *   greatest log end, by (last ballot, last index), depends on us, and a snapshot that reaches that end is complete.
  *
- * A majority of them would not be enough: the one that matters may be missing from it. A voter that has forgotten too
- * says so: nobody continues its ballots either, and an entry that was committed with its help and ours is in a third log
- * as long as those who forgot are no majority.
+ * A majority would not be enough, because it might exclude the one voter that matters. A voter that has also lost its
+ * state says so. Its ballots are never resumed either, and an entry committed with its vote and ours is in a third log,
+ * as long as the affected voters are a minority.
  *
- * The question is a Prepare with a ballot that nobody can promise; its refusal says all that is needed. A replica that lost
- * its promise may grant this ballot, because no one can campaign with it.
+ * The query is a Prepare with a ballot that cannot be promised, and the refusal carries the promise and log end. A
+ * replica that has lost its own state grants this ballot instead, which is safe because no one can campaign with it.
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { NodeId } from "../../core/ids.js";
@@ -37,7 +37,7 @@ export interface Memory {
 export class LostMemory {
   readonly #context: Pick<NodeContext, "self" | "transport">;
   readonly #consensus: Pick<Replica, "partition" | "configuration">;
-  /** Names the question, so that an answer to an earlier life is not taken for one: no ballot that can be promised. */
+  /** A ballot that cannot be promised. It includes the boot id, so that replies from before a restart are ignored. */
   readonly #question: Ballot;
   readonly #answers = new Map<NodeId, Memory>();
   readonly #forgetful = new Set<NodeId>();
@@ -55,7 +55,7 @@ export class LostMemory {
     this.#question = { round: 0, nodeId: context.self, boot: context.boot };
   }
 
-  /** Another replica asks for a promise, or the same as this one. */
+  /** Handles a Prepare. Ignores real ballots, and replies to a recovery query that we have lost our state too. */
   asked(from: NodeId, { partition, epoch, ballot }: Prepare): void {
     if (ballot.round !== 0) return;
     const nothing = { promised: BALLOT_NONE, ...EMPTY_LOG, commitIndex: 0 };
@@ -63,7 +63,9 @@ export class LostMemory {
     this.#context.transport.send(from, answer);
   }
 
-  /** A voter tells what it knows. If that is a ballot of ours, it must not wait for us to use it. */
+  /**
+   * Records a voter's reply. If it has promised one of our ballots, tells it to take over instead of waiting for us.
+   */
   heard(from: NodeId, message: Promised): void {
     const { ballot, granted, promised, lastBallot, lastIndex, partition, epoch } = message;
     if (sameBallot(ballot, this.#question)) {
@@ -79,11 +81,11 @@ export class LostMemory {
   }
 
   /**
-   * The least that is safe to promise, and to hold. Undefined while one of the other voters has not answered: then they are
-   * asked again. To be called about once a second.
+   * Returns the lowest safe promise and log end. While replies are missing, asks the other voters again and returns
+   * undefined. Call about once a second.
    */
   recover(): Memory | undefined {
-    // During a move there are two sets of voters, and those that forgot could be a majority of either.
+    // During a move there are two voter sets, and the voters that lost their state could be a majority of either.
     const isMoving = this.#consensus.configuration.voters.length > 1;
     const mustWait = isMoving && (this.#hasForgotten || this.#forgetful.size > 0);
     const memory = mustWait ? undefined : this.#greatestOf(this.#others);

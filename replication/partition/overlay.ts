@@ -1,12 +1,11 @@
 /**
- * The proposer's own entries in flight, as a layer over the applied state: commands are evaluated on what the state will
- * be once everything before them is applied (R6). This is what lets a hundred increments of one item share a few round
- * trips.
+ * The leader's entries in flight, layered over the applied state, so that each command is evaluated as if all earlier
+ * ones had been applied (R6). This lets a hundred increments of one item share a few round trips.
  *
- * A read of the store takes a while, and an entry may be applied and dropped from here in between; so entries are kept
- * until no read that began before their application is still awaited.
+ * An entry may be applied while a store read is in progress. So entries stay in the overlay until all reads that
+ * started before they were applied have finished.
  *
- * Invariant: holds every effect with an index above `prunedTo`, but for the rows that no command reads.
+ * Invariant: holds every effect above the last pruned index, except on rows that no command reads.
  */
 import { bytesToMapKey } from "../../core/bytes.js";
 import type { LogIndex } from "../../core/ids.js";
@@ -16,14 +15,14 @@ import { isLockKey } from "../log/locks.js";
 
 export interface PendingValue {
   readonly index: LogIndex;
-  /** Absent: deleted. */
+  /** Undefined if the key was deleted. */
   readonly value: Uint8Array | undefined;
 }
 
 export class Overlay {
   #latest = new Map<string, PendingValue>();
   #order: { readonly index: LogIndex; readonly key: string }[] = [];
-  /** Effects on lock rows in `#order`. */
+  /** Number of effects on lock rows in `#order`. */
   #lockCount = 0;
 
   get size(): number {
@@ -35,7 +34,7 @@ export class Overlay {
     return this.#lockCount > 0;
   }
 
-  /** Range deletions are not shown: what they delete is never read again (a dropped table's id is not reused). */
+  /** Range deletions are skipped, because their rows are never read again (a dropped table's id is not reused). */
   add(index: LogIndex, effects: readonly Effect[]): void {
     for (const effect of effects) {
       if (effect.end !== undefined || isNeverRead(effect.key[0]!)) continue;
@@ -51,7 +50,7 @@ export class Overlay {
     return this.#latest.get(mapKey);
   }
 
-  /** Drops effects at or below `index`: they are visible in the store to every read still awaited. */
+  /** Drops the effects at or below `index`, which all pending reads must already see in the store. */
   prune(index: LogIndex): void {
     let count = 0;
     while (count < this.#order.length && this.#order[count]!.index <= index) count++;
@@ -59,7 +58,7 @@ export class Overlay {
     else this.#drop(count);
   }
 
-  /** A new map, as that costs less than emptying one, and for the reason in `pending.ts`. */
+  /** Allocates a new map, which is cheaper than clearing the old one. `pending.ts` gives a second reason. */
   clear(): void {
     if (this.#order.length === 0) return;
     this.#order = [];

@@ -1,6 +1,6 @@
 /**
- * The driver of one replica: feeds the pure core (replica.ts) with messages and time, and carries its effects out
- * through the store and the transport. All partitions of a node share each turn's write batch.
+ * The driver of one replica. It feeds messages and time into the pure core (replica.ts) and performs the resulting
+ * effects on the store and the transport. All partitions of a node share each turn's write batch.
  */
 import type { Position } from "../../core/position.js";
 import type { LogIndex, NodeId, PartitionId } from "../../core/ids.js";
@@ -52,7 +52,7 @@ export class PartitionReplica {
   readonly #onApplied: OnApplied | undefined;
 
   #transferring = false;
-  /** What is on disk cannot be trusted, until a transfer has replaced it. */
+  /** True while the data on disk cannot be trusted, until a transfer replaces it. */
   #isQuarantined = false;
   #closed = false;
 
@@ -156,17 +156,17 @@ export class PartitionReplica {
     return this.#applied.appliedIndex;
   }
 
-  /** Every effect up to here can be read from the store. */
+  /** All effects up to this index are readable from the store. */
   get visibleIndex(): LogIndex {
     return this.#applied.visibleIndex;
   }
 
-  /** Everything up to here can be read from `view`. */
+  /** `view` reflects everything up to this position. */
   get position(): Position {
     return this.#positions.at(this.visibleIndex);
   }
 
-  /** Whether this replica appends to the partition's log, and can read all that was in it before. */
+  /** Whether this replica is the leader and can read all entries from before its ballot. */
   get isProposing(): boolean {
     return !this.#closed && this.consensus.isOpen && this.visibleIndex >= this.consensus.openIndex!;
   }
@@ -176,29 +176,31 @@ export class PartitionReplica {
     return this.#applied.view;
   }
 
-  /** What `read` finds in the applied state; undefined if that was being replaced, or the replica closed, meanwhile. */
+  /**
+   * Runs `read` on the applied state. Returns undefined if the state was replaced or the replica was closed meanwhile.
+   */
   async readIntact<T>(read: (view: PartitionView) => Promise<T>): Promise<T | undefined> {
     const { generation, view } = this.#applied;
     const found = await read(view);
     return this.#applied.isIntactSince(generation) ? found : undefined;
   }
 
-  /** What the lock rows of the applied state say. */
+  /** Returns the values of the lock rows in the applied state. */
   locks(): readonly Uint8Array[] {
     return this.#locks.values();
   }
 
-  /** In milliseconds since the epoch (X16). */
+  /** Returns the partition's agreed time as a Unix timestamp in milliseconds (X16). */
   agreedMs(): number | undefined {
     return this.#context.agreedTime.of(this.consensus.configuration);
   }
 
-  /** Requests wait until this replica has become the proposer. */
+  /** Whether any requests are waiting for this replica to become the leader. */
   get isWaitingForBallot(): boolean {
     return this.#pipeline.waitingCount > 0 || this.#reads.isWaitingForBallot;
   }
 
-  /** True while `tick` has something to look after every few milliseconds. */
+  /** True while there is pending work that needs frequent ticks. */
   get busy(): boolean {
     return (
       this.#pipeline.count > 0 ||
@@ -210,7 +212,7 @@ export class PartitionReplica {
 
   // Requests.
 
-  /** `settle` is called once: at once or later. */
+  /** Serves a request. Calls `settle` exactly once, possibly synchronously. */
   serve(request: Request, settle: Settle): void {
     const isRead = request.operation === "read";
     if (isRead && request.consistency === "eventual") {
@@ -225,23 +227,28 @@ export class PartitionReplica {
     if (isRead || !this.consensus.isOpen) this.#context.wake(this);
   }
 
-  /** Undefined unless an eventual read that must show the log up to `afterIndex` would be answered here at once. */
+  /**
+   * Returns the cached rows if an eventual read that must reflect `afterIndex` could be served here without waiting.
+   */
   cachedView(afterIndex: LogIndex): CachedView | undefined {
     const mayAnswer = this.#leadership.mayLead && this.#currentReads.isCurrent(afterIndex);
     return mayAnswer ? this.#applied.cachedView : undefined;
   }
 
-  /** This replica's part of a quorum read (R8); `settle` gets undefined when it has no say, or none any more. */
+  /**
+   * Runs this replica's part of a quorum read (R8). `settle` gets undefined if the replica has no vote or cannot
+   * complete the read.
+   */
   readPart(command: Uint8Array, settle: (part: QuorumReadPart | undefined) => void): void {
     if (!this.#leadership.mayLead || this.#closed) return settle(undefined);
-    // Both are as of this moment; the result may show more than was applied by now.
+    // Capture both indexes before the read. Its result may also reflect entries applied later.
     const [appliedIndex, { lastIndex }] = [this.visibleIndex, this.consensus];
     this.#applied.answer(command, (attempt) =>
       settle(attempt.kind === "done" ? { appliedIndex, lastIndex, result: attempt.result } : undefined),
     );
   }
 
-  /** A peer sends requests elsewhere (see `Leadership`). */
+  /** Records that a peer redirected a request (see `Leadership`). */
   declined(peer: NodeId): void {
     this.#leadership.declined(peer);
   }
@@ -282,7 +289,7 @@ export class PartitionReplica {
         break;
       default:
         this.consensus.receive(from, message, now);
-        // The reply of the slower follower changes nothing, and is not worth a turn.
+        // The slower follower's reply changes nothing, so do not schedule a turn for it.
         if (message.kind === "accepted" && !this.consensus.hasOutput) return;
     }
     this.#context.wake(this);
@@ -294,7 +301,7 @@ export class PartitionReplica {
     else this.#leadership.linkBroke(peer);
   }
 
-  /** A newer configuration in which this node still takes part; its epoch is on disk. */
+  /** Adopts a newer configuration that still includes this node. Its epoch must already be on disk. */
   configure(configuration: Configuration): void {
     this.consensus.configure(configuration, this.#context.clock.monotonicMs());
     this.#positions.configured();
@@ -302,8 +309,8 @@ export class PartitionReplica {
   }
 
   /**
-   * This node no longer takes part in the partition: waiting requests are sent elsewhere, and nothing is written
-   * once the returned promise has resolved. The data stay.
+   * Closes the replica when this node leaves the partition. Waiting requests are redirected, and nothing is written
+   * after the returned promise resolves. The data stays on disk.
    */
   async close(): Promise<void> {
     this.#closed = true;
@@ -314,7 +321,10 @@ export class PartitionReplica {
     await Promise.all([this.catchUp.close(), this.scrub.close(), this.log.close()]);
   }
 
-  /** Answers every request that waits here. Only when no turn follows: writes would not see those in flight any more. */
+  /**
+   * Settles every waiting request. Call only if no more turns will run, because later writes would not see those in
+   * flight.
+   */
   giveUpRequests(): void {
     this.#lost();
     this.#reads.dropUnapplied();
@@ -329,7 +339,9 @@ export class PartitionReplica {
     this.#wakeUnlessIdle();
   }
 
-  /** Called about once a second: catching up, trimming, finishing what a crash left, handing over. */
+  /**
+   * Catches up, trims the log, commits entries left by a crash and hands over leadership. Called about once a second.
+   */
   maintain(
     nowMs: number,
     peers: { readonly appliedEverywhere: LogIndex; readonly preferred: NodeId | undefined },
@@ -354,13 +366,13 @@ export class PartitionReplica {
     if (this.busy || this.consensus.hasOutput) this.#context.wake(this);
   }
 
-  /** Hands the ballot over, if it is held, to a voter that has everything; nothing happens when it has not. */
+  /** Hands leadership over to a voter. Does nothing unless we are the leader and that voter is up to date. */
   handOver(to: NodeId): void {
     this.consensus.handOver(to, this.#context.clock.monotonicMs());
     this.#context.wake(this);
   }
 
-  /** Gives the ballot up whatever is in flight, and asks `to` to take one. */
+  /** Steps down despite any writes in flight and asks `to` to take over. */
   abdicate(to: NodeId): void {
     this.consensus.abdicate(to, this.#context.clock.monotonicMs());
     this.#context.wake(this);
@@ -373,9 +385,9 @@ export class PartitionReplica {
     this.#reads.sendElsewhere(lead.hint);
   }
 
-  // The end of a turn.
+  // End of turn.
 
-  /** Evaluates what is ready, takes the core's output and adds it to the turn. */
+  /** Evaluates the writes that are ready and adds the core's output to the turn. */
   flush(turn: Turn): void {
     if (this.#closed) return;
     const { clock, transport } = this.#context;
@@ -385,7 +397,7 @@ export class PartitionReplica {
     const output = this.consensus.takeOutput();
     this.#leadership.count(output.lost);
     if (output.lost) this.#lost();
-    // Before any write is answered, so that a commit notice rides with the answer.
+    // Send these before replying to any write, so that a commit notice can share the reply's frame.
     for (const { to, message } of output.send) transport.send(to, this.#pipeline.traces.sent(message));
     this.#writer.write(output, turn);
     this.#pipeline.traces.flushed(turn, output.write !== undefined);
@@ -422,14 +434,14 @@ export class PartitionReplica {
   // Pauses and corruption.
 
   /**
-   * Stops applying above `index`, from when it is reached until the pause is ended. Undefined: the replica is past it,
-   * or paused already, or its data are being replaced.
+   * Stops applying entries above `index` until the pause is ended. Returns undefined if the replica is past that index,
+   * is already paused, or has no vote.
    */
   pauseAt(index: LogIndex): ApplyPause | undefined {
     return this.#closed || !this.consensus.canVote ? undefined : this.#applied.pauseAt(index);
   }
 
-  /** Rows of the applied state were put right; those without bytes were deleted. */
+  /** Called after rows of the applied state were repaired. An empty value means that the row was deleted. */
   changed(rows: readonly Row[]): void {
     for (const { key, value } of rows)
       if (isLockKey(key)) this.#locks.changed(key, value.length === 0 ? undefined : withoutVersion(value));
@@ -437,13 +449,19 @@ export class PartitionReplica {
     this.#onApplied?.(this.visibleIndex, keys);
   }
 
-  /** A read of this partition's data failed: what is corrupt costs the replica its vote, anything else ends the node. */
+  /**
+   * Handles a failed read of this partition's data. Corruption quarantines the replica, and any other error stops the
+   * node.
+   */
   readFailed(error: unknown): void {
     if (isCorrupt(error)) this.quarantine(error);
     else this.#context.fail(error);
   }
 
-  /** What this replica has on disk cannot be trusted: no vote and no reads until a transfer has replaced it (R15). */
+  /**
+   * Marks the data on disk as untrusted. The replica does not vote or serve reads until a transfer has replaced it
+   * (R15).
+   */
   quarantine(cause: unknown): void {
     if (this.#isQuarantined || this.#closed) return;
     this.#isQuarantined = true;
@@ -454,7 +472,9 @@ export class PartitionReplica {
     this.#context.wake(this);
   }
 
-  /** True while this replica does not know what it has promised or accepted: a transfer would give it its vote too soon. */
+  /**
+   * True while the replica does not know what it has promised or accepted. A transfer would restore its vote too early.
+   */
   get hasLostMemory(): boolean {
     return this.#voteRecovery.hasLostMemory;
   }
@@ -468,14 +488,14 @@ export class PartitionReplica {
 
   // Transfers.
 
-  /** From now on this replica's data are being replaced. */
+  /** Called before a transfer starts replacing this replica's data. */
   beginTransfer(): void {
     this.#transferring = true;
     this.#applied.abandon();
     this.#loseVote();
   }
 
-  /** A transfer is complete and on disk. `locks` are its lock rows. */
+  /** Called once a transfer is complete and on disk. `locks` are the snapshot's lock rows. */
   finishTransfer({ index, ballot }: Applied, locks: readonly Row[]): void {
     this.#transferring = false;
     this.#isQuarantined = false;

@@ -1,19 +1,19 @@
 /**
- * What waits for an answer, by ascending id. Two arrays and not a Map: V8 links a Map's old table to the one that replaces
- * it, so once a table has grown old, it keeps all later ones of a busy Map, with what was in them, until the whole heap is
- * collected.
+ * Pending requests, sorted by id. This uses two arrays instead of a Map because V8 links a Map's old table to its
+ * replacement. Once one table reaches the old generation, it keeps all later tables of a busy Map and their contents
+ * alive until the next full garbage collection.
  *
- * What is taken leaves a gap, and gaps are closed once there are more of them than values: with tens of thousands waiting
- * for a peer that is slow, moving everything behind each answer would cost more than the request itself.
+ * Removing a value leaves a gap, and the arrays are compacted once gaps outnumber values. With tens of thousands of
+ * requests waiting for a slow peer, shifting the arrays on every reply would cost more than the request itself.
  */
 
-/** Gaps that are left alone however little waits. */
+/** Number of gaps tolerated even when few values are pending. */
 const GAPS_MIN = 32;
 
 export class Pending<T extends object> {
-  /** Invariant: ascending; as long as `#values`; empty when nothing waits. */
+  /** Invariant: ascending, the same length as `#values`, and empty when nothing is pending. */
   readonly #ids: number[] = [];
-  /** Undefined: taken. */
+  /** Undefined marks a removed value. */
   readonly #values: (T | undefined)[] = [];
   #size = 0;
 
@@ -21,7 +21,7 @@ export class Pending<T extends object> {
     return this.#size;
   }
 
-  /** Throws unless `id` is greater than every one since nothing waited. */
+  /** Throws unless `id` is greater than every id still in the list, including gaps. */
   add(id: number, value: T): void {
     if (id <= (this.#ids.at(-1) ?? -Infinity))
       throw new Error(`id ${id} is not greater than the previous id`);
@@ -30,13 +30,13 @@ export class Pending<T extends object> {
     this.#size++;
   }
 
-  /** Undefined: nothing waits under this id. */
+  /** Returns the value pending under this id, if any. */
   find(id: number): T | undefined {
     const at = this.#positionOf(id);
     return at === undefined ? undefined : this.#values[at];
   }
 
-  /** Removes and returns what waits under this id, if anything does. */
+  /** Removes and returns the value pending under this id, if any. */
   take(id: number): T | undefined {
     const at = this.#positionOf(id);
     if (at === undefined) return undefined;
@@ -48,7 +48,7 @@ export class Pending<T extends object> {
     return value;
   }
 
-  /** Removes and returns what `which` says, in order. */
+  /** Removes and returns the values that match `which`, in order. */
   takeAll(which: (value: T) => boolean = () => true): T[] {
     const taken: T[] = [];
     for (const [at, value] of this.#values.entries()) {
@@ -72,7 +72,7 @@ export class Pending<T extends object> {
     this.#values.length = kept;
   }
 
-  /** Undefined: it never waited, or was taken long ago. */
+  /** Returns undefined if the id was never added or has been compacted away. */
   #positionOf(id: number): number | undefined {
     let low = 0;
     let high = this.#ids.length;
@@ -85,7 +85,7 @@ export class Pending<T extends object> {
   }
 }
 
-/** Removes from `list`, and returns, what `which` says, in order. */
+/** Removes the elements that match `which` from `list` and returns them in order. */
 export function takeWhere<T>(list: T[], which: (value: T) => boolean): T[] {
   const taken: T[] = [];
   let kept = 0;

@@ -1,13 +1,13 @@
 /**
- * The positions of one replica's entries. An unsafe recovery begins a new era (X11). Entries from before it keep the
- * positions that they had, although the replica applies some of them only afterwards.
+ * Maps a replica's log indexes to positions. An unsafe recovery starts a new recovery epoch (X11). Earlier entries keep
+ * their old positions, even if the replica applies them after the recovery.
  */
 import { POSITION_NONE, type Position } from "../../core/position.js";
 import type { Epoch, LogIndex } from "../../core/ids.js";
 import type { Configuration } from "../../ring/configuration.js";
 import type { Replica } from "../consensus/replica.js";
 
-/** In which new entries are made; 0: there was no unsafe recovery. */
+/** Returns the recovery epoch of new entries, or 0 if there has been no unsafe recovery. */
 export function eraOf({ era = 0 }: Configuration): Epoch {
   return era;
 }
@@ -15,7 +15,7 @@ export function eraOf({ era = 0 }: Configuration): Epoch {
 export class Positions {
   readonly #consensus: Pick<Replica, "configuration" | "lastIndex">;
   #era: Epoch;
-  /** Where the log ended when the era changed. */
+  /** The end of the log when the recovery epoch last changed. */
   #lastEraEnd: Position = POSITION_NONE;
 
   constructor(consensus: Pick<Replica, "configuration" | "lastIndex">) {
@@ -23,13 +23,13 @@ export class Positions {
     this.#era = eraOf(consensus.configuration);
   }
 
-  /** Of the entry at `index`, or of the last change up to there. */
+  /** Returns the position of the entry at `index`, or of the last change up to it. */
   at(index: LogIndex): Position {
     const { era, index: end } = this.#lastEraEnd;
     return { era: index <= end ? era : this.#era, index };
   }
 
-  /** To be called when the replica has taken a configuration, before its log grows. */
+  /** Call after the replica has adopted a configuration and before its log grows. */
   configured(): void {
     const era = eraOf(this.#consensus.configuration);
     if (era === this.#era) return;

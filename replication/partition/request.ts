@@ -1,6 +1,6 @@
 /**
- * A client's request for one partition: one object from the node that took it to the replica that serves it. Only
- * between two nodes it is a message (`Forward`).
+ * A client's request to one partition. The same object is passed from the coordinator to the replica that serves it,
+ * and is converted to a `Forward` message only between nodes.
  */
 import type { RequestTrace } from "../../core/request-trace.js";
 import type { CoveyError } from "../../core/errors.js";
@@ -10,34 +10,34 @@ import type { PartitionRequest } from "../messages.js";
 import type { Session } from "../partitions.js";
 
 export interface Request extends PartitionRequest {
-  /** On the monotonic clock: the client began the operation no earlier than this (R11). */
+  /** The earliest time at which the client can have started the operation, on the monotonic clock (R11). */
   readonly beganMs: number;
   /** On the monotonic clock. */
   readonly deadlineMs: number;
-  /** Told of a write's index. Only at the node that took the request. */
+  /** Records a write's log index. Set only on the coordinator. */
   readonly session: Session | undefined;
   readonly trace: RequestTrace | undefined;
-  /** See `ReadOptions`. Only at the node that took the request. */
+  /** See `ReadOptions`. Set only on the coordinator. */
   readonly readHere?: ViewRead | undefined;
 }
 
 /**
- * How one attempt to serve a request at one replica ended. Refusal is a value here; only the node's edge turns it into
- * an error.
+ * The result of one attempt to serve a request at one replica. Refusals are returned as values, and thrown only at the
+ * edge of the node.
  */
 export type AttemptResult =
-  /** `index` is that of a write's entry. */
+  /** `index` is the log index of a write. */
   | { readonly kind: "done"; readonly result: Uint8Array; readonly index?: LogIndex }
-  /** The client's answer: this attempt had no effect and would not have one elsewhere. */
+  /** A final error for the client. This attempt had no effect, and another replica would refuse it too. */
   | { readonly kind: "refused"; readonly error: CoveyError }
-  /** Nothing was sent to anyone. Another replica, `hint` if known, may serve it. */
+  /** Nothing was proposed. Another replica may serve the request, namely `hint` if it is known. */
   | { readonly kind: "elsewhere"; readonly hint: NodeId | undefined }
-  /** This attempt or an earlier one may take effect or not (R10, R11). Only the same operation id may be tried again. */
+  /** This attempt or an earlier one may or may not take effect (R10, R11). A retry must use the same operation id. */
   | { readonly kind: "unknown"; readonly why: string };
 
 export type Settle = (result: AttemptResult) => void;
 
-/** A request that waits at a replica; `settle` is called once. */
+/** A request waiting at a replica. `settle` is called exactly once. */
 export interface PendingRequest {
   readonly request: Request;
   readonly settle: Settle;

@@ -1,7 +1,8 @@
 /**
- * A node that is about to stop gives the ballots that it holds to other voters, so that nobody has to find out that it is
- * gone. First in peace: a follower that has everything takes over, and nothing in flight is lost. Where writes keep coming
- * that moment may never be there; then the ballot is given up as it is, and coordinators repeat what was in flight (R11).
+ * Hands a stopping node's ballots to other voters, so that they do not have to detect its absence first. It starts with
+ * a graceful handover to an up-to-date follower, which loses no writes in flight. Under constant writes no follower may
+ * ever be fully up to date. In that case the node steps down anyway, and coordinators retry the writes that were in
+ * flight (R11).
  */
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
@@ -10,21 +11,21 @@ import { votersOf } from "../../ring/configuration.js";
 import type { PartitionReplica } from "./partition-replica.js";
 
 const ROUND_MS = 50;
-/** Rounds in which ballots are only handed over in peace. */
+/** Number of initial rounds that try only a graceful handover. */
 const PEACEFUL_ROUNDS = 6;
-/** After a ballot was given up, another voter is asked when so many rounds have passed. */
+/** Rounds to wait before asking the next voter to take over. */
 const ROUNDS_PER_CANDIDATE = 6;
 
 export interface Resignation {
   readonly self: NodeId;
   readonly clock: Clock;
   readonly replicas: () => Iterable<PartitionReplica>;
-  /** Whether a voter is another node, can be reached, and is not about to stop as well. */
+  /** Whether a voter can take over: it is another node, is reachable, and is not stopping too. */
   readonly isCandidate: (nodeId: NodeId) => boolean;
   readonly timeoutMs: number;
 }
 
-/** Resolves to true when this node leads nothing that another one could lead, or to false after the time allowed. */
+/** Resolves to true once this node leads no partition that another node could lead, or to false on timeout. */
 export async function resign({
   self,
   clock,

@@ -1,7 +1,7 @@
 /**
- * The strong reads that wait at one replica, in up to three places one after another: for the ballot, for a majority to
- * confirm it (R7), and until what they must see can be read from the store. Negative answers to writes are strong reads
- * too; their result is known before the ballot is confirmed.
+ * The strong reads pending at one replica. A read waits in up to three stages: for the ballot, for a majority to
+ * confirm it (R7), and for the entries that it must see to be applied. A write's negative result is also a strong read,
+ * except that the result is known before the ballot is confirmed.
  */
 import type { LogIndex, NodeId } from "../../core/ids.js";
 import { Pending, takeWhere } from "./pending.js";
@@ -9,7 +9,7 @@ import type { PendingRequest, Request, Settle } from "./request.js";
 import type { Replica } from "../consensus/replica.js";
 
 interface StrongRead extends PendingRequest {
-  /** Of a negative answer. Undefined: to be read from the applied state. */
+  /** A write's negative result. Undefined for a real read, which is served from the applied state. */
   readonly result: Uint8Array | undefined;
 }
 
@@ -23,13 +23,13 @@ export class StrongReads {
   readonly #answer: (read: PendingRequest) => void;
   #lastId = 0;
   readonly #waiting: StrongRead[] = [];
-  /** In a read round, by id. */
+  /** Reads waiting for their read round, keyed by id. */
   readonly #confirming = new Pending<StrongRead>();
   readonly #unapplied: Unapplied[] = [];
-  /** Invariant: every effect up to here can be read from the store. */
+  /** Invariant: all effects up to this index are readable from the store. */
   #visibleIndex: LogIndex;
 
-  /** `answer` answers a read from the applied state as it is then. */
+  /** `answer` serves a read from the current applied state. */
   constructor(options: {
     readonly replica: Pick<Replica, "requestRead" | "proposer">;
     readonly visibleIndex: LogIndex;
@@ -44,7 +44,7 @@ export class StrongReads {
     return this.#waiting.length > 0;
   }
 
-  /** Whether a deadline has to be looked after. */
+  /** Whether any read has a deadline to check. */
   get isBusy(): boolean {
     return this.#waiting.length > 0 || this.#confirming.size > 0;
   }
@@ -54,19 +54,19 @@ export class StrongReads {
   }
 
   /**
-   * Settles a write with a negative answer once that is confirmed and everything up to `dependsOn` is committed. False:
-   * this replica may not answer.
+   * Settles a write with a negative result once the ballot is confirmed and `dependsOn` is committed. Returns false if
+   * this replica may not serve it.
    */
   addAnswer({ request, settle }: PendingRequest, result: Uint8Array, dependsOn: LogIndex): boolean {
     return this.#confirm({ request, settle, result }, dependsOn);
   }
 
-  /** The ballot is open: those that wait for it share its next round. */
+  /** Adds the reads that were waiting for the ballot to its next read round. */
   ballotOpened(): void {
     for (const read of this.#waiting.splice(0)) this.#confirmOrWait(read);
   }
 
-  /** The round of a read is through, and it must see everything up to `index`. An id that is not known is ignored. */
+  /** Called when a read's round is confirmed. The read must see everything up to `index`. Unknown ids are ignored. */
   ready(id: number, index: LogIndex): void {
     const read = this.#confirming.take(id);
     if (read === undefined) return;
@@ -75,34 +75,34 @@ export class StrongReads {
     else this.#unapplied.push({ index, read });
   }
 
-  /** Everything up to `index` can now be read from the store. */
+  /** Called when everything up to `index` is readable from the store. */
   visible(index: LogIndex): void {
     this.#visibleIndex = index;
     if (this.#unapplied.length === 0) return;
     for (const { read } of takeWhere(this.#unapplied, (waiter) => waiter.index <= index)) this.#answer(read);
   }
 
-  /** The ballot is lost: nobody confirms it any more. */
+  /** Redirects all unconfirmed reads after the ballot is lost. */
   lost(): void {
     const reads = [...this.#confirming.takeAll(), ...this.#waiting.splice(0)];
     for (const { settle } of reads) settle({ kind: "elsewhere", hint: this.#replica.proposer });
   }
 
-  /** Gives up waiting for the ballot. */
+  /** Redirects the reads that are waiting for the ballot. */
   sendElsewhere(hint: NodeId | undefined): void {
     for (const { settle } of this.#waiting.splice(0)) settle({ kind: "elsewhere", hint });
   }
 
-  /** Gives up waiting for what is not applied yet. */
+  /** Redirects the reads that are waiting for entries to be applied. */
   dropUnapplied(): void {
     for (const { read } of this.#unapplied.splice(0)) read.settle({ kind: "elsewhere", hint: undefined });
   }
 
-  /** Answers what is past its deadline and has not been confirmed. */
+  /** Settles the unconfirmed reads that are past their deadline. */
   expire(nowMs: number): void {
     const late = ({ request }: StrongRead): boolean => request.deadlineMs <= nowMs;
     const expired = [...takeWhere(this.#waiting, late), ...this.#confirming.takeAll(late)];
-    // The coordinator, whose deadline it is, says who cannot be reached.
+    // The coordinator owns the deadline, so it builds the error about unreachable replicas.
     for (const { settle } of expired) settle({ kind: "elsewhere", hint: undefined });
   }
 

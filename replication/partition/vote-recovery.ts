@@ -1,11 +1,11 @@
 /**
- * Gives a replica its vote back after its disk has, or may have, lost promises and entries. In both cases it asks all
- * other voters for theirs (lost-memory.ts).
+ * Restores a replica's vote after its disk has lost, or may have lost, promises and entries. In both cases it asks all
+ * other voters for their promise and log end (lost-memory.ts).
  *
- * - A store that is known to have lost writes is replaced by a transfer (R16).
- * - After a damaged last journal record, the replica keeps its data and follows the proposer. It stays out of elections
+ * - If the store is known to have lost writes, a transfer replaces its data (R16).
+ * - If the last journal record is damaged, the replica keeps its data and follows the leader. It stays out of elections
  *   that could choose a log without the lost entries (R39). A power cut can leave all replicas in this state, so they
- *   reply to each other with what they still have.
+ *   reply to each other with the state that they still have.
  *
  * Source: Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018, sections 3.3 and 3.4.
  */
@@ -26,7 +26,7 @@ interface VoteRecoveryOptions {
 
 export class VoteRecovery {
   readonly #options: VoteRecoveryOptions;
-  /** Undefined when there is nothing left to ask. */
+  /** The query to the other voters, or undefined if none is needed. */
   #inquiry: LostMemory | undefined;
 
   constructor(options: VoteRecoveryOptions) {
@@ -41,7 +41,7 @@ export class VoteRecovery {
     return this.#options.forgotten && this.#inquiry !== undefined;
   }
 
-  /** Replies to another replica's question if this one has no vote. With a vote, the acceptor replies. */
+  /** Replies to another replica's recovery query if this replica has no vote. Otherwise the acceptor replies. */
   asked(from: NodeId, message: Prepare): void {
     const { context, consensus, catchUp } = this.#options;
     if (this.hasLostMemory) return this.#inquiry!.asked(from, message);
@@ -63,7 +63,7 @@ export class VoteRecovery {
     this.#inquiry?.heard(from, message);
   }
 
-  /** To be called about once a second. Returns true if the replica's state changed. */
+  /** Call about once a second. Returns true if the replica's state changed. */
   maintain(): boolean {
     const { consensus, catchUp, forgotten } = this.#options;
     if (!forgotten && !consensus.isRecoveringTail) this.#inquiry = undefined;
@@ -77,7 +77,8 @@ export class VoteRecovery {
       this.#inquiry = undefined;
     } else {
       consensus.requireAtLeast(promised, { lastBallot: accepted.ballot, lastIndex: accepted.index });
-      // The longest log may end with entries that its replica has lost since. Any later reply is a safe bound too.
+      // Keep asking, because the voter with the longest log may have lost its last entries since. Any later reply is
+      // also a safe bound.
       inquiry.ask();
     }
     return true;

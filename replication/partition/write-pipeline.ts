@@ -1,7 +1,7 @@
 /**
- * Writes at the proposer, from the queue to the answer: load what the command reads, evaluate in arrival order on applied
- * state plus everything in flight (R6), propose, answer on commit. Commands for one hot key pipeline: each is evaluated
- * on the effects of the one before, without waiting for it to be committed.
+ * The leader's write path. It loads the rows that a command reads, evaluates commands in arrival order against the
+ * applied state plus the entries in flight (R6), proposes an entry, and replies when it is committed. Commands on a hot
+ * key are pipelined: each sees the effects of the previous one without waiting for its commit.
  */
 import { crc32 } from "node:zlib";
 import { bytesToMapKey } from "../../core/bytes.js";
@@ -35,20 +35,20 @@ const REFUSED_FOR_NOW = "an earlier attempt may still arrive, and the partition 
 
 const noLock = (): undefined => undefined;
 
-/** What it takes to evaluate a write. */
+/** A decoded write that is queued for evaluation. */
 interface Admitted {
   readonly write: PendingRequest;
   readonly command: WriteCommand;
-  /** The command's keys, as the overlay names them. */
+  /** The command's keys, converted for lookup in the overlay. */
   readonly mapKeys: readonly string[];
-  /** By position among the keys; without use where the overlay has something newer. */
+  /** Stored values, in key order. Ignored where the overlay has a newer value. */
   readonly loaded: (Uint8Array | undefined)[];
   loading: boolean;
-  /** The overlay must keep what is newer than this until the command is evaluated. */
+  /** The overlay must keep all effects above this index until the command is evaluated. */
   readonly stamp: LogIndex;
 }
 
-/** Answered with `result` once its entry is committed. */
+/** A write that returns `result` once its entry is committed. */
 interface Proposed {
   readonly write: PendingRequest;
   readonly result: Uint8Array;
@@ -61,22 +61,22 @@ export interface WritePipelineOptions {
   readonly machine: PartitionMachine;
   readonly operations: OperationTable;
   readonly settings: Pick<ReplicationSettings, "queueCountMax" | "queueBytesMax">;
-  /** Current values by stored key, versions included. */
+  /** Reads the current stored values, including their versions. */
   readonly load: (keys: readonly Uint8Array[]) => Promise<(Uint8Array | undefined)[]>;
-  /** The same for one key, if memory has it. */
+  /** Like `load`, for one key from the row cache. */
   readonly cached: (key: Uint8Array) => Uint8Array | undefined | typeof MISS;
-  /** An operation of which the table knows no more than its index. */
+  /** Loads an operation from disk when the table knows only its index. */
   readonly loadOperation: (index: LogIndex, operationId: string) => Promise<KnownOperation | undefined>;
   readonly agreedMs: () => number | undefined;
-  /** Of the applied state. */
+  /** The locks in the applied state. */
   readonly locks: Locks;
-  /** Confirms negative answers (R7). */
+  /** Confirms negative results (R7). */
   readonly reads: Pick<StrongReads, "addAnswer">;
   readonly continueTrace?: ContinueTrace | undefined;
-  /** Something is ready to be evaluated at the end of this turn. */
+  /** Schedules an evaluation at the end of this turn. */
   readonly wake: () => void;
   readonly fail: (error: unknown) => void;
-  /** The machine has thrown on a command, or has made an oversized entry or result. */
+  /** Called when the state machine throws on a command or produces an oversized entry or result. */
   readonly onBug: (error: unknown) => void;
 }
 
@@ -88,11 +88,11 @@ export class WritePipeline {
   readonly #waiting: PendingRequest[] = [];
   /** In arrival order; evaluated from the head. */
   readonly #admitted: Admitted[] = [];
-  /** About something that this node has not yet learned of; tried again with every tick. */
+  /** Writes that refer to something this node does not know yet. They are retried on every tick. */
   readonly #early: PendingRequest[] = [];
-  /** Proposed and not committed, by log index. */
+  /** Proposed but uncommitted writes, keyed by log index. */
   readonly #proposed = new Pending<Proposed>();
-  /** Retries of something proposed and not committed. */
+  /** Retries of proposed but uncommitted writes. */
   readonly #repeated = new Map<LogIndex, PendingRequest[]>();
   #visibleIndex: LogIndex;
   #count = 0;
@@ -105,7 +105,7 @@ export class WritePipeline {
     this.#visibleIndex = visibleIndex;
   }
 
-  /** Writes that are not answered yet. */
+  /** Number of unsettled writes. */
   get count(): number {
     return this.#count;
   }
@@ -114,7 +114,7 @@ export class WritePipeline {
     return this.#waiting.length;
   }
 
-  /** True when commands may be evaluated: the ballot is open and all that it adopted is visible in the store. */
+  /** Whether commands may be evaluated: the ballot is open, and all adopted entries are visible in the store. */
   get #ready(): boolean {
     const { consensus } = this.#options;
     return consensus.isOpen && this.#visibleIndex >= consensus.openIndex!;
@@ -139,8 +139,8 @@ export class WritePipeline {
   }
 
   /**
-   * Evaluates what is ready, in order, for one time slice. To be called at the end of a turn, before the replica's output is
-   * taken.
+   * Evaluates the writes that are ready, in order, for one time slice. Call at the end of a turn, before taking the
+   * replica's output.
    */
   evaluate(nowMs: number, wallMs: number): void {
     if (this.#ready && this.#waiting.length > 0)
@@ -157,7 +157,7 @@ export class WritePipeline {
     if (count > 0) this.#admitted.splice(0, count);
   }
 
-  /** An entry was committed: answer whoever waits for it. */
+  /** Settles the write and any retries that are waiting for this entry. */
   committed(entry: LogEntry): void {
     this.traces.committed(entry.index);
     const proposed = this.#proposed.take(entry.index);
@@ -172,7 +172,7 @@ export class WritePipeline {
     for (const again of repeated) again.settle({ kind: "done", result: decoded.result, index: entry.index });
   }
 
-  /** Everything up to `index` can now be read from the store. */
+  /** Called when everything up to `index` is readable from the store. */
   visible(index: LogIndex): void {
     this.#visibleIndex = index;
     let keepAbove = index;
@@ -180,7 +180,10 @@ export class WritePipeline {
     this.#overlay.prune(keepAbove);
   }
 
-  /** The ballot is lost: what was proposed is unknown, everything else never left (R6, R10). */
+  /**
+   * Handles the loss of the ballot. Proposed writes have an unknown outcome, and the rest were never sent, so they are
+   * redirected (R6, R10).
+   */
   lost(): void {
     this.#generation++;
     this.traces.lost();
@@ -197,16 +200,16 @@ export class WritePipeline {
     this.sendElsewhere();
   }
 
-  /** Gives up waiting for the ballot. */
+  /** Redirects the writes that are waiting for the ballot. */
   sendElsewhere(hint?: string): void {
     for (const { settle } of this.#waiting.splice(0)) settle({ kind: "elsewhere", hint });
   }
 
-  /** Answers what is past its deadline, and tries again what came too early. */
+  /** Settles the writes that are past their deadline, and retries those that came too early. */
   expire(nowMs: number): void {
     const expired = ({ request }: PendingRequest): boolean => request.deadlineMs <= nowMs;
     for (const write of this.#early.splice(0)) this.#admit(write);
-    // Nothing was sent: the coordinator, whose deadline it is, says who cannot be reached.
+    // These were never sent. The coordinator owns the deadline, so it builds the error about unreachable replicas.
     for (const { settle } of takeWhere(this.#waiting, expired))
       settle({ kind: "elsewhere", hint: undefined });
     const uncommitted = this.#proposed.takeAll(({ write }) => expired(write)).map(({ write }) => write);
@@ -255,7 +258,7 @@ export class WritePipeline {
     }, this.#options.fail);
   }
 
-  /** False: it cannot be evaluated now and stays at the head. */
+  /** Returns false if the write cannot be evaluated yet and must stay at the head of the queue. */
   #evaluateOne(admitted: Admitted, nowMs: number, wallMs: number): boolean {
     const { consensus, operations, reads } = this.#options;
     const { write, command, mapKeys } = admitted;
@@ -267,7 +270,7 @@ export class WritePipeline {
       if (before !== undefined) return this.#answerAgain(write, before);
       if (operations.mayHaveForgotten(beganMs)) return this.#settle(write, this.#leftUnknown(FORGOTTEN));
     }
-    // Nobody waits for it any more.
+    // The request has timed out, so no one is waiting for the result.
     if (deadlineMs <= nowMs) return this.#settle(write, { kind: "elsewhere", hint: undefined });
     let dependsOn = 0;
     const values = mapKeys.map((mapKey, position) => {
@@ -299,7 +302,8 @@ export class WritePipeline {
     const { result } = evaluation;
     if (result.length > PAYLOAD_BYTES_MAX) return this.#refuseOversized(write, "result", result);
     const mayComeAgain = retry && operationId !== "";
-    // Logged, it would be the answer for good; answered, an earlier attempt could still arrive and be executed.
+    // Logging a transient refusal would make it permanent. Returning it unlogged is wrong too, because an earlier
+    // attempt could still arrive and execute.
     if (evaluation.kind === "answer" && evaluation.isFleeting === true && mayComeAgain)
       return this.#settle(write, this.#leftUnknown(REFUSED_FOR_NOW));
     if (evaluation.kind === "answer" && (!mayComeAgain || evaluation.isPermanent === true)) {
@@ -327,7 +331,7 @@ export class WritePipeline {
     return true;
   }
 
-  /** The operation is in the log already (R11). */
+  /** Handles a retry of an operation that is already in the log (R11). */
   #answerAgain(write: PendingRequest, { index, known }: FoundOperation): boolean {
     if (known !== undefined) {
       this.#answerFrom(write, known);
@@ -336,7 +340,7 @@ export class WritePipeline {
     const { loadOperation, fail } = this.#options;
     const generation = this.#generation;
     loadOperation(index, write.request.operationId).then((found) => {
-      // After the ballot was lost, another entry may stand at that index.
+      // If the ballot was lost meanwhile, that index may now hold a different entry.
       if (generation !== this.#generation) write.settle({ kind: "unknown", why: LOST });
       else if (found === undefined)
         write.settle({ kind: "unknown", why: "the result of its first attempt cannot be read" });
@@ -360,8 +364,9 @@ export class WritePipeline {
   }
 
   /**
-   * Decoding and evaluating change nothing, so the partition can go on; if the node ended, retries would end every proposer
-   * in turn. The failure is not in the log, so another attempt may still take effect (R11).
+   * Fails only this write. Decoding and evaluating have no side effects, so the partition can continue, whereas
+   * stopping the node would let retries crash each new leader in turn. The failure is not in the log, so another
+   * attempt may still take effect (R11).
    */
   #failAlone(write: PendingRequest, error: unknown): true {
     this.#options.onBug(error);
@@ -378,7 +383,7 @@ export class WritePipeline {
     );
   }
 
-  /** The client is told at once: to try again here would only hold its request. */
+  /** Reports an unknown outcome to the client immediately, since retrying here would only delay the response. */
   #leftUnknown(why: string): AttemptResult {
     return { kind: "refused", error: unknownOutcome(this.#options.partition, why) };
   }

@@ -1,36 +1,39 @@
 /**
- * When a message that the process has just read can have arrived: now, or, after the process was frozen (stopped, swapped out,
- * busy for long), at any time since it last ran. A request that waited in a socket for minutes must not get a new deadline
- * (R11).
+ * Estimates the earliest time at which a message that was just read can have arrived. Normally that is now. After a
+ * freeze (the process was stopped, swapped out or blocked), it is the last time that the process ran. A request that
+ * waited in a socket for minutes must not get a fresh deadline (R11).
  *
- * Marks tell when the process ran last. One pass of the event loop accepts connections, the next one reads them; so after a
- * freeze the mark from before it counts for a few more passes.
+ * The process periodically records that it is running. One event-loop pass accepts connections and the next one reads
+ * them, so the timestamp from before a freeze stays in effect for a few more passes.
  *
- * While a machine is suspended, its monotonic clock stands still. The wall clock tells, by a jump. A jump may also mean that
- * somebody has set the clock; then some requests are refused for nothing, and no harm is done.
+ * The monotonic clock stops while a machine is suspended, so a suspension is detected by a jump of the wall clock. A
+ * jump can also mean that someone set the clock. Some requests are then refused unnecessarily, which is safe.
  */
 import type { Clock } from "../../core/clock.js";
 
-/** How often a process with nothing to do marks that it runs. */
+/** How often an idle process records that it is running. */
 const MARK_MS = 250;
-/** After a freeze the event loop is given so many pauses, each long enough for a pass. */
+/** Number of pauses for which a freeze stays in effect. Each is long enough for one event-loop pass. */
 const PAUSES = 5;
 const PAUSE_MS = 50;
-/** Shorter freezes count as load. Milliseconds. */
+/** Shorter delays count as load, not as a freeze. */
 const FREEZE_MS = 1_000;
-/** Of the wall clock: less than clients may take for a retry, and more than clocks are corrected by. Milliseconds. */
+/**
+ * Wall-clock jump that indicates a suspension. It is shorter than the clients' retry window and longer than normal
+ * clock corrections.
+ */
 const JUMP_MS = 60_000;
 
 export class Arrivals {
   readonly #clock: Clock;
-  /** When the process was last seen to run. */
+  /** When the process was last known to be running. */
   #markMs: number;
-  /** The wall clock's lead over the monotonic one at that time. */
+  /** The wall clock minus the monotonic clock at that time. */
   #leadMs: number;
-  /** The mark from before the last freeze, while messages may have waited since then. */
+  /** The timestamp from before the last freeze, for as long as messages from that period may still be unread. */
   #frozenMs: number | undefined;
   #pausesLeft = 0;
-  /** How often the machine may have been suspended. */
+  /** Number of suspected machine suspensions. */
   #suspensions = 0;
   readonly #stopMarking: () => void;
   #cancelPause: () => void = () => undefined;
@@ -42,13 +45,16 @@ export class Arrivals {
     this.#stopMarking = clock.every(MARK_MS, () => this.#mark());
   }
 
-  /** On the monotonic clock: no later than what is being handled arrived, and now if there was no freeze. */
+  /**
+   * Returns the earliest monotonic time at which the current message can have arrived. That is now, unless there was a
+   * freeze.
+   */
   earliestMs(): number {
     this.#mark();
     return this.#frozenMs ?? this.#markMs;
   }
 
-  /** Grows with every suspension: what began under a lower number may be older than its deadline says. */
+  /** Counts suspensions. A request that started under a lower count may be older than its deadline implies. */
   get suspensions(): number {
     this.#mark();
     return this.#suspensions;

@@ -1,7 +1,7 @@
 /**
- * The requests of this node's clients. Each is tried at one replica after another until it is answered or its time is
- * over. Trying again is safe: reads have no effect, and every write carries an operation id by which a second attempt is
- * recognised (R11).
+ * Runs the requests of this node's clients. Each is tried at one replica after another until it completes or times out.
+ * Retrying is safe, because reads have no side effects and every write carries an operation id that identifies a second
+ * attempt (R11).
  */
 import {
   expired,
@@ -38,7 +38,7 @@ export interface ClientRequestsOptions
 
 export class ClientRequests {
   readonly options: ClientRequestsOptions;
-  /** By partition: the index of the newest entry whose write this node has acknowledged (R37). */
+  /** The highest log index that this node has acknowledged to a client, by partition (R37). */
   readonly #acknowledged = new Map<PartitionId, LogIndex>();
   #lastOperation = 0;
   #stopped = false;
@@ -52,7 +52,7 @@ export class ClientRequests {
     const { requestTimeoutMs, arrivalMs, operationWindowMs } = this.options.settings;
     const { operationId, retry = false } = options;
     const deadlineMs = this.#deadline(options.deadlineMs);
-    // Under a new id, nothing was attempted before.
+    // A newly generated id cannot have an earlier attempt.
     const mayBeOld = retry && operationId !== undefined;
     return this.#serve({
       partition,
@@ -95,7 +95,7 @@ export class ClientRequests {
     return this.options.replicaOf(partition)?.cachedView(this.#writtenTo(partition, session));
   }
 
-  /** From now on nothing is tried again. */
+  /** Stops all further retries. */
   stop(): void {
     this.#stopped = true;
   }
@@ -104,7 +104,7 @@ export class ClientRequests {
     return this.#stopped;
   }
 
-  /** The client is about to hear that its write is at `index`. */
+  /** Records a write's log index just before it is acknowledged to the client. */
   acknowledged({ partition, session }: Request, index: LogIndex): void {
     if (index > (this.#acknowledged.get(partition) ?? 0)) this.#acknowledged.set(partition, index);
     session?.wrote(partition, index);
@@ -124,7 +124,7 @@ export class ClientRequests {
     return new Promise((resolve, reject) => new ClientRequest(this, request, resolve, reject).attempt());
   }
 
-  /** How far the partition's log was acknowledged, by this node or to the client. */
+  /** Returns the highest index in the partition that was acknowledged by this node or to this session. */
   #writtenTo(partition: PartitionId, session: Session | undefined): LogIndex {
     return Math.max(this.#acknowledged.get(partition) ?? 0, session?.writtenTo(partition) ?? 0);
   }
@@ -133,7 +133,7 @@ export class ClientRequests {
     return deadlineMs ?? this.options.arrivals.earliestMs() + this.options.settings.requestTimeoutMs;
   }
 
-  /** Never used before by any node: the node, its boot id (R38), and a counter. */
+  /** Returns a cluster-wide unique id, made of the node id, its boot id (R38) and a counter. */
   #newOperationId(): string {
     return `${this.options.self}.${this.options.boot.toString(36)}.${(++this.#lastOperation).toString(36)}`;
   }
@@ -147,17 +147,20 @@ class ClientRequest implements WatchedRead {
   request: Request;
   isDone = false;
   target: NodeId | undefined;
-  /** Why nobody knows whether an earlier attempt took effect; undefined while none did for all that is known. */
+  /** Why an earlier attempt's outcome is unknown. Undefined if no attempt can have taken effect. */
   #mayHaveHappened: string | undefined;
-  /** The proposer, as the last attempt was told. */
+  /** The leader named in the last attempt's redirect. */
   #hint: NodeId | undefined;
-  /** The last attempt followed a hint: two replicas that name each other must not be asked without a pause. */
+  /**
+   * Whether the last attempt followed a redirect. If so, we pause before the next, in case two replicas redirect to
+   * each other.
+   */
   #hinted = false;
-  /** Replicas that could not answer an eventual read. */
+  /** Replicas that could not serve this eventual read. */
   readonly #avoid = new Set<NodeId>();
   #isWatched: boolean;
 
-  /** One of `resolve` and `reject` is called, once. */
+  /** Exactly one of `resolve` and `reject` is called. */
   constructor(
     node: ClientRequests,
     request: Request,
@@ -172,10 +175,10 @@ class ClientRequest implements WatchedRead {
     this.#isWatched = this.#watch();
   }
 
-  /** Begins; goes on by itself. */
+  /** Makes one attempt, and schedules a retry if needed. */
   attempt(): void {
     if (this.isDone) return;
-    // No reply would be heard any more.
+    // A stopped node would never process the reply.
     if (this.#node.isStopped) return this.#fail(this.#unavailable());
     // The process may have been frozen while the request waited (R11).
     const { arrivals, clock, forwarding } = this.#node.options;
@@ -205,7 +208,7 @@ class ClientRequest implements WatchedRead {
         return this.#fail(attempt.error);
       case "unknown":
         this.#mayHaveHappened = attempt.why;
-        // It may still wait in some queue, and must not be evaluated anew later (R11).
+        // That attempt may still be in a queue somewhere, and must not be evaluated again later (R11).
         this.request = { ...this.request, retry: true };
         return this.#later();
       case "elsewhere":
@@ -227,8 +230,9 @@ class ClientRequest implements WatchedRead {
   }
 
   /**
-   * Once an attempt of this node's may have taken effect, the outcome is unknown whatever the last one says (R10). Of the
-   * client's own earlier attempts, a refusal by a full queue or for want of a proposer says nothing either (R11).
+   * Rejects the request. If one of this node's attempts may have taken effect, the outcome is unknown regardless of the
+   * last error (R10). Likewise, a refusal due to a full queue or a missing leader says nothing about the client's own
+   * earlier attempts (R11).
    */
   #fail(error: CoveyError): void {
     this.isDone = true;
@@ -249,19 +253,19 @@ class ClientRequest implements WatchedRead {
         this.#avoid.clear();
         return undefined;
       }
-      // Every replica that is there lacks what was acknowledged; the proposer has it (R37).
+      // No reachable replica has the acknowledged write yet, so read from the leader (R37).
       this.request = { ...this.request, consistency: "strong" };
       this.#isWatched = this.#watch();
     }
     return proposerOf(configuration, this.#hint ?? options.forwarding.proposerOf(partition), options);
   }
 
-  /** A strong read that the proposer leaves waiting is answered by a quorum, if one can tell (R8). */
+  /** Arranges a fallback to a quorum read in case the leader is slow to serve a strong read (R8). */
   #watch(): boolean {
     const { partition, operation, consistency } = this.request;
     if (operation === "write" || consistency === "eventual") return false;
     const { replicaOf, quorumReads } = this.#node.options;
-    // Without a majority that answers its proposer there is none that could be asked.
+    // If we are the leader and no majority replies to us, a quorum read would fail too.
     if (replicaOf(partition)?.consensus.isLeading === true) return false;
     quorumReads.watch(this);
     return true;

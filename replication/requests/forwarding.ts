@@ -1,9 +1,9 @@
 /**
- * Attempts to serve a request at one replica: here, or at another node over the peer stream. The same for requests that
- * other nodes pass to this one, which may pass them on once more when it learns who is the proposer.
+ * Makes one attempt to serve a request at one replica, either locally or over the peer stream. It also handles requests
+ * forwarded by other nodes, and may forward them once more if it knows the leader.
  *
- * A link that breaks ends all attempts at its other end: a read may simply be tried elsewhere; a write's outcome is unknown,
- * and only its operation id makes trying again safe.
+ * A broken link ends all attempts at that peer. A read can simply be retried elsewhere. A write's outcome is unknown,
+ * and only its operation id makes a retry safe.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
@@ -19,12 +19,13 @@ import type { Transport } from "../transport.js";
 import type { Arrivals } from "./arrivals.js";
 import { FailedAssertion } from "../consensus/assertion.js";
 
-/** How often a request may be passed on before it goes back to its coordinator (R12). */
+/** Maximum number of times a request is forwarded before it returns to its coordinator (R12). */
 const HOPS = 2;
 
 /**
- * A read is refused while so much waits to be sent to the node that asks: half of what resets the link (node/peer), and
- * with it every request between the two nodes. Never a write: its answer tells what has happened.
+ * Reads are refused while more than this many bytes are queued for the requesting node. At twice this size the link is
+ * reset (node/peer), which fails every request between the two nodes. Writes are never refused this way, because their
+ * reply reports the outcome.
  */
 const READ_WAITING_BYTES_MAX = MESSAGE_BYTES_MAX;
 
@@ -48,36 +49,39 @@ interface Forwarded extends PendingRequest {
 
 export class Forwarding {
   readonly #options: ForwardingOptions;
-  /** At other nodes and not answered yet, by request id. */
+  /** Forwarded requests awaiting a reply, keyed by request id. */
   readonly #forwarded = new Pending<Forwarded>();
   #lastId: number;
-  /** The proposer of partitions that this node does not hold, as last heard. */
+  /** The last known leader of each partition that this node does not hold. */
   readonly #proposerHints = new Map<PartitionId, NodeId>();
   #failed = false;
 
   constructor(options: ForwardingOptions) {
     this.#options = options;
-    // Keeps the ids of different lives apart: an answer may arrive that was meant for the one before.
+    // Derive ids from the boot id, because a reply to a request from before a restart may still arrive.
     this.#lastId = firstIdOf(options.boot);
   }
 
-  /** Requests that are under way at other nodes. */
+  /** Number of forwarded requests in flight. */
   get count(): number {
     return this.#forwarded.size;
   }
 
-  /** True: so many requests are under way at other nodes that no more should be taken. */
+  /** Whether the limit on forwarded requests in flight has been reached. */
   get isFull(): boolean {
     return this.count >= this.#options.settings.forwardsMax;
   }
 
-  /** The node believed to lead a partition; undefined when nobody does as far as is known here. */
+  /** Returns the node believed to lead the partition, or undefined if none is known. */
   proposerOf(partition: PartitionId): NodeId | undefined {
     const replica = this.#options.replicaOf(partition);
     return replica === undefined ? this.#proposerHints.get(partition) : replica.consensus.proposer;
   }
 
-  /** `settle` is called once: at once, later, or when a deadline or a link is over. `hops` counts down as it is passed on. */
+  /**
+   * Tries the request at `target`. Calls `settle` exactly once, possibly synchronously, and at the latest when the
+   * deadline passes or the link breaks. `hops` decreases each time the request is forwarded.
+   */
   tryAt(target: NodeId, request: Request, settle: Settle, hops: number = HOPS): void {
     const { self, clock, transport } = this.#options;
     if (target === self) return this.#tryHere(request, settle);
@@ -102,7 +106,7 @@ export class Forwarding {
     });
   }
 
-  /** Another node passes a request to this one. */
+  /** Handles a request that another node forwarded. */
   receive(from: NodeId, forward: Forward): void {
     const { arrivals, transport, replicaOf, continueTrace } = this.#options;
     const { partition } = forward;
@@ -137,7 +141,7 @@ export class Forwarding {
     });
   }
 
-  /** Another node has answered what was passed to it. */
+  /** Handles the reply to a forwarded request. */
   answered(from: NodeId, reply: ForwardReply): void {
     if (this.#forwarded.find(reply.requestId)?.to !== from) return;
     this.#ended(this.#forwarded.take(reply.requestId)!, resultOf(reply));
@@ -147,12 +151,12 @@ export class Forwarding {
     this.#giveUp(({ to }) => to === peer, `the connection to node ${peer} was lost`);
   }
 
-  /** Settles what was passed on and is past its deadline at `nowMs`. */
+  /** Settles the forwarded requests that are past their deadline at `nowMs`. */
   expire(nowMs: number): void {
     this.#giveUp(({ request }) => request.deadlineMs <= nowMs, "the proposer did not reply in time");
   }
 
-  /** The node has failed: nothing is served here any more. */
+  /** Stops serving requests locally, because the node has failed. */
   halt(): void {
     this.#failed = true;
   }
@@ -178,7 +182,7 @@ export class Forwarding {
     }
   }
 
-  /** How a request for the proposer ended at another node tells who leads the partition, or who does not. */
+  /** Settles a forwarded request. The result of a strong request also updates our guess of the partition's leader. */
   #ended({ to, request, settle }: Forwarded, result: AttemptResult): void {
     const { partition, consistency } = request;
     if (consistency === "strong" && result.kind === "elsewhere") {
@@ -192,7 +196,7 @@ export class Forwarding {
   }
 }
 
-/** Ends a part of a request's trace with the attempt that it is about. */
+/** Wraps `settle` so that it also ends the attempt's trace span. */
 function ending(part: TracePart | undefined, settle: Settle): Settle {
   if (part === undefined) return settle;
   return (result) => {
@@ -211,7 +215,7 @@ function resultOf({ error, result, index, proposer }: ForwardReply): AttemptResu
   return { kind: "elsewhere", hint: proposer === "" ? undefined : proposer };
 }
 
-/** The message that tells how an attempt ended; its inverse is above. */
+/** Converts an attempt's result to a reply message. The inverse of `resultOf`. */
 export function replyOf(
   { requestId, partition }: Forward,
   attempt: AttemptResult,

@@ -1,6 +1,6 @@
 /**
- * Quorum reads (R8) for strong reads that their proposer leaves waiting: it is frozen, cut off from whoever asks, or just
- * gone. The read goes on waiting for the proposer beside it, and whoever answers first has answered.
+ * Falls back to a quorum read (R8) when the leader does not serve a strong read in time, because it is frozen,
+ * unreachable or down. The original request stays in flight, and the first result wins.
  */
 import { firstIdOf, type Epoch, type NodeId, type PartitionId } from "../../core/ids.js";
 import type { QuorumReadReply, QuorumReadRequest } from "../messages.js";
@@ -11,20 +11,24 @@ import type { Request } from "../partition/request.js";
 import { QuorumRead, type QuorumReadPart } from "../consensus/quorum-read.js";
 import { votersOf, type Configuration } from "../../ring/configuration.js";
 
-/** Quorum reads of a node that are under way; each asks all voters for a result. Past it reads only wait. */
+/**
+ * Maximum quorum reads in flight per node, since each one queries all voters. Further reads just keep waiting for the
+ * leader.
+ */
 const READS_MAX = 256;
 /**
- * Nothing is answered while so much waits to be sent to the node that asks. It waits for large results rather than for a
- * proposer that is gone, and three copies of each would make it wait longer, until the links broke.
+ * We do not reply while more than this many bytes are queued for the requesting node. Its reads are then slow because
+ * of large results, not a failed leader, and three copies of each result would add to the backlog until the links
+ * broke.
  */
 const WAITING_BYTES_MAX = 4 * 1024 * 1024;
 
-/** A strong read that waits for its proposer. */
+/** A strong read that is waiting for the leader. */
 export interface WatchedRead {
   readonly request: Request;
-  /** It was answered, by the proposer or by a quorum, or has failed. */
+  /** True once the leader or a quorum has served the read, or it has failed. */
   readonly isDone: boolean;
-  /** The node that was asked last; undefined while none could be. */
+  /** The node that was tried last, or undefined if none was reachable. */
   readonly target: NodeId | undefined;
   answer(result: Uint8Array): void;
 }
@@ -32,9 +36,9 @@ export interface WatchedRead {
 interface Watched {
   readonly read: WatchedRead;
   readonly dueMs: number;
-  /** How long it has waited since it was asked for last, or since it began, when it is due. */
+  /** Length of the wait that ends at `dueMs`. */
   readonly pauseMs: number;
-  /** Of the quorum read that was begun for it before; 0: none. */
+  /** Id of the previous quorum read for this request, or 0 if there was none. */
   readonly requestId: number;
 }
 
@@ -42,7 +46,7 @@ interface Watched {
 export class QuorumReadCounters {
   begun = 0;
   answered = 0;
-  /** Given up: entries whose outcome nobody knew. */
+  /** Quorum reads abandoned because of entries with an undecided outcome. */
   pending = 0;
 }
 
@@ -51,14 +55,14 @@ export class QuorumReads {
   readonly #context: NodeContext;
   readonly #configurationOf: (partition: PartitionId) => Configuration;
   readonly #replicaOf: (partition: PartitionId) => PartitionReplica | undefined;
-  /** Reads that no quorum was asked for yet, in the order in which they are due. */
+  /** Reads that have not been due for a quorum read yet, ordered by due time. */
   #watched: Watched[] = [];
-  /** Reads that were due before. */
+  /** Reads that have been due at least once. */
   #overdue: Watched[] = [];
-  /** When each node answered a strong read last, on the monotonic clock. */
+  /** When each node last served a strong read, on the monotonic clock. */
   readonly #answeredMs = new Map<NodeId, number>();
   readonly #asked = new Map<number, { readonly read: WatchedRead; readonly tally: QuorumRead }>();
-  /** Answers to questions of an earlier life must not pass for answers to these. */
+  /** Derived from the boot id, so that replies from before a restart are not mistaken for current ones. */
   #lastId: number;
 
   constructor(options: {
@@ -73,8 +77,8 @@ export class QuorumReads {
   }
 
   /**
-   * Has a quorum asked when the read is not done after a while, and again after twice as long, and so on: what comes for
-   * an earlier question is of no use any more, and a quorum that needs longer than the pause would never be heard.
+   * Starts a quorum read if the read is still pending after a delay, and repeats it with the delay doubling each time.
+   * Replies to earlier attempts are discarded, so with a fixed delay a slower quorum could never succeed.
    */
   watch(read: WatchedRead): void {
     const { clock, settings } = this.#context;
@@ -83,12 +87,12 @@ export class QuorumReads {
     this.#watched.push({ read, dueMs: clock.monotonicMs() + pauseMs, pauseMs, requestId: 0 });
   }
 
-  /** Whether reads may have to be asked for. */
+  /** Whether any read may still need a quorum read. */
   get isWatching(): boolean {
     return this.#watched.length + this.#overdue.length > 0;
   }
 
-  /** A node has answered a strong read as the proposer. */
+  /** Records that a node has served a strong read as the leader. */
   heard(proposer: NodeId): void {
     this.#answeredMs.set(proposer, this.#context.clock.monotonicMs());
   }
@@ -109,15 +113,15 @@ export class QuorumReads {
   }
 
   /**
-   * Whether a proposer answers others: it is there and has much to do, and three nodes that are asked for the same would
-   * have more. It may still be cut off from this partition's voters, so a read waits for it a second time and no longer.
+   * Whether the leader has recently served other reads. If so, it is alive but busy, and querying three nodes would
+   * only add load. It may still be cut off from this partition's voters, so a read waits for only one extra period.
    */
   #isBusy(proposer: NodeId | undefined, nowMs: number): boolean {
     const answeredMs = proposer === undefined ? undefined : this.#answeredMs.get(proposer);
     return answeredMs !== undefined && nowMs - answeredMs < this.#context.settings.quorumReadAfterMs;
   }
 
-  /** Ends the waiting: nothing is asked any more. */
+  /** Stops watching all reads. */
   stop(): void {
     this.#watched = [];
     this.#overdue = [];
@@ -157,7 +161,7 @@ export class QuorumReads {
     const isCrowded = (): boolean => transport.waitingBytes(to) > WAITING_BYTES_MAX;
     if (replica === undefined || isCrowded()) return;
     replica.readPart(command, (part) => {
-      // The configuration may have changed while it was read (R31).
+      // The configuration may have changed during the read (R31).
       if (part === undefined || this.#configurationOf(partition).epoch !== epoch || isCrowded()) return;
       transport.send(to, { ...about, ...part });
     });

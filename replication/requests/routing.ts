@@ -1,6 +1,6 @@
 /**
- * Which replica a request should go to, from what this node happens to know. A wrong guess costs a hop, never a wrong
- * answer: only the log decides.
+ * Chooses a replica for a request from this node's local knowledge. A wrong guess costs an extra hop but never causes a
+ * wrong result.
  */
 import type { NodeId } from "../../core/ids.js";
 import { nextInteger, type Random } from "../../core/random.js";
@@ -13,19 +13,21 @@ export interface RoutingView {
   readonly transport: Pick<Transport, "isLinked">;
 }
 
-/** Where to send a write or a strong read: the proposer if it is there, else the first replica that is. */
+/**
+ * Returns the target for a write or strong read: the leader if it is reachable, otherwise the first reachable voter.
+ */
 export function proposerOf(
   configuration: Configuration,
   proposer: NodeId | undefined,
   { self, transport }: RoutingView,
 ): NodeId | undefined {
-  // It may be remembered from another configuration: then it holds nothing any more.
+  // The remembered leader may be from an older configuration and no longer hold the partition.
   const isProposer = proposer !== undefined && isVoter(configuration, proposer);
   if (isProposer && (proposer === self || transport.isLinked(proposer))) return proposer;
   return votersOf(configuration).find((nodeId) => nodeId === self || transport.isLinked(nodeId));
 }
 
-/** Where to send an eventual read: this node when it is a replica, else any replica that is there. */
+/** Returns the target for an eventual read: this node if it is a voter, otherwise a random reachable voter. */
 export function anyReplicaOf(
   configuration: Configuration,
   { self, transport }: RoutingView,

@@ -1,20 +1,23 @@
 /**
- * Keeps a replica from applying above one index until its state, exactly as it is there, has been looked at or put right.
- * What is committed meanwhile is held back: for as long as one write of the store takes, or a few reads.
+ * Stops a replica from applying entries above an index, so that its exact state there can be inspected or repaired.
+ * Entries committed meanwhile are held back, for about as long as one store write or a few reads.
  */
 import type { LogIndex } from "../../core/ids.js";
 import type { LogEntry } from "../messages.js";
 
 export class ApplyPause {
   readonly index: LogIndex;
-  /** True: every effect up to `index` can be read from the store, and none above has been written. False: given up. */
+  /**
+   * Resolves to true when all effects up to `index` are readable and none above it has been written, or to false if the
+   * pause ends first.
+   */
   readonly reached: Promise<boolean>;
   readonly #onEnd: (held: readonly LogEntry[]) => void;
   #settle!: (reached: boolean) => void;
   #held: LogEntry[] = [];
   #ended = false;
 
-  /** `onEnd` is called once, with what was held back. */
+  /** `onEnd` is called once, with the entries that were held back. */
   constructor(index: LogIndex, onEnd: (held: readonly LogEntry[]) => void) {
     this.index = index;
     this.#onEnd = onEnd;
@@ -27,7 +30,7 @@ export class ApplyPause {
     return this.#ended;
   }
 
-  /** Those of `entries`, which follow the ones before, that may be applied; the others are held back. */
+  /** Returns the entries that may be applied and holds back the rest. Entries must be passed in log order. */
   admit(entries: readonly LogEntry[]): readonly LogEntry[] {
     if ((entries.at(-1)?.index ?? 0) <= this.index) return entries;
     const allowed = entries.filter((entry) => entry.index <= this.index);
@@ -35,12 +38,12 @@ export class ApplyPause {
     return allowed;
   }
 
-  /** Everything up to `index` can be read from the store. */
+  /** Called when everything up to `index` is readable from the store. */
   visible(index: LogIndex): void {
     if (index === this.index) this.#settle(true);
   }
 
-  /** Lets the replica go on. Later calls change nothing. */
+  /** Lets the replica resume applying. Idempotent. */
   end(): void {
     if (this.#ended) return;
     this.#ended = true;

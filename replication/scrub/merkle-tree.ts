@@ -1,17 +1,17 @@
 /**
- * A hash tree over a partition's rows, by which replicas find where they differ without sending what they hold.
+ * A hash tree over a partition's rows, which lets replicas locate differences without sending their data.
  *
- * The intuition: every row adds its hash to the leaf that its key falls into, so a tree is made by one scan in any order,
- * and equal sets of rows make equal trees. The root hashes the leaves. There are no levels between: all leaves take 8 KiB,
- * less than another round trip costs, and a difference shows the one leaf in 1,024 whose rows have to be compared.
+ * Each row adds its hash to the leaf that its key maps to. So one scan in any order builds the tree, and equal sets of
+ * rows give equal trees. The root is a hash of the leaves. There are no intermediate levels, because sending all leaves
+ * (8 KiB) costs less than another round trip, and a difference already narrows the comparison to one leaf in 1,024.
  *
- * The hash of a row takes the CRC-32 of its value as the seed of MurmurHash3 over its key. Both are one-to-one in what
- * they were given before, so a change of up to 32 neighbouring bits in one value always shows, and any other goes unseen
- * once in 2^32. Rejected: a cryptographic hash, six times as slow; replicas trust each other, only disks are in doubt.
- * Measured: 0.2 microseconds for a value of 100 bytes, 0.5 for 1,000.
+ * A row's hash is MurmurHash3 of its key, seeded with the CRC-32 of its value. Both functions are one-to-one in their
+ * prior state, so a change of up to 32 adjacent bits in one value is always detected. Any other change is missed with
+ * probability 2^-32. A cryptographic hash was rejected: it is six times slower, and we guard against bad disks, not
+ * malicious replicas. Hashing was measured at 0.2 microseconds for a 100-byte value and 0.5 for 1,000 bytes.
  *
- * Source: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007, section 4.7. There a tree is kept
- * for every key range and changed with every write; here it is made when it is wanted, so that it sees the disk.
+ * Source: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007, section 4.7. Dynamo updates
+ * a tree per key range on every write. We build the tree on demand, so that it reflects what is on disk.
  */
 import { crc32 } from "node:zlib";
 import { tokenOf } from "../../core/token.js";
@@ -19,16 +19,19 @@ import { tokenOf } from "../../core/token.js";
 export const LEAF_COUNT = 1024;
 const LEAF_BITS = 10;
 const LEAF_BYTES = 8;
-/** So that the low half of a row's hash is not the high half. */
+/** Makes the low half of a row's hash differ from the high half. */
 const LOW_SEED = 0x9747b28c;
 
 export class MerkleTree {
-  /** Sums of the hashes of a leaf's rows, each half modulo 2^32: a sum, because two equal hashes must not cancel out. */
+  /**
+   * Per-leaf sums of the row hashes, each half modulo 2^32. We add instead of XOR so that equal hashes do not cancel
+   * out.
+   */
   readonly #high = new Uint32Array(LEAF_COUNT);
   readonly #low = new Uint32Array(LEAF_COUNT);
   #rowCount = 0;
 
-  /** How many rows were added. Not part of what is compared. */
+  /** Number of rows added. It is not part of the comparison. */
   get rowCount(): number {
     return this.#rowCount;
   }
@@ -42,13 +45,13 @@ export class MerkleTree {
     this.#rowCount++;
   }
 
-  /** A short name of everything that was added, for people and quick comparisons: 16 hexadecimal digits. */
+  /** A hash of the whole tree as 16 hex digits, for display and quick comparisons. */
   get root(): string {
     const leaves = this.leaves();
     return [0, LOW_SEED].map((seed) => tokenOf(leaves, seed).toString(16).padStart(8, "0")).join("");
   }
 
-  /** The leaves in order, 8 bytes each, as they are sent. */
+  /** Returns the leaves in wire format: in order, 8 bytes each. */
   leaves(): Uint8Array {
     const bytes = Buffer.alloc(LEAF_COUNT * LEAF_BYTES);
     for (let leaf = 0; leaf < LEAF_COUNT; leaf++) {
@@ -59,17 +62,17 @@ export class MerkleTree {
   }
 }
 
-/** The leaf that a key falls into. */
+/** Returns the leaf that a key maps to. */
 export function leafOf(key: Uint8Array): number {
   return tokenOf(key) >>> (32 - LEAF_BITS);
 }
 
-/** Whether these are the leaves of a tree, as `leaves` gives them. */
+/** Whether `bytes` has the length of a result of `leaves`. */
 export function isLeaves(bytes: Uint8Array): boolean {
   return bytes.length === LEAF_COUNT * LEAF_BYTES;
 }
 
-/** The numbers of the leaves in which two trees differ, ascending. */
+/** Returns the indexes of the leaves that differ between two trees, in ascending order. */
 export function differingLeaves(a: Uint8Array, b: Uint8Array): number[] {
   const differing: number[] = [];
   if (Buffer.compare(a, b) === 0) return differing;
@@ -80,7 +83,7 @@ export function differingLeaves(a: Uint8Array, b: Uint8Array): number[] {
   return differing;
 }
 
-/** A set of leaves as it is sent: one bit for each, leaf 0 the lowest of the first byte. */
+/** Encodes a set of leaves as a bitmap. Leaf 0 is the lowest bit of the first byte. */
 export function encodeLeafSet(leaves: Iterable<number>): Uint8Array {
   const set = new Uint8Array(LEAF_COUNT / 8);
   for (const leaf of leaves) set[leaf >> 3]! |= 1 << (leaf & 7);

@@ -1,31 +1,31 @@
 /**
- * What is right where replicas of a partition hold different rows at the same applied index: what a majority of the
- * voters holds, absence included. Learners are put right and have no say.
+ * Resolves differences between replicas at the same applied index. The value held by a majority of the voters wins, and
+ * a missing row counts as a value. Learners are repaired but do not vote.
  */
 import { bytesToMapKey, compareBytes } from "../../core/bytes.js";
 import type { NodeId } from "../../core/ids.js";
 import { majorityOf } from "../../ring/configuration.js";
 import type { Row } from "../../storage/store.js";
 
-/** Rows of one replica, in key order, beginning where those of every other replica begin. */
+/** A page of one replica's rows in key order. All replicas' pages start from the same key. */
 export interface RowPage {
   readonly rows: readonly Row[];
-  /** The replica has no more rows after these. */
+  /** True if the replica has no more rows after these. */
   readonly last: boolean;
 }
 
-/** One key under which replicas do not hold the same. */
+/** A key on which the replicas disagree. */
 export interface RowDifference {
   readonly key: Uint8Array;
-  /** False: no majority holds the same. */
+  /** False if no majority agrees. */
   readonly decided: boolean;
-  /** What the majority holds; undefined: nothing. */
+  /** The majority's value, or undefined if the majority has no such row. */
   readonly value: Uint8Array | undefined;
-  /** The replicas that hold something else. */
+  /** The replicas that disagree with the majority. */
   readonly wrong: readonly NodeId[];
 }
 
-/** Up to which key, included, every replica has told all that it has; undefined: there is no more anywhere. */
+/** Returns the last key (inclusive) that all pages cover, or undefined if every page is the last one. */
 export function comparableUpTo(pages: Iterable<RowPage>): Uint8Array | undefined {
   let upTo: Uint8Array | undefined;
   for (const { rows, last } of pages) {
@@ -36,7 +36,10 @@ export function comparableUpTo(pages: Iterable<RowPage>): Uint8Array | undefined
   return upTo;
 }
 
-/** The differences up to `upTo`, in no particular order. `voters` are all of them, also those without a page. */
+/**
+ * Returns the differences up to `upTo`, in no particular order. `voters` must list all voters, including those without
+ * a page.
+ */
 export function differencesOf(
   pages: ReadonlyMap<NodeId, RowPage>,
   voters: readonly NodeId[],
@@ -79,7 +82,7 @@ function decide(
   return { key, decided: false, value: undefined, wrong: [] };
 }
 
-/** Whether two replicas, or two messages, hold the same; undefined is nothing. */
+/** Compares two optional byte arrays. Undefined equals only undefined. */
 export function sameBytes(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
   return a === undefined || b === undefined ? a === b : Buffer.compare(a, b) === 0;
 }

@@ -1,6 +1,6 @@
 /**
- * One replica's part in a scrub: shows a frozen view of its state exactly at one applied index, as a hash tree and then
- * row by row, and takes what a majority holds where it holds something else.
+ * One replica's side of a scrub. It takes a snapshot at exactly one applied index and serves it, first as a Merkle tree
+ * and then row by row. It then replaces any rows that differ from the majority's.
  */
 import { bytesToMapKey, compareBytes } from "../../core/bytes.js";
 import { isRecentId, type LogIndex, type NodeId } from "../../core/ids.js";
@@ -25,7 +25,7 @@ import { keyAfter, pagesOf } from "../log/pages.js";
 import { APPLIED_KEY, decodeApplied, SCRUBBED_RANGES } from "../log/records.js";
 import { sameBytes, type RowPage } from "./row-vote.js";
 
-/** How long a replica may take to apply the asked index. Milliseconds. */
+/** How long a replica may take to apply the requested index. */
 const REACH_MS = 10_000;
 const NO_TREE = new Uint8Array();
 const PAGE_ROWS = 64;
@@ -36,15 +36,15 @@ interface ComparedReplica {
   readonly consensus: Replica;
   readonly log: LogKeeper;
   readonly appliedIndex: LogIndex;
-  /** Undefined: the replica is past `index` or cannot pause now. */
+  /** Returns undefined if the replica is past `index` or cannot pause now. */
   pauseAt(index: LogIndex): ApplyPause | undefined;
-  /** Rows were put right; those without bytes were deleted. */
+  /** Called after rows were repaired. An empty value means that the row was deleted. */
   changed(rows: readonly Row[]): void;
   readFailed(error: unknown): void;
   quarantine(cause: unknown): void;
 }
 
-/** The view that one scrub is shown. */
+/** The snapshot that is open for one scrub. */
 interface View {
   readonly from: NodeId;
   readonly scrubId: number;
@@ -57,7 +57,7 @@ export class ScrubSource {
   readonly #context: NodeContext;
   readonly #replica: ComparedReplica;
   #view: View | undefined;
-  /** One thing after another. */
+  /** Serializes the work on the snapshot. */
   #work: Promise<void> = Promise.resolve();
   #closed = false;
 
@@ -66,7 +66,7 @@ export class ScrubSource {
     this.#replica = options.replica;
   }
 
-  /** Messages of another node's scrub; answers are sent. */
+  /** Handles a message from another node's scrub and sends the reply, if any. */
   receive(from: NodeId, message: ScrubQuestion | ScrubHeal): void {
     if (message.kind === "scrubHeal") void this.heal(from, message);
     else void this.answer(from, message).then((reply) => this.#context.transport.sendBulk(from, reply));
@@ -76,7 +76,7 @@ export class ScrubSource {
     return request.kind === "scrubRequest" ? this.#tree(from, request) : this.#rows(from, request);
   }
 
-  /** Opens a view at the asked index. */
+  /** Opens a snapshot at the requested index and returns its tree. */
   async #tree(from: NodeId, request: ScrubRequest): Promise<ScrubReply> {
     const { scrubId, appliedIndex } = request;
     const reply = { kind: "scrubReply", ...this.#replica.consensus.header, scrubId } as const;
@@ -86,7 +86,7 @@ export class ScrubSource {
       : { ...reply, appliedIndex, tree: tree.leaves(), rowCount: tree.rowCount };
   }
 
-  /** The next rows of the view that fall into the asked leaves. */
+  /** Returns the snapshot's next page of rows in the requested leaves. */
   async #rows(from: NodeId, request: ScrubRowsRequest): Promise<ScrubRows> {
     const { scrubId, afterKey } = request;
     const reply = { kind: "scrubRows", ...this.#replica.consensus.header, scrubId, afterKey } as const;
@@ -99,7 +99,7 @@ export class ScrubSource {
       : { ...reply, ...found, refused: false };
   }
 
-  /** Resolves when it is done. */
+  /** Applies the repairs in the message, and quarantines the replica or closes the snapshot if requested. */
   async heal(from: NodeId, message: ScrubHeal): Promise<void> {
     await this.#inTurn(async () => {
       const view = this.#viewOf(from, message.scrubId);
@@ -110,7 +110,7 @@ export class ScrubSource {
     });
   }
 
-  /** Looked at about once a second. */
+  /** Closes an abandoned snapshot. Called about once a second. */
   maintain(nowMs: number): void {
     const view = this.#view;
     if (view === undefined) return;
@@ -119,14 +119,14 @@ export class ScrubSource {
     if (gone || nowMs - view.usedMs > 2 * settings.scrubAnswerMs) void this.#inTurn(() => this.#closeView());
   }
 
-  /** Resolves when nothing is read any more. */
+  /** Resolves when all reads have finished. */
   async close(): Promise<void> {
     this.#closed = true;
     await this.#work;
     await this.#closeView();
   }
 
-  /** Runs `work` after what came before; undefined when this replica can do no more, or could not. */
+  /** Runs `work` after all earlier work. Resolves to undefined if the replica is closed or `work` fails. */
   #inTurn<T>(work: () => Promise<T | undefined>): Promise<T | undefined> {
     const done = this.#work
       .then(() => (this.#closed ? undefined : work()))
@@ -174,15 +174,16 @@ export class ScrubSource {
   }
 
   /**
-   * An older scrub of the same node has been given up. Another node's goes on if that node is the proposer, who asks as
-   * long as there is one; otherwise its end may have been lost on the way, or it never learns that it leads no more.
+   * Whether the open snapshot should be closed for a new scrub. An older scrub from the same node has been abandoned.
+   * Another node's scrub continues only if that node is the leader, which runs the scrubs whenever there is one.
+   * Otherwise its final message may have been lost, or it may never learn that it was deposed.
    */
   #givesWay(view: View, from: NodeId, scrubId: number): boolean {
     if (view.from === from) return !isRecentId(scrubId, view.scrubId);
     return this.#replica.consensus.proposer !== view.from;
   }
 
-  /** A frozen view of everything up to `index` and nothing above; undefined when that is not to be had. */
+  /** Returns a snapshot at exactly `index`, or undefined if the replica cannot pause there. */
   async #snapshotAt(index: LogIndex): Promise<Snapshot | undefined> {
     const pause = this.#replica.pauseAt(index);
     if (pause === undefined) return undefined;
@@ -194,7 +195,10 @@ export class ScrubSource {
     return snapshot;
   }
 
-  /** Undefined when the replica is closed meanwhile: a short page would vote that the other rows are absent. */
+  /**
+   * Returns undefined if the replica is closed meanwhile, because a short page would count as a vote that the remaining
+   * rows are absent.
+   */
   async #nextRows(view: View, { leaves, afterKey }: ScrubRowsRequest): Promise<RowPage | undefined> {
     const { scrubPace: pace, settings } = this.#context;
     const rows: Row[] = [];
@@ -212,8 +216,8 @@ export class ScrubSource {
   }
 
   /**
-   * Writes what the majority holds, but for rows that entries after the view's index have written: those are right
-   * again. Nothing is applied in between, so a row that still is what was compared is replaced before anything follows.
+   * Writes the majority's rows, except those overwritten since the snapshot, which are already correct again. Applying
+   * is paused meanwhile, so no entry can change a row between the check and the repair.
    */
   async #takeRows(view: View, rows: readonly Row[]): Promise<void> {
     const { counters, store } = this.#context;
@@ -226,13 +230,13 @@ export class ScrubSource {
       if (isTouched === undefined) return;
       const keys = rows.map(({ key }) => key);
       const compared = await view.snapshot.getMany(family, keys);
-      // From the disk: memory may still have a row as it was before it went bad there.
+      // Read from disk, because the cache may still hold the row from before it was corrupted.
       const disk = store.snapshot();
       const present = await disk.getMany(family, keys).finally(() => disk.close());
       const wrong = rows.filter(
         ({ key }, i) => isScrubbed(key) && !isTouched(key) && sameBytes(compared[i], present[i]),
       );
-      // A transfer that began meanwhile replaces everything.
+      // A transfer that started meanwhile replaces everything anyway.
       if (pause.ended || wrong.length === 0) return;
       await store.write(
         wrong.map(({ key, value }) => (value.length > 0 ? { family, key, value } : { family, key })),
@@ -245,7 +249,10 @@ export class ScrubSource {
     }
   }
 
-  /** Says which keys the entries (`from`, `to`] write or delete; undefined when they were trimmed. */
+  /**
+   * Returns a predicate for the keys that the entries in (`from`, `to`] write or delete, or undefined if those entries
+   * were trimmed.
+   */
   async #touchedAfter(from: LogIndex, to: LogIndex): Promise<((key: Uint8Array) => boolean) | undefined> {
     const keys = new Set<string>();
     const ranges: { start: Uint8Array; end: Uint8Array }[] = [];
@@ -268,10 +275,7 @@ export class ScrubSource {
   }
 }
 
-/**
- * The rows that all replicas must agree on, in key order, a page at a time: from the first one after `afterKey` on, or from
- * the very first.
- */
+/** Yields pages of the rows that all replicas must agree on, in key order, starting after `afterKey` if it is given. */
 async function* scrubbedPages(
   reader: Reader,
   family: Family,
@@ -289,7 +293,7 @@ async function* scrubbedPages(
   }
 }
 
-/** Whatever a peer says, a heal changes nothing but rows that replicas hold alike. */
+/** Restricts repairs to the scrubbed key ranges, whatever a peer sends. */
 function isScrubbed(key: Uint8Array): boolean {
   return SCRUBBED_RANGES.some(({ gte, lt }) => compareBytes(key, gte) >= 0 && compareBytes(key, lt) < 0);
 }

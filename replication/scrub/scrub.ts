@@ -1,14 +1,14 @@
 /**
- * Looks for silent corruption: has the replicas of one partition after another make hash trees of their state at the same
- * applied index, finds the rows in which they differ, and has what a majority holds put in their place.
+ * Detects and repairs silent corruption, one partition at a time. The replicas build Merkle trees of their state at the
+ * same applied index, and rows that differ are replaced with the majority's version.
  *
- * The intuition: what is applied up to an index is the same everywhere by construction, so at equal indexes any
- * difference is a fault of a disk, of memory, or of this program. Every replica pauses its applying exactly at the asked
- * index for as long as it takes to open a frozen view, so a partition under load gives no false alarm. The proposer
- * asks, because what it sends arrives before anything that could take a replica past its last index.
+ * The state at a given index is identical on all replicas by construction, so any difference is caused by a disk fault,
+ * a memory fault or a bug. Each replica pauses applying at exactly the requested index while it opens a snapshot, so
+ * write load causes no false alarms. The leader runs the scrub, because its request arrives before any entry that could
+ * take a replica past that index.
  *
  * Sources: Dynamo, section 4.7 (Merkle trees); Bairavasundaram et al., "An Analysis of Data Corruption in the Storage
- * Stack", FAST 2008 (why to look). Rules R9, R15, R18.
+ * Stack", FAST 2008 (motivation). Rules R9, R15, R18.
  */
 import { batchesOf } from "../../core/batches.js";
 import { firstIdOf, type LogIndex, type NodeId, type PartitionId } from "../../core/ids.js";
@@ -31,27 +31,27 @@ import type { NodeContext } from "../context/node-context.js";
 import { comparableUpTo, differencesOf, sameBytes, type RowDifference } from "./row-vote.js";
 import type { ScrubSource } from "./scrub-source.js";
 
-/** Indexes tried before a scrub is given up: a replica may be past the first. */
+/** Number of indexes to try before giving up, since a replica may already be past the first one. */
 const ATTEMPTS = 3;
-/** When a partition is looked at again that could not be compared, or differed. Milliseconds. */
+/** Delay before scrubbing a partition again after a scrub failed or found differences. */
 const AGAIN_MS = 60_000;
 /** Also keeps the number of rows in one message within what the transport accepts. */
 const ROW_OVERHEAD_BYTES = 100;
 
-/** What one scrub found. */
+/** The result of one scrub. */
 export interface ScrubReport {
   readonly partition: PartitionId;
   readonly appliedIndex: LogIndex;
   /** The nodes whose replicas were compared. */
   readonly replicas: readonly NodeId[];
-  /** Rows of this node's replica. */
+  /** Number of rows in this node's replica. */
   readonly rowCount: number;
   readonly differences: number;
-  /** Differences without a majority. */
+  /** Number of differences on which no majority agreed. */
   readonly undecided: number;
 }
 
-/** This node's replica of a partition that is scrubbed. */
+/** The local replica of the partition being scrubbed. */
 interface ScrubbedReplica {
   readonly partition: PartitionId;
   readonly consensus: Replica;
@@ -59,12 +59,12 @@ interface ScrubbedReplica {
   readonly scrub: ScrubSource;
 }
 
-/** A scrub under way. */
+/** A scrub in progress. */
 interface ScrubRun {
   readonly replica: ScrubbedReplica;
   readonly epoch: number;
   id: number;
-  /** Who has not answered the present request yet. */
+  /** The peers that have not replied to the current request yet. */
   readonly waiting: Map<NodeId, Waiting>;
 }
 
@@ -89,7 +89,10 @@ export class Scrub {
     this.#lastId = firstIdOf(context.boot);
   }
 
-  /** Looked at about once a second: begins what is due, one partition at a time, and gives up what cannot end. */
+  /**
+   * Starts the next due scrub, one partition at a time, and abandons requests that cannot complete. Called about once a
+   * second.
+   */
   maintain(nowMs: number): void {
     const current = this.#current;
     if (current !== undefined) {
@@ -101,7 +104,8 @@ export class Scrub {
       return;
     }
     if (this.#context.settings.scrubIntervalMs === 0) return;
-    // The most overdue first: if a round takes longer than the interval, the last partitions would never have their turn.
+    // Pick the most overdue partition. Otherwise the last partitions would starve when a full round takes longer than
+    // the interval.
     let next: { readonly replica: ScrubbedReplica; readonly dueMs: number } | undefined;
     for (const replica of this.#replicas()) {
       const dueMs = this.#dueOf(replica.partition, nowMs);
@@ -111,7 +115,8 @@ export class Scrub {
   }
 
   /**
-   * Compares the replicas of a partition now, after the scrub that is under way. Undefined: they could not be compared.
+   * Compares a partition's replicas as soon as the current scrub has finished. Resolves to undefined if they could not
+   * be compared.
    */
   scrub(replica: ScrubbedReplica): Promise<ScrubReport | undefined> {
     const scrubbed = this.#running
@@ -124,12 +129,15 @@ export class Scrub {
     return scrubbed;
   }
 
-  /** What was on its way on a link that broke is lost, even if another link has taken its place already. */
+  /**
+   * Abandons the request to a peer whose link broke. Messages in flight are lost even if the link has already
+   * reconnected.
+   */
   linkBroke(peer: NodeId): void {
     this.#current?.waiting.get(peer)?.settle(undefined);
   }
 
-  /** Another node has looked at a partition. */
+  /** Postpones a partition's scrub, because another node has just scrubbed it. */
   scrubbedElsewhere(partition: PartitionId): void {
     this.#postpone(partition, this.#context.settings.scrubIntervalMs);
   }
@@ -139,16 +147,19 @@ export class Scrub {
     if (waiting !== undefined && isAnswerTo(waiting.request, answer)) waiting.settle(answer);
   }
 
-  /** Begins nothing any more; resolves when what was under way has ended. */
+  /** Starts no more scrubs. Resolves when the current one has finished. */
   async stop(): Promise<void> {
     this.#stopped = true;
     for (const { settle } of this.#current?.waiting.values() ?? []) settle(undefined);
     await this.#running;
   }
 
-  // When, and by whom.
+  // Scheduling.
 
-  /** Spread over the interval by node and partition, so that neither all partitions nor all nodes begin at once. */
+  /**
+   * Returns when a partition's scrub is due. First scrubs are spread over the interval by node and partition, so that
+   * they do not all start together.
+   */
   #dueOf(partition: PartitionId, nowMs: number): number {
     let dueMs = this.#dueMs.get(partition);
     if (dueMs === undefined) {
@@ -163,20 +174,20 @@ export class Scrub {
     this.#dueMs.set(partition, this.#context.clock.monotonicMs() + byMs);
   }
 
-  /** The proposer asks; without one the first voter that is there. */
+  /** Whether this node runs the partition's scrubs. The leader does or, if there is none, the first reachable voter. */
   #asks({ consensus }: ScrubbedReplica): boolean {
     if (!consensus.canVote || consensus.configuration.voters.length > 1) return false;
     if (consensus.isLeading) return true;
     const { self, transport } = this.#context;
     const { proposer } = consensus;
-    // The others defer to the last proposer even if it has restarted and leads no more.
+    // The others defer to the last leader, even if it has restarted and no longer leads.
     if (proposer === self) return true;
     if (proposer !== undefined && transport.isLinked(proposer)) return false;
     const first = votersOf(consensus.configuration).find((id) => id === self || transport.isLinked(id));
     return first === self;
   }
 
-  // One scrub.
+  // Running a scrub.
 
   async #run(replica: ScrubbedReplica): Promise<ScrubReport | undefined> {
     if (this.#stopped) return undefined;
@@ -202,7 +213,7 @@ export class Scrub {
     if (consensus.configuration.voters.length > 1) return undefined;
     let atLeast: LogIndex = 0;
     for (let attempt = 0; attempt < ATTEMPTS && !this.#stopped; attempt++) {
-      // What a proposer has in its log will be committed in a moment.
+      // The leader's uncommitted entries are about to be committed, so use its last index.
       const last = consensus.isLeading ? consensus.lastIndex : scrub.replica.appliedIndex;
       const appliedIndex = Math.max(last, atLeast);
       scrub.id = ++this.#lastId;
@@ -224,7 +235,7 @@ export class Scrub {
     return undefined;
   }
 
-  /** Compares the rows of the given leaves, page by page, and has the wrong ones put right. */
+  /** Compares the rows of the given leaves page by page, and repairs those that differ. */
   async #settleRows(
     scrub: ScrubRun,
     replicas: readonly NodeId[],
@@ -253,7 +264,9 @@ export class Scrub {
     return { differences, undecided };
   }
 
-  /** The rows come from the pages of several replicas, so they may need more than one message. */
+  /**
+   * Sends a replica its repairs. The rows come from several replicas' pages, so they may need more than one message.
+   */
   async #heal(scrub: ScrubRun, nodeId: NodeId, differences: readonly RowDifference[]): Promise<void> {
     const right = differences
       .filter(({ wrong }) => wrong.includes(nodeId))
@@ -263,7 +276,7 @@ export class Scrub {
       await this.#send(scrub, [nodeId], { rows, last: false, quarantine: false });
   }
 
-  /** A page of each replica that can show one. */
+  /** Fetches the next page from each replica, omitting replicas that cannot provide one. */
   async #rows(
     scrub: ScrubRun,
     replicas: readonly NodeId[],
@@ -278,8 +291,9 @@ export class Scrub {
   }
 
   /**
-   * Every voter was heard and no majority agrees on a row: the last voter that is not the proposer loses its data to a
-   * transfer. One only, because the others must still be a quorum. After it two replicas agree, and they are a majority.
+   * Handles a row on which all voters replied but no majority agrees. Quarantines the last voter that is not the
+   * leader, so that a transfer replaces its data. Only one is quarantined, because the others must still form a quorum.
+   * Afterwards two replicas agree and form a majority.
    */
   async #breakTie(scrub: ScrubRun, replicas: readonly NodeId[], voters: readonly NodeId[]): Promise<void> {
     const loser = voters.findLast((nodeId) => nodeId !== this.#context.self);
@@ -303,7 +317,7 @@ export class Scrub {
     );
   }
 
-  /** The answers of replicas, this node's and others', by their node; some may be missing. */
+  /** Sends a request to the replicas, including the local one, and returns the replies by node. Some may be missing. */
   async #ask<Answer extends ScrubAnswer>(
     scrub: ScrubRun,
     replicas: readonly NodeId[],
@@ -355,7 +369,7 @@ function headerOf({ replica, epoch, id }: ScrubRun): ScrubHeader {
   return { partition: replica.partition, epoch, scrubId: id };
 }
 
-/** Whether it answers just this request: the answer to an earlier one may still come. */
+/** Whether the reply belongs to this request, since a reply to an earlier one may still arrive. */
 function isAnswerTo(request: ScrubQuestion, answer: ScrubAnswer): boolean {
   if (answer.scrubId !== request.scrubId) return false;
   if (request.kind === "scrubRequest") return answer.kind === "scrubReply";

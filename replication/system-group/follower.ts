@@ -1,4 +1,7 @@
-/** Follows the system group's log into memory, and writes to it. Every node is a voter or a learner of the group. */
+/**
+ * Keeps an in-memory copy of the system group up to date, and submits writes to it. Every node is a voter or a learner
+ * of the group.
+ */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, unknownOutcome } from "../../core/errors.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
@@ -7,16 +10,16 @@ import type { ReplicationDriver } from "../replication-driver.js";
 import type { SystemChange, SystemGroup, SystemRecord } from "./system-group.js";
 import { decodeOutcome, encodeChanges, readAll, readRecord } from "./system-machine.js";
 
-/** How long a caller waits for this node's copy to follow. */
+/** How long a caller waits for this node's copy to catch up. */
 const FOLLOW_MS = 10_000;
 
-/** Records by key; undefined for one that was deleted. */
+/** Changed records by key. Undefined marks a deleted record. */
 type Changes = Map<string, SystemRecord | undefined>;
 
 interface FollowerOptions {
   readonly replication: ReplicationDriver;
   readonly clock: Clock;
-  /** The other members that are reachable now. */
+  /** Returns the other members that are currently reachable. */
   readonly peers: () => Iterable<NodeId>;
   readonly fail: (error: unknown) => void;
 }
@@ -28,9 +31,9 @@ export class SystemGroupFollower implements SystemGroup {
   readonly #listeners = new Set<(keys: readonly string[]) => void>();
   #waiters: { readonly version: LogIndex; readonly resolve: () => void }[] = [];
   #version: LogIndex = 0;
-  /** A transfer spoiled the last read: the version must not rise before everything was read again. */
+  /** True if a transfer invalidated the last read. The version must not advance until everything has been reloaded. */
   #hasMissedChanges = false;
-  /** Changes are read from the store one after another, in log order. */
+  /** Serializes reads from the store, so that changes are loaded in log order. */
   #work: Promise<void> = Promise.resolve();
 
   constructor(options: FollowerOptions) {
@@ -38,13 +41,13 @@ export class SystemGroupFollower implements SystemGroup {
     this.#replication = options.replication;
   }
 
-  /** Reads the whole group as it is on this node. */
+  /** Loads all records from the local replica. */
   async start(): Promise<void> {
     this.applied(this.#replication.replicaOf(this.#replication.systemPartition)!.visibleIndex, undefined);
     await this.#work;
   }
 
-  /** To be called when the group's state changed on this node (see OnApplied). */
+  /** Call when the group's state has changed on this node (see `OnApplied`). */
   applied(index: LogIndex, keys: readonly Uint8Array[] | undefined): void {
     this.#work = this.#work.then(() => this.#follow(index, keys)).catch(this.#options.fail);
   }
@@ -66,7 +69,7 @@ export class SystemGroupFollower implements SystemGroup {
     const partition = this.#replication.systemPartition;
     const version = decodeOutcome(await this.#replication.write(partition, encodeChanges(changes), {}));
     if (version === undefined || (await this.#reach(version))) return version;
-    // Committed, so it must not be reported as refused (R10).
+    // The write is committed, so it must not be reported as refused (R10).
     throw unknownOutcome(partition, notApplied(version));
   }
 
@@ -96,7 +99,7 @@ export class SystemGroupFollower implements SystemGroup {
       keys === undefined || this.#hasMissedChanges ? this.#reload(view) : this.#reread(view, keys),
     );
     this.#hasMissedChanges = changes === undefined;
-    // The end of the transfer brings another call.
+    // This method is called again when the transfer finishes.
     if (changes === undefined) return;
     for (const [key, record] of changes) {
       if (record === undefined) this.#records.delete(key);

@@ -1,7 +1,7 @@
 /**
- * Limits how old a node's copy of the system group may be when no partition can check a decision made from it (F5, F6).
- * Callers share refreshes. A node that cannot refresh for ten seconds counts as cut off, and uses the copy that it has until
- * a refresh succeeds: losing the system group must not stop requests for items.
+ * Bounds the staleness of a node's copy of the system group, for decisions that no partition can verify (F5, F6).
+ * Concurrent callers share refreshes. A node that cannot refresh for ten seconds counts as cut off and uses its stale
+ * copy until a refresh succeeds, because losing the system group must not block item requests.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
@@ -11,16 +11,19 @@ import { pause } from "../../core/pause.js";
 const RENEW_AFTER_MS = 1_000;
 const AGE_MAX_MS = 5_000;
 const RETRY_MS = 100;
-/** Counted in timer ticks, so that the time for which the process was frozen does not count. */
+/** Measured in timer ticks, so that time spent frozen does not count. */
 const CUT_OFF_TICKS = 10;
 const TICK_MS = 1_000;
 
 export class Freshness {
   readonly #refresh: () => Promise<unknown>;
   readonly #clock: Clock;
-  /** When the last successful refresh began, on both clocks: the monotonic one stops while the machine is suspended. */
+  /**
+   * When the last successful refresh began. Both clocks are recorded, because the monotonic one stops while the machine
+   * is suspended.
+   */
   #confirmed = { monotonicMs: -Infinity, wallMs: -Infinity };
-  /** In order of arrival. */
+  /** Waiting callers, in arrival order. */
   readonly #waiting = new Set<() => void>();
   /** Set while refreshes are running. */
   #stopTicking: (() => void) | undefined;
@@ -41,7 +44,7 @@ export class Freshness {
     return confirmed;
   }
 
-  /** Undefined if the copy was current within the last five seconds; otherwise like `current`. */
+  /** Returns undefined if the copy was current within the last five seconds. Otherwise behaves like `current`. */
   recent(): Promise<void> | undefined {
     const ageMs = Math.max(
       this.#clock.monotonicMs() - this.#confirmed.monotonicMs,

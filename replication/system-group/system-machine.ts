@@ -1,18 +1,18 @@
 /**
- * The meaning of the system group's commands: a small map of named records, changed by compare-and-set. Numbers of a counter
- * are taken here, at the proposer, and not by compare-and-set: of many callers at once, all but one would have to try again.
+ * The system group's state machine: a small map of named records, changed by compare-and-set. Counters are incremented
+ * here at the leader, because with compare-and-set all but one of many concurrent callers would have to retry.
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { Effect, PartitionMachine, PartitionView, WriteCommand } from "../machine.js";
 import { countOf, encodeCount, NUMBER_BYTES, type SystemChange, type SystemRecord } from "./system-group.js";
 
 const RECORD = 0x01;
-/** In front of every record's value. */
+/** Length of the version prefix on every record's value. */
 const VERSION_BYTES = 6;
 const RECORDS_END = Uint8Array.of(RECORD + 1);
-/** Holds the index of the last change. It orders before every record, whose names are not empty. */
+/** Holds the index of the last change. It sorts before every record, because record names are never empty. */
 const LAST_CHANGE_KEY = Uint8Array.of(RECORD);
-/** What a command says of a change's value. */
+/** How a change's value is encoded in a command. */
 const Form = { absent: 0, plain: 1, numbered: 2 } as const;
 
 export class SystemMachine implements PartitionMachine {
@@ -41,7 +41,7 @@ export class SystemMachine implements PartitionMachine {
     };
   }
 
-  /** The only read asks for the index of the last change. */
+  /** There is only one kind of read, which returns the index of the last change. */
   async read(_request: Uint8Array, view: PartitionView): Promise<Uint8Array> {
     return encodeOutcome(versionOf(await view.get(LAST_CHANGE_KEY)));
   }
@@ -58,13 +58,13 @@ export function encodeChanges(changes: readonly SystemChange[]): Uint8Array {
   return writer.finish();
 }
 
-/** The index of the write, or undefined when a version did not agree. */
+/** Returns the write's log index, or undefined if there was a version mismatch. */
 export function decodeOutcome(result: Uint8Array): number | undefined {
   const reader = new ByteReader(result);
   return reader.byte() === 1 ? reader.varint() : undefined;
 }
 
-/** All records, in key order. */
+/** Reads all records, in key order. */
 export async function readAll(view: PartitionView): Promise<SystemRecord[]> {
   const records: SystemRecord[] = [];
   let gte = Uint8Array.of(RECORD, 0);
@@ -76,7 +76,7 @@ export async function readAll(view: PartitionView): Promise<SystemRecord[]> {
   }
 }
 
-/** The record stored at `key`, a key of this machine; undefined for the bookkeeping one. */
+/** Reads the record at a storage key. Returns undefined for `LAST_CHANGE_KEY`. */
 export async function readRecord(
   view: PartitionView,
   key: Uint8Array,
@@ -101,7 +101,7 @@ function decodeChanges(command: Uint8Array): SystemChange[] {
   return changes;
 }
 
-/** Takes the next number of `counter`, and puts it in front of `value`. */
+/** Increments `counter` and returns `value` prefixed with the new number. */
 function next(counts: Map<string, number>, counter: string, value: Uint8Array): Uint8Array {
   const number = counts.get(counter)! + 1;
   counts.set(counter, number);
