@@ -1,14 +1,16 @@
 /**
- * What nodes remember of each other's stores, so that a data directory that went back in time as a whole is noticed (R16):
- * nothing in such a copy can tell that it is one.
+ * Nodes remember the state of each other's stores in order to detect a data directory that was rolled back as a whole
+ * (R16). Such a copy cannot detect this by itself.
  *
- * Every node asks the other members which edition their store has, and what they remember of its own: within about a second
- * of being told that a store has a new edition, and all of them every ten seconds, as what is told may be lost.
- * Both are believed only as answers to a question that this node sent to a member's known address: a claim that anybody could
- * send would let outsiders cost a node its vote. What a node learns it keeps in its store, where it survives a kill.
+ * Each node asks the other members for their store generation and for the generation they remember for its own store.
+ * It asks a peer within about a second of being notified of a new generation, and asks all peers every ten seconds in
+ * case a notification was lost. It only trusts replies to its own requests to a member's known address, because an
+ * unsolicited claim would let an outsider take away a node's vote. The results are saved in the store, so they survive
+ * a crash.
  *
- * A store's edition grows once a second while the store is written (store-edition.ts). It is on stable storage, and so is
- * everything before it, when others hear of it: a store that has less than they remember has lost something.
+ * A store's generation increases once a second while the store is being written (`store-edition.ts`). A generation and
+ * all earlier writes are durable before peers learn of it, so a store that is behind what its peers remember has lost
+ * data.
  */
 import type { Clock } from "../core/clock.js";
 import { ByteReader, ByteWriter } from "../core/byte-writer.js";
@@ -24,38 +26,40 @@ import { isOutdated, type RememberedEdition, type StoreStart } from "../storage/
 import type { Mutation, Store } from "../storage/store.js";
 
 const TURN_MS = 1_000;
-/** In one turn of so many, members are asked that have nothing new to tell. */
+/** Members that have announced no change are polled once in this many rounds. */
 const QUIET_TURNS = 10;
-/** Between two questions to a node that is there and has not opened its store yet. */
+/** Retry interval for a node that is up but has not opened its store yet. */
 const AGAIN_MS = 100;
 
-/** The topic of the control message that tells of a new edition. It is empty: only an answer is believed. */
+/**
+ * Control message topic for announcing a new store generation. The message is empty, because only replies are trusted.
+ */
 export const STORE_TOPIC = "store";
 
-/** In the node's own family, before the node id. */
+/** Key prefix in the node's own column family. The peer's node id follows it. */
 const PREFIX = new TextEncoder().encode("store of ");
 const PREFIX_END = new TextEncoder().encode("store of!");
 
 export interface StorePeer {
   readonly nodeId: NodeId;
   readonly storeId: StoreId;
-  /** Where it can be asked. */
+  /** Address at which to query the peer. */
   readonly address: string;
 }
 
-/** The newest state of a store that is remembered. */
+/** The latest remembered state of a store. */
 export interface StoreState extends RememberedEdition {
   readonly bootCount: number;
 }
 
 export interface StoreReport {
-  /** Of the node that answers. */
+  /** State of the replying node's store. */
   readonly own: StoreState & StoreStart;
-  /** The newest state of the asker's store that it remembers; undefined when it remembers none. */
+  /** The latest state that the replying node remembers for the requester's store, if any. */
   readonly yours: StoreState | undefined;
 }
 
-/** Never rejects. `later`: the node is there, and cannot tell yet. */
+/** Never rejects. `later` means that the node is up but cannot report yet. */
 export type AskStore = (peer: StorePeer) => Promise<StoreReport | "later" | "unreachable">;
 
 export interface StoreMemoryOptions {
@@ -63,7 +67,7 @@ export interface StoreMemoryOptions {
   readonly keeper: StoreKeeper;
   readonly clock: Clock;
   readonly ask: AskStore;
-  /** Tells a peer, if it can be reached, that this store has a new edition (`heardNews`). */
+  /** Notifies a peer, if reachable, that this store has a new generation. The peer handles it in `heardNews`. */
   readonly tell: (peer: StorePeer) => void;
   readonly fail: (error: unknown) => void;
 }
@@ -75,11 +79,11 @@ interface Known extends StoreState {
 export class StoreMemory {
   readonly #options: StoreMemoryOptions;
   readonly #known: Map<NodeId, Known>;
-  /** Writes of the store that are not worth an edition: those of this memory itself. */
+  /** Number of writes made by this class, which do not trigger a new generation. */
   #ownWrites = 0;
   #coveredWrites = 0;
   #beganWithoutVote = false;
-  /** Peers that have answered, and have told of nothing new since. */
+  /** Peers that have replied and have not announced a change since. */
   readonly #quiet = new Set<NodeId>();
   #turns = 0;
   #stopTimer: () => void = () => undefined;
@@ -90,7 +94,7 @@ export class StoreMemory {
     this.#known = known;
   }
 
-  /** The store must have been admitted (store-keeper.ts). */
+  /** The store must already have been admitted (`store-keeper.ts`). */
   static async open(options: StoreMemoryOptions): Promise<StoreMemory> {
     const { store } = options;
     const range = { gte: PREFIX, lt: PREFIX_END, limit: Infinity };
@@ -99,27 +103,30 @@ export class StoreMemory {
     return new StoreMemory(options, new Map(known));
   }
 
-  /** The answer to a node with this store. */
+  /** Builds the reply for the node that owns the store `asker`. */
   report(asker: StoreId): StoreReport {
     const { storeId, storeEdition: edition, bootCount, startId, startEdition } = this.#options.keeper;
     const yours = [...this.#known.values()].find((known) => known.storeId === asker);
     return { own: { storeId, edition, bootCount, startId, startEdition }, yours };
   }
 
-  /** Whether a peer's store has less than is remembered of it: it must not be heard before it knows that itself. */
+  /**
+   * Whether a peer's store is older than the state remembered for it. Such a peer must be ignored until it has detected
+   * the rollback itself.
+   */
   isOutdated(peer: StoreStart): boolean {
     return isOutdated(peer, this.report(peer.storeId).yours);
   }
 
-  /** The nodes that are remembered, where they could be asked last. */
+  /** The remembered nodes, with their last known addresses. */
   get peers(): StorePeer[] {
     return [...this.#known].map(([nodeId, { storeId, address }]) => ({ nodeId, storeId, address }));
   }
 
   /**
-   * To be called before this node's replicas vote. If one of these peers remembers more of this store than the start found,
-   * the store has no vote, unless an operator accepted the loss. A node that cannot be reached is not waited for, and any
-   * other for `waitMs` at most.
+   * Call this before this node's replicas vote. If a peer remembers a newer state of this store than was found at
+   * startup, the store loses its vote, unless an operator has accepted the loss. Skips unreachable peers and waits up
+   * to `waitMs` for the rest.
    */
   async consult(peers: readonly StorePeer[], waitMs: number): Promise<void> {
     const { clock } = this.#options;
@@ -152,9 +159,9 @@ export class StoreMemory {
   }
 
   /**
-   * Begins to ask `peers`, the other members. `onOutdated` is called, once, when one of them remembers more of this store
-   * than it had: the next start has no vote, and this one must end. One that began without a vote may go on, and so may one
-   * whose loss is accepted, unless an earlier start may have led in the same rounds.
+   * Starts polling the other members. If one remembers a newer state of this store, `onOutdated` is called once. The
+   * process must then exit, and it restarts without a vote. It keeps running if it already started without a vote, or
+   * if the loss was accepted and no earlier run can have led with the same ballot rounds.
    */
   start(peers: () => readonly StorePeer[], onOutdated: () => void): void {
     const { clock, fail, keeper } = this.#options;
@@ -166,12 +173,12 @@ export class StoreMemory {
     });
   }
 
-  /** A peer's store has a new edition, or the peer has just been connected. */
+  /** Call this when a peer announces a new store generation or has just connected. */
   heardNews(from: NodeId): void {
     this.#quiet.delete(from);
   }
 
-  /** Before the store is closed. */
+  /** Call this before closing the store. */
   async stop(): Promise<void> {
     this.#stopTimer();
     await this.#turn;
@@ -182,7 +189,7 @@ export class StoreMemory {
     if (await this.#advance()) for (const peer of peers) this.#options.tell(peer);
     const isForAll = this.#turns++ % QUIET_TURNS === 0;
     const asked = peers.filter(({ nodeId }) => isForAll || !this.#quiet.has(nodeId));
-    // Before the answers: what is told from now on may not be in them.
+    // Mark peers before asking, because their replies may not cover changes announced from now on.
     for (const { nodeId } of asked) this.#quiet.add(nodeId);
     const reports = await Promise.all(asked.map((peer) => this.#options.ask(peer)));
     const mutations: Mutation[] = [];
@@ -206,7 +213,7 @@ export class StoreMemory {
     onOutdated();
   }
 
-  /** Makes a new edition, if anything was written since the last one. Answers whether there is one. */
+  /** Starts a new generation if anything was written since the last one. Returns whether it did. */
   async #advance(): Promise<boolean> {
     const { store, keeper } = this.#options;
     const writes = store.writeCount - this.#ownWrites;
@@ -222,7 +229,7 @@ export class StoreMemory {
   #remember({ nodeId, storeId, address }: StorePeer, own: StoreReport["own"]): Mutation[] {
     if (own.storeId !== storeId) return [];
     const known = this.#known.get(nodeId);
-    // A store that went back is remembered as it was, until its node knows that and goes on from there.
+    // Keep the remembered state of a rolled-back store until its node has detected the rollback and moved past it.
     const isLater = known?.storeId !== storeId || (!isOutdated(own, known) && own.edition > known.edition);
     if (!isLater && address === known.address) return [];
     const { edition, bootCount, startId } = isLater ? own : known;
@@ -231,7 +238,7 @@ export class StoreMemory {
     return [{ family: this.#options.store.nodeFamily, key: keyOf(nodeId), value: encodeKnown(news) }];
   }
 
-  /** The later of two states that show that this start found too little; undefined when neither does. */
+  /** Returns the newer of two remembered states that show this store was rolled back, or undefined if neither does. */
   #laterOf(a: StoreState | undefined, b: StoreState | undefined): StoreState | undefined {
     if (!isOutdated(this.#options.keeper, b)) return a;
     return a === undefined || b!.edition > a.edition ? b : a;

@@ -1,6 +1,6 @@
 /**
- * Who belongs to the cluster, how many replicas it keeps, and who votes in the system group. No change here moves data:
- * it changes what the next plan says (move-plan.ts), and only a plan that was committed moves partitions.
+ * Changes to the cluster's members, its replication factor and the system group's voters. None of them moves data. They
+ * only affect the next plan (`move-plan.ts`), and partitions move once that plan is committed.
  */
 import type { NodeId, StoreId } from "../../core/ids.js";
 import { refused, type Refused } from "./refusal.js";
@@ -18,17 +18,20 @@ import {
 export type MemberUpdate = Pick<MemberDescription, "nodeId" | "name" | "zone">;
 
 export type MembershipChange =
-  /** A new node asks for its share. */
+  /** Adds a new node as a joining member. */
   | { readonly kind: "join"; readonly member: MemberDescription }
-  /** A joining member holds all that the plan gives it. */
+  /** Marks a joining member active once it has all its planned partitions. */
   | { readonly kind: "activate"; readonly nodeId: NodeId }
-  /** A live member shall give everything away and leave. */
+  /** Marks a live member as leaving, so that its partitions move to other nodes. */
   | { readonly kind: "decommission"; readonly nodeId: NodeId }
-  /** A decommission, or a replacement by a node of another name, is taken back, at any time before the member is dropped. */
+  /**
+   * Reverses a decommission, or a replacement by a node with a different name. Allowed at any time until the member is
+   * dropped.
+   */
   | { readonly kind: "recommission"; readonly nodeId: NodeId }
   /**
-   * `member` takes the place of `nodeId`, one for one (R32): a newcomer, or a joining member that has no partitions and
-   * awaits none. `fence` when the old store must not come back.
+   * Replaces `nodeId` with `member`, one for one (R32). `member` must be new, or a joining member with no current or
+   * pending partitions. Set `fence` if the old store must never return.
    */
   | {
       readonly kind: "replace";
@@ -36,20 +39,20 @@ export type MembershipChange =
       readonly member: MemberDescription;
       readonly fence: boolean;
     }
-  /** A member that is dead for good: its store is fenced at once, its partitions get other replicas. */
+  /** Removes a permanently dead member. Its store is fenced immediately, and its partitions get new replicas. */
   | { readonly kind: "removeDead"; readonly nodeId: NodeId }
-  /** A leaving member that holds nothing any more goes, and its store is fenced. */
+  /** Removes a leaving member that no longer holds anything, and fences its store. */
   | { readonly kind: "drop"; readonly nodeId: NodeId }
-  /** A store may never take part again (R16). */
+  /** Permanently bars a store from the cluster (R16). */
   | { readonly kind: "fence"; readonly storeId: StoreId }
-  /** Members get new names or zones, all at once, so that two of them can swap names. */
+  /** Updates members' names or zones atomically, so that two members can swap names. */
   | { readonly kind: "updateMembers"; readonly updates: readonly MemberUpdate[] }
-  /** It may exceed the number of members: each of them then holds every partition. */
+  /** The factor may exceed the number of members, in which case every member holds every partition. */
   | { readonly kind: "setReplicationFactor"; readonly replicationFactor: number }
   | { readonly kind: "addVoter"; readonly nodeId: NodeId }
   | { readonly kind: "removeVoter"; readonly nodeId: NodeId };
 
-/** The document after the change, its epoch untouched. */
+/** Applies the change and returns the new topology, without incrementing its epoch. */
 export function changeMembership(topology: Topology, change: MembershipChange): Topology | Refused {
   if (change.kind === "join") return join(topology, change.member);
   if (change.kind === "fence") return fence(topology, change.storeId);

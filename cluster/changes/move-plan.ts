@@ -1,9 +1,9 @@
 /**
- * What a change of the membership would move, before anything moves: the plan is shown, and carried out only when it is
- * committed as it was shown. It is a pure function of the document, so a plan is stale when the document has changed.
+ * Computes which partitions a membership change would move. The operator sees the plan first, and it only runs if it is
+ * committed unchanged. A plan is a pure function of the topology, so it goes stale when the topology changes.
  *
- * Replacing a node one for one is part of the rule: the new node takes the old one's place in every partition first, and
- * only what is then still uneven moves between others (R32).
+ * In a one-for-one replacement, the new node first takes the old node's place in every partition. Only the remaining
+ * imbalance is fixed by moves between other nodes (R32).
  */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
 import type { MembershipChange } from "./membership-change.js";
@@ -19,17 +19,17 @@ import {
 
 export interface PlannedMove {
   readonly partition: PartitionId;
-  /** The replica that goes; absent where the number of replicas grows. It need not be alive. */
+  /** The replica being removed, which need not be alive. Absent if the replica count grows. */
   readonly from?: NodeId | undefined;
-  /** The node that gets a copy; absent where the number of replicas shrinks. */
+  /** The node that receives a copy. Absent if the replica count shrinks. */
   readonly to?: NodeId | undefined;
-  /** About how much is copied. 0 when nothing is. */
+  /** Estimated bytes to copy, or 0 if nothing is copied. */
   readonly bytes: number;
 }
 
 export interface MovePlan {
   readonly kind: "plan";
-  /** The epoch of the document that the plan was made for; it can be committed on no other. */
+  /** The topology epoch that the plan was made for. It cannot be committed at any other epoch. */
   readonly basedOn: Epoch;
   readonly changes: readonly MembershipChange[];
   readonly targets: readonly MoveTarget[];
@@ -38,8 +38,8 @@ export interface MovePlan {
 }
 
 /**
- * The plan for the membership after `changes` (none: a rebalance of what is there). `bytesOf` estimates the size of one
- * replica of a partition. Refused when one of the changes is.
+ * Plans the moves needed after `changes`, or a plain rebalance if `changes` is empty. `bytesOf` estimates the size of
+ * one replica of a partition. Returns a refusal if any change is refused.
  */
 export function planMoves(
   topology: Topology,
@@ -73,12 +73,15 @@ export function planMoves(
   return { kind: "plan", basedOn: topology.epoch, changes, targets, moves, bytes };
 }
 
-/** What to apply, as one document, to carry a plan out. */
+/** Returns the changes that commit a plan. They must be applied together. */
 export function commitmentOf({ basedOn, changes, targets }: MovePlan): TopologyChange[] {
   return [...changes, { kind: "commitPlan", basedOn, targets }];
 }
 
-/** What the placement should stay near: a move under way counts as done, if it is still wanted and possible. */
+/**
+ * Returns the replicas that the new placement should stay close to. A move in progress counts as done if it is still
+ * wanted and possible.
+ */
 function basis(
   { replicas, next, target }: PartitionConfiguration,
   staying: ReadonlySet<NodeId>,
@@ -87,7 +90,7 @@ function basis(
   return wanted && next.every((nodeId) => staying.has(nodeId)) ? next : replicas;
 }
 
-/** Per leaving member, the member that takes its place: over several replacements, the last. */
+/** Maps each replaced member to its final successor, following chains of replacements. */
 function successors(topology: Topology): Map<NodeId, NodeId> {
   const direct = new Map(
     topology.members.flatMap(({ nodeId, replaces }) => (replaces === undefined ? [] : [[replaces, nodeId]])),
@@ -95,7 +98,8 @@ function successors(topology: Topology): Map<NodeId, NodeId> {
   return new Map(
     [...direct.keys()].map((nodeId) => {
       let successor = direct.get(nodeId)!;
-      // A member replaces one that was there before it, so the chain has no ring; a bad document could.
+      // A valid chain has no cycle, since a member only replaces an older one. The loop is bounded in case the topology
+      // is corrupt.
       for (let i = 0; i < direct.size; i++) successor = direct.get(successor) ?? successor;
       return [nodeId, successor];
     }),
@@ -111,7 +115,7 @@ function movesBetween(
   const { successorOf, bytesOf } = options;
   const leaving = before.filter((nodeId) => !after.includes(nodeId));
   const coming = after.filter((nodeId) => !before.includes(nodeId));
-  // A successor is shown beside the node that it replaces.
+  // Pair each successor with the node it replaces.
   const inOrder = leaving.map((from) => {
     const own = coming.indexOf(successorOf.get(from) ?? "");
     return own >= 0 ? coming.splice(own, 1)[0] : undefined;

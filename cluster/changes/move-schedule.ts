@@ -1,9 +1,10 @@
 /**
- * Which step of which move comes next: a pure function of the document and of what the nodes report, so any node can
- * take the work over at any moment, and two that do it at once ask for the same steps (partition-change.ts does each once).
+ * Picks the next step of each move as a pure function of the topology and the nodes' reports. Any node can therefore
+ * take over at any time. Two nodes running concurrently request the same steps, and `partition-change.ts` applies each
+ * only once.
  *
- * The rule that keeps two majorities apart (R30): step k+1 begins only when every set of voters of step k has a majority
- * with epoch k on disk. Those refuse lower epochs, so no quorum of step k-1 is left to commit anything.
+ * To prevent two disjoint majorities (R30), step k+1 starts only when a majority of every voter set in step k has
+ * persisted epoch k. Those nodes reject lower epochs, so no quorum from step k-1 can still commit.
  */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
 import { configurationOf, isQuorum, sourceFor } from "../../ring/configuration.js";
@@ -11,21 +12,24 @@ import type { MembershipChange } from "./membership-change.js";
 import { sameSet, type PartitionChange } from "./partition-change.js";
 import { sameNodes, takesPart, type PartitionConfiguration, type Topology } from "../../ring/topology.js";
 
-/** How many moves may be under way at once. A move counts until it is finished, and for its nodes while it copies. */
+/**
+ * Limits on concurrent moves. A move counts toward `total` until it finishes, and toward its nodes' limits only while
+ * it is copying.
+ */
 export interface MoveLimits {
   readonly total: number;
-  /** Copies that one node gives at a time. */
+  /** Maximum concurrent copies from one node. */
   readonly perSource: number;
-  /** Copies that one node takes at a time. */
+  /** Maximum concurrent copies to one node. */
   readonly perTarget: number;
 }
 
 export interface MoveObservation {
-  /** Per node and partition, the highest partition epoch that its store is known to have on disk. */
+  /** The highest partition epoch that each node is known to have persisted, by node and partition. */
   readonly persisted: ReadonlyMap<NodeId, readonly Epoch[]>;
-  /** Per partition, learners that have a whole copy and the log up to the present, under its present epoch. */
+  /** For each partition, the learners that have a full copy and an up-to-date log in the current epoch. */
   readonly matched: ReadonlyMap<PartitionId, ReadonlySet<NodeId>>;
-  /** Per partition, the epoch under which its proposer committed its last OPEN (R3, R30). */
+  /** For each partition, the epoch in which its leader last committed an OPEN (R3, R30). */
   readonly opened: ReadonlyMap<PartitionId, Epoch>;
   readonly reachable: ReadonlySet<NodeId>;
 }
@@ -37,11 +41,11 @@ export interface Transfer {
 }
 
 export interface MoveSchedule {
-  /** Steps that may be taken now, all of them, in any order. */
+  /** Steps that can all be taken now, in any order. */
   readonly changes: readonly (PartitionChange | MembershipChange)[];
   /** Copies that should be running now. */
   readonly transfers: readonly Transfer[];
-  /** Why the other moves do not go on, in words for people. */
+  /** Human-readable reasons why the other moves are blocked. */
   readonly waiting: readonly { readonly partition: PartitionId; readonly reason: string }[];
 }
 
@@ -68,7 +72,7 @@ export function scheduleMoves(
       .length;
   const toBegin = moves
     .filter(({ configuration }) => configuration.phase === "stable" && configuration.target !== undefined)
-    // Those that have lost the most replicas first.
+    // Start with the partitions that have lost the most replicas.
     .sort((a, b) => missing(b) - missing(a) || a.partition - b.partition);
   for (const move of toBegin) {
     const step = firstStep(move, observation, running);
@@ -83,8 +87,8 @@ export function scheduleMoves(
 }
 
 /**
- * Whether a node may delete its copy of a partition: it takes no part in it any more, and a majority of those that do
- * have that on disk, so that nobody is served from it (R30).
+ * Whether a node may delete its copy of a partition. The node must no longer be in the partition's configuration, and a
+ * majority of the replicas must have persisted that, so no request is served from the copy (R30).
  */
 export function mayDropData(
   partition: PartitionId,
@@ -105,7 +109,7 @@ interface Move {
   readonly configuration: PartitionConfiguration;
 }
 
-/** What a move under way needs next, or why it waits. */
+/** Returns the next step of a move in progress, or the reason it is waiting. */
 function stepUnderWay(move: Move, { persisted, matched, opened }: MoveObservation): PartitionChange | string {
   const { partition, configuration } = move;
   const { epoch, next = [], target, phase } = configuration;
@@ -142,7 +146,7 @@ function firstStep(
   return { kind: "addLearners", partition, epoch };
 }
 
-/** Whether every quorum of the configuration has it on disk: each set of voters, by a majority. */
+/** Whether a majority of each voter set has persisted the configuration. */
 function isSettled(
   { partition, configuration }: Move,
   persisted: ReadonlyMap<NodeId, readonly Epoch[]>,
@@ -153,7 +157,7 @@ function isSettled(
   );
 }
 
-/** The nodes of the new replicas that are not among the old. */
+/** Returns the nodes that the move adds. */
 function comingTo({ replicas, next = [] }: PartitionConfiguration): NodeId[] {
   return next.filter((nodeId) => !replicas.includes(nodeId));
 }
@@ -177,7 +181,7 @@ function fencedNodes({ members, fenced }: Topology): Set<NodeId> {
   return new Set(members.filter(({ storeId }) => stores.has(storeId)).map(({ nodeId }) => nodeId));
 }
 
-/** Joining members that have all they were to get, and leaving ones that have nothing left. */
+/** Activates joining members that have all their partitions, and drops leaving members that have none left. */
 function membershipSteps(topology: Topology): MembershipChange[] {
   const holding = new Set<NodeId>();
   const awaiting = new Set<NodeId>();
@@ -193,7 +197,7 @@ function membershipSteps(topology: Topology): MembershipChange[] {
   });
 }
 
-/** Counts what is under way against the limits. */
+/** Tracks moves in progress against the limits. */
 class RunningMoves {
   readonly transfers: Transfer[] = [];
   readonly #limits: MoveLimits;
@@ -208,7 +212,7 @@ class RunningMoves {
     this.transfers.push(...transfers);
   }
 
-  /** Why another move with these copies has to wait, if it has to. */
+  /** Returns why a new move with these copies must wait, or undefined if it can start. */
   obstacleTo(transfers: readonly Transfer[]): string | undefined {
     const { total, perSource, perTarget } = this.#limits;
     if (this.#count >= total) return `${total} moves are already in progress`;

@@ -1,9 +1,10 @@
 /**
- * The steps of one partition's move (R30): stable → learners → joint → stable, and back to the old replicas from either
- * step between. Each names the partition's epoch that it was decided on, so a step that two nodes ask for happens once.
+ * The steps of a partition move (R30): stable → learners → joint → stable. A move can be canceled from either
+ * intermediate phase. Each step carries the partition epoch it was based on, so it is applied only once even if two
+ * nodes request it.
  *
- * Cancelling a joint configuration is as safe as finishing it: what was committed under it has a majority of the old
- * replicas too, and the configuration before it had the same voters.
+ * Canceling a joint configuration is as safe as finishing it. Everything committed under it is also on a majority of
+ * the old replicas, and the preceding configuration had the same voters.
  */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
 import { refused, type Refused } from "./refusal.js";
@@ -16,18 +17,18 @@ interface Step {
 }
 
 export type PartitionChange =
-  /** Begins the move to the partition's target: its new nodes become learners. */
+  /** Starts the move to the partition's target by adding the new nodes as learners. */
   | ({ readonly kind: "addLearners" } & Step)
-  /** From now on everything needs a majority of the old replicas and one of the new. */
+  /** From this step on, a quorum needs a majority of both the old and the new replicas. */
   | ({ readonly kind: "enterJoint" } & Step)
-  /** The new replicas alone. */
+  /** Switches to the new replicas only. */
   | ({ readonly kind: "finishMove" } & Step)
-  /** Back to the old replicas alone; the target is forgotten, if the move was towards it. */
+  /** Reverts to the old replicas, and clears the target if the move was heading there. */
   | ({ readonly kind: "cancelMove" } & Step)
-  /** The same replicas in the target's order: no data moves, another replica is preferred as proposer. */
+  /** Puts the same replicas in the target's order. This changes the preferred leader without moving data. */
   | ({ readonly kind: "reorder" } & Step);
 
-/** The partition's next configuration. */
+/** Applies one step and returns the partition's next configuration. */
 export function changePartition(
   topology: Topology,
   change: PartitionChange,
@@ -75,7 +76,7 @@ export function changePartition(
   }
 }
 
-/** A partition at rest, with the next epoch; a target that it has reached is forgotten. */
+/** Returns a stable configuration with the next epoch. The target is cleared if it has been reached. */
 function stable(
   { epoch, recoveredAt }: PartitionConfiguration,
   replicas: readonly NodeId[],
@@ -91,7 +92,7 @@ function stable(
   };
 }
 
-/** Whether two replica lists name the same nodes, in whatever order. */
+/** Whether two replica lists contain the same nodes, ignoring order. */
 export function sameSet(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   return a.length === b.length && a.every((nodeId) => b.includes(nodeId));
 }

@@ -1,6 +1,6 @@
 /**
- * The changes that only an unsafe recovery makes (R33): they take a majority away from nodes that are gone for good,
- * without asking it. unsafe-recovery.ts decides on them and says why nothing more is lost than has to be.
+ * Changes used only by unsafe recovery (R33). They remove permanently lost nodes from a group without the consent of
+ * its majority. `unsafe-recovery.ts` plans them and explains why they lose no more data than necessary.
  */
 import type { Epoch, NodeId, PartitionId } from "../../core/ids.js";
 import { refused, type Refused } from "./refusal.js";
@@ -8,8 +8,9 @@ import { memberOf, takesPart, type PartitionConfiguration, type Topology } from 
 
 export type RecoveryChange =
   /**
-   * `survivor` alone is the partition from now on. `learners` follow it, and vote with it when they agree with it: the
-   * replicas that it is to have, which may name the survivor. `empty`: no copy is left, the survivor begins with none.
+   * Makes `survivor` the partition's only voter. `learners` are the intended replicas, possibly including the survivor,
+   * and become voters once they have caught up. `empty` means that no copy is left, so the survivor starts with no
+   * data.
    */
   | {
       readonly kind: "recoverPartition";
@@ -19,11 +20,11 @@ export type RecoveryChange =
       readonly learners: readonly NodeId[];
       readonly empty: boolean;
     }
-  /** `nodeId` alone votes in the system group from now on; the others come back one at a time (R29). */
+  /** Makes `nodeId` the system group's only voter. Others are added back one at a time (R29). */
   | { readonly kind: "recoverVoters"; readonly nodeId: NodeId }
   /**
-   * What follows is another history than the one that the lost nodes may know. The document gets an epoch of at least
-   * `epochMin`, which no document of the old history that anybody may still find has.
+   * Starts a new history that diverges from the one the lost nodes may know. The epoch jumps to at least `epochMin`,
+   * which is higher than that of any reachable topology from the old history.
    */
   | {
       readonly kind: "beginLineage";
@@ -32,7 +33,7 @@ export type RecoveryChange =
       readonly lost: readonly NodeId[];
     };
 
-/** The document after the change, its epoch untouched but for `beginLineage`. */
+/** Applies the change and returns the new topology. Only `beginLineage` modifies the epoch. */
 export function changeByRecovery(topology: Topology, change: RecoveryChange): Topology | Refused {
   switch (change.kind) {
     case "recoverPartition": {
@@ -46,7 +47,7 @@ export function changeByRecovery(topology: Topology, change: RecoveryChange): To
       return { ...topology, voters: [change.nodeId], votersEpoch: topology.votersEpoch + 1 };
     case "beginLineage": {
       const { id, epochMin, lost } = change;
-      // The epoch grows by one when all changes are made.
+      // `applyChanges` adds one to the epoch after the last change.
       const epoch = Math.max(topology.epoch + 1, epochMin);
       return { ...topology, epoch: epoch - 1, lineage: { id, epoch, lost } };
     }

@@ -1,4 +1,7 @@
-/** Why a change does not fit the topology: a value, because a refusal is an ordinary answer, not an error. */
+/**
+ * Reasons why a change cannot be applied to the topology. A refusal is returned rather than thrown, because it is a
+ * normal result.
+ */
 
 export type RefusalCode =
   | "unknownMember"
@@ -8,18 +11,18 @@ export type RefusalCode =
   | "storeFenced"
   | "invalidMember"
   | "invalidReplicas"
-  /** The member or partition is not in the state in which the change makes sense. */
+  /** The member or partition is in the wrong state for this change. */
   | "wrongState"
-  /** The member still holds or awaits something. */
+  /** The member still has partitions or a vote, or is waiting for partitions. */
   | "stillNeeded"
-  /** The change was decided on an older document or partition configuration. */
+  /** The change was based on an older topology or partition configuration. */
   | "stale"
   | "tooFewMembers"
-  /** Fewer replicas can be reached than the data of a partition are known to be on (R33). */
+  /** Too few replicas are reachable to be sure of having a partition's data (R33). */
   | "lostMajority"
-  /** A member can neither be asked nor is it declared lost (R33). */
+  /** A member is unreachable but has not been declared lost (R33). */
   | "unreachableMember"
-  /** The confirmation does not say what it has to. */
+  /** The confirmation does not match the required text. */
   | "notConfirmed"
   | "limitReached";
 

@@ -1,10 +1,9 @@
 /**
- * Every way in which the topology can change. A change is a plain value: it can be shown, logged and sent. Applied to
- * one document it gives the next; where it does not fit it is refused with a code and nothing happens. The same change
- * applied again is refused, never done twice.
+ * All possible topology changes. A change is a plain value that can be displayed, logged and sent. Applying it to a
+ * topology returns either the next topology or a refusal with a code. Applying the same change twice is refused.
  *
- * What depends on the disks of the nodes (R30: step k+1 only after step k was persisted) is decided by
- * move-schedule.ts and voters.ts; here is what can be told from the document alone.
+ * This file only checks rules that can be decided from the topology alone. Rules that depend on what nodes have
+ * persisted (R30: step k+1 only after step k is on disk) are in `move-schedule.ts` and `voters.ts`.
  *
  * Source: Cassandra CEP-21, `tcm/Transformation.java` (metadata changes as values in a log).
  */
@@ -28,9 +27,12 @@ export interface MoveTarget {
 }
 
 export type PlanChange =
-  /** Where partitions shall go; replaces every earlier target. `basedOn` is the epoch of the document it was made for. */
+  /**
+   * Sets the partitions' targets, replacing all earlier ones. `basedOn` is the topology epoch that the plan was made
+   * for.
+   */
   | { readonly kind: "commitPlan"; readonly basedOn: Epoch; readonly targets: readonly MoveTarget[] }
-  /** Forgets all targets: moves under way are cancelled, what has moved stays where it is. */
+  /** Clears all targets. Moves in progress are canceled, and completed moves are kept. */
   | { readonly kind: "cancelPlan" };
 
 export type TopologyChange = MembershipChange | PlanChange | PartitionChange | RecoveryChange;
@@ -38,8 +40,8 @@ export type TopologyChange = MembershipChange | PlanChange | PartitionChange | R
 export type ChangeOutcome = { readonly kind: "changed"; readonly topology: Topology } | Refused;
 
 /**
- * All changes, in order, as one next document, with the next epoch (after an unsafe recovery perhaps one further on);
- * or none, when one of them is refused.
+ * Applies the changes in order and increments the epoch once, although an unsafe recovery may advance it further. If
+ * any change is refused, none is applied.
  */
 export function applyChanges(topology: Topology, changes: readonly TopologyChange[]): ChangeOutcome {
   let next = topology;
@@ -102,7 +104,7 @@ function commitPlan(topology: Topology, basedOn: Epoch, targets: readonly MoveTa
     wanted.set(partition, replicas);
   }
   const partitions = topology.partitions.map((partition, id) => withTarget(partition, wanted.get(id)));
-  // A joining member that gets no partition has nothing to wait for. The others become active when theirs have arrived.
+  // A joining member that gets no partitions becomes active now. The others become active when their partitions arrive.
   const used = new Set(partitions.flatMap(({ replicas, target }) => target ?? replicas));
   const members = topology.members.map((member): TopologyMember =>
     member.state === "joining" && !used.has(member.nodeId) ? { ...member, state: "active" } : member,

@@ -1,4 +1,4 @@
-/** What an operator should know about a topology: which failures it does not survive, and how to fix that. */
+/** Warnings for operators about which failures a topology cannot survive, and how to fix that. */
 import type { NodeId } from "../../core/ids.js";
 import { majorityOf } from "../../ring/configuration.js";
 import { memberOf, stayingMembers, type PartitionConfiguration, type Topology } from "../../ring/topology.js";
@@ -8,7 +8,7 @@ import { zoneBounds, zonesOf } from "../../ring/zones.js";
 const FAULT_TOLERANT = 3;
 const NAMED_MAX = 10;
 
-/** Warnings about the topology as it is now, as whole sentences. Empty when all is well. */
+/** Returns warnings about the current topology as full sentences, or an empty list if there are none. */
 export function currentWarnings(topology: Topology): string[] {
   return [...placementWarnings(topology), ...voterWarnings(topology)];
 }
@@ -48,7 +48,7 @@ function replicaWarnings(topology: Topology): string[] {
   return [`${subject} ${risk} ${remedies.length > 0 ? remedies.join(" ") : moveRemedy(affected)}`];
 }
 
-/** A cluster in one zone does not expect to survive the loss of it, and gets no warning. */
+/** A single-zone cluster gets no warning, since it is not expected to survive a zone failure. */
 function zoneWarnings(topology: Topology): string[] {
   const { sizes } = zonesOf(stayingMembers(topology));
   if (sizes.length < 2) return [];
@@ -85,7 +85,7 @@ function idleWarnings({ members, partitions }: Topology): string[] {
   ];
 }
 
-/** A cluster of one node gets no warning here: the one about replicas covers it. */
+/** A single-node cluster gets no warning here, because the replica warning already covers it. */
 function voterWarnings(topology: Topology): string[] {
   if (topology.members.length === 1 || topology.voters.length >= FAULT_TOLERANT) return [];
   const names = topology.voters.map((nodeId) => memberOf(topology, nodeId)!.name).join(" or ");

@@ -1,20 +1,22 @@
 /**
- * What can be saved when a majority is gone for good, of the system group or of a partition, and what may be lost (R33).
- * Pure: a function of what every survivor has told and of the nodes that an operator has declared lost.
+ * Plans the recovery of the system group or of partitions that have permanently lost their majority, and reports what
+ * may be lost (R33). The plan is a pure function of the survivors' reports and the nodes that an operator has declared
+ * lost.
  *
- * The rule: of each group that has lost its majority, the survivor with the greatest (last ballot, last index) is the
- * group from now on, alone, and the others learn from it.
+ * In each group that has lost its majority, the survivor with the greatest (last ballot, last index) becomes the only
+ * voter, and the others copy from it.
  *
- * Why it keeps every entry that a survivor knows to be committed: let `x` be committed under ballot b, and the chosen
- * log end with ballot c. No survivor that knows of `x` has a log that ends below (b, index of x), so c >= b. If c = b,
- * the chosen log is a prefix of the same proposer's log and at least as long. If c > b, it holds an entry of the proposer
- * of c, which had adopted every entry that was committed before its OPEN, `x` among them (R2, R3), and logs that share an
- * entry share all before it (R4). It is never a union of logs, for the reason of R2.
+ * This keeps every entry that any survivor knows to be committed. Suppose `x` was committed under ballot b, and the
+ * chosen log ends with ballot c. A survivor that knows about `x` has a log that reaches at least (b, index of x), so c
+ * >= b. If c = b, both logs are prefixes of the same leader's log, and the chosen one is at least as long. If c > b,
+ * the chosen log has an entry from the leader of c, which had adopted every entry committed before its OPEN, including
+ * `x` (R2, R3). Logs that share an entry also share everything before it (R4). Logs are never merged, for the reason
+ * given in R2.
  *
- * What it cannot keep: entries that a majority acknowledged of which no survivor is a part, or only one with less of it.
+ * An entry can be lost if the majority that acknowledged it includes no survivor, or only one whose copy is behind.
  *
- * Every member must either be declared lost or have told what it has. So no store that may ever come back, and is not
- * fenced, knows a newer document than the one that the recovery starts from, or a longer log than the chosen one.
+ * Every member must either be declared lost or report its state. So no unfenced store can come back later with a newer
+ * topology than the one the recovery starts from, or a longer log than the chosen one.
  */
 import { compareBallots, type Ballot } from "../../core/ballot.js";
 import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
@@ -30,33 +32,33 @@ import {
   type TopologyMember,
 } from "../../ring/topology.js";
 
-/** One replica's log, as its node holds it. */
+/** The state of one replica's log. */
 export interface CopyState {
   readonly lastBallot: Ballot;
   readonly lastIndex: LogIndex;
   readonly commitIndex: LogIndex;
-  /** False while a transfer has not been completed or the data cannot be trusted: such a copy saves nothing (R16). */
+  /** False during a transfer or if the data cannot be trusted. An incomplete copy is useless for recovery (R16). */
   readonly complete: boolean;
 }
 
 export interface SurvivorState {
   readonly topology: Topology;
-  /** No document in this node's log of the system group, committed or not, has a greater epoch. */
+  /** Upper bound on the epoch of any topology in this node's system group log, committed or not. */
   readonly epochBound: Epoch;
   readonly system: CopyState;
-  /** Of the partitions in which the node takes part. */
+  /** The node's copies of the partitions that it belongs to. */
   readonly copies: ReadonlyMap<PartitionId, CopyState>;
-  /** Partitions of which it has rows and takes no part. */
+  /** Partitions that the node still has rows for but does not belong to. */
   readonly leftovers: readonly PartitionId[];
 }
 
-/** A group whose majority is gone, and the copy that it goes on with. */
+/** A group that has lost its majority, and the copy that it continues from. */
 export interface RecoveredGroup {
   readonly survivor: NodeId;
   readonly lastIndex: LogIndex;
-  /** Up to here nothing that was acknowledged is lost. */
+  /** No acknowledged write is lost up to this index. */
   readonly commitIndex: LogIndex;
-  /** Its voters so far that are declared lost. */
+  /** The group's former voters that were declared lost. */
   readonly lost: readonly NodeId[];
 }
 
@@ -66,25 +68,28 @@ export interface RecoveredPartition extends RecoveredGroup {
 
 export interface RecoveryPlan {
   readonly kind: "recovery";
-  /** The epoch of the newest document that a survivor has. */
+  /** Epoch of the newest topology among the survivors. */
   readonly basedOn: Epoch;
   readonly epochMin: Epoch;
   readonly lost: readonly TopologyMember[];
   readonly survivors: readonly TopologyMember[];
-  /** Absent when the system group has its majority: then the recovery is an ordinary entry of its log. */
+  /** Undefined if the system group still has its majority, in which case the recovery is a normal entry in its log. */
   readonly system: RecoveredGroup | undefined;
   readonly partitions: readonly RecoveredPartition[];
-  /** Partitions of which no complete copy is left: all of their items are lost, they begin anew. */
+  /** Partitions with no complete copy left. They lose all their items and restart empty. */
   readonly emptied: readonly { readonly partition: PartitionId; readonly survivor: NodeId }[];
-  /** Partitions of which no complete copy is left and that have no place to begin anew; they stay as they are. */
+  /** Partitions with no complete copy left and no node to restart on. They are left unchanged. */
   readonly stuck: readonly PartitionId[];
-  /** What to apply to the document at `basedOn`, but for the change that begins the lineage. */
+  /** Changes to apply to the topology at `basedOn`, excluding the one that starts the new lineage. */
   readonly changes: readonly TopologyChange[];
-  /** Where the partitions go afterwards, so that each has its replicas again. */
+  /** The follow-up moves that restore each partition's replica count. */
   readonly targets: readonly MoveTarget[];
 }
 
-/** The recovery without the members in `lost`; refused when it would be of no use or not all is known. */
+/**
+ * Plans a recovery without the members in `lost`. Returns a refusal if recovery is unnecessary or impossible, or if
+ * information is missing.
+ */
 export function planRecovery(
   states: ReadonlyMap<NodeId, SurvivorState>,
   lost: readonly NodeId[],
@@ -155,7 +160,8 @@ export function planRecovery(
       .filter((nodeId) => !topology.fenced.includes(memberOf(topology, nodeId)!.storeId))
       .map((nodeId) => ({ kind: "removeDead", nodeId }) as const),
   ];
-  // First with the copies that are there, to learn where the placement wants each partition; then on the way to there.
+  // Do a trial run with the existing copies to find each partition's target. The real changes then use those targets as
+  // learners.
   const recovered = applyChanges(
     topology,
     changesWith((partition) => followers.get(partition)!),
@@ -183,7 +189,7 @@ export function planRecovery(
   };
 }
 
-/** The changes that carry the plan out, as one document. `id` names the lineage that begins. */
+/** Returns the changes that carry out the plan, to be applied together. `id` identifies the new lineage. */
 export function recoveryOf(plan: RecoveryPlan, id: string): TopologyChange[] {
   const { changes, targets, basedOn, epochMin, lost } = plan;
   return [
@@ -193,7 +199,10 @@ export function recoveryOf(plan: RecoveryPlan, id: string): TopologyChange[] {
   ];
 }
 
-/** Of all that the survivors have. Two survivors never have different documents of one epoch (R29). */
+/**
+ * Returns the newest topology among the survivors. Two survivors never have different topologies with the same epoch
+ * (R29).
+ */
 export function newestOf(states: ReadonlyMap<NodeId, SurvivorState>): Topology | undefined {
   let newest: Topology | undefined;
   for (const { topology } of states.values())
@@ -208,13 +217,16 @@ function recoverSystem(
   states: ReadonlyMap<NodeId, SurvivorState>,
   isLost: (nodeId: NodeId) => boolean,
 ): RecoveredGroup | undefined {
-  // Every member follows the log; one that does not vote may have more of it than one that does.
+  // Every member follows the log, and a non-voter may have more of it than a voter.
   const staying = topology.members.filter(({ nodeId, state }) => !isLost(nodeId) && state !== "leaving");
   const [best] = byLog(staying.map(({ nodeId }) => ({ survivor: nodeId, ...states.get(nodeId)!.system })));
   return best && { ...best, lost: topology.voters.filter(isLost) };
 }
 
-/** Complete copies, the one with the greatest log first: those of voters or, when there is none, of learners. */
+/**
+ * Returns the voters' complete copies, most advanced log first. Falls back to the learners' copies if the voters have
+ * none.
+ */
 function copiesOf(
   partition: PartitionId,
   configuration: PartitionConfiguration,
@@ -242,7 +254,10 @@ function byLog(copies: readonly (CopyState & { readonly survivor: NodeId })[]): 
     .map(({ survivor, lastIndex, commitIndex }) => ({ survivor, lastIndex, commitIndex }));
 }
 
-/** Finds nodes where partitions may begin anew, the least loaded first: they must have no rows of them, complete or not. */
+/**
+ * Returns a function that picks the least loaded node on which a partition can restart empty. The node must have no
+ * rows of that partition, not even an incomplete copy.
+ */
 function placerFor(
   topology: Topology,
   states: ReadonlyMap<NodeId, SurvivorState>,

@@ -1,10 +1,11 @@
 /**
- * Which voter of the system group comes or goes next, one at a time (R29): any two majorities before and after one
- * such change share a voter. The next change waits until this one is on disk at a majority, and until the proposer has
- * committed an entry under its own ballot; without the latter two changes by two proposers can miss each other.
+ * Picks the next voter to add to or remove from the system group. Voters change one at a time (R29), so any majority
+ * before a change overlaps any majority after it. The next change waits until a majority has persisted this one and the
+ * leader has committed an entry under its own ballot. Without the second condition, changes by two different leaders
+ * could produce disjoint majorities.
  *
- * Source: Ongaro, "Consensus: Bridging Theory and Practice", section 4.1, and the author's note to raft-dev of 2015,
- * "bug in single-server membership changes".
+ * Source: Ongaro, "Consensus: Bridging Theory and Practice", section 4.1, and the author's 2015 post to raft-dev, "bug
+ * in single-server membership changes".
  */
 import type { Epoch, NodeId } from "../../core/ids.js";
 import { isQuorum, systemConfigurationOf } from "../../ring/configuration.js";
@@ -12,14 +13,14 @@ import type { MembershipChange } from "./membership-change.js";
 import { nextVoter, stayingMembers, voterCountFor, type Topology } from "../../ring/topology.js";
 
 export interface VoterObservation {
-  /** Per node, the highest `votersEpoch` that its store is known to have on disk. */
+  /** The highest `votersEpoch` that each node is known to have persisted. */
   readonly persisted: ReadonlyMap<NodeId, Epoch>;
   readonly reachable: ReadonlySet<NodeId>;
-  /** Whether the system group's proposer has committed an entry under its present ballot. */
+  /** Whether the system group's leader has committed an entry under its current ballot. */
   readonly opened: boolean;
 }
 
-/** The next change, or `undefined` when all is as it should be or something has to be awaited first. */
+/** Returns the next voter change, or undefined if none is needed or it has to wait. */
 export function nextVoterChange(
   topology: Topology,
   { persisted, reachable, opened }: VoterObservation,

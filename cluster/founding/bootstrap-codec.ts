@@ -1,6 +1,6 @@
 /**
- * The messages and the record of bootstrap (bootstrap.ts), and their bytes: JSON, of which nothing is trusted. A cluster is
- * founded once, so size and speed do not matter.
+ * JSON encoding of the bootstrap messages and record (`bootstrap.ts`). All input is validated. Size and speed do not
+ * matter, because a cluster bootstraps only once.
  */
 import { z } from "zod";
 import { BALLOT_NONE, type Ballot } from "../../core/ballot.js";
@@ -23,7 +23,7 @@ const partitionCount = z
   .max(TOPOLOGY_LIMITS.partitions)
   .refine((count) => Number.isInteger(Math.log2(count)), "not a power of two");
 
-/** What all founders must agree on beforehand, from their configuration. */
+/** Configuration that must be identical on all bootstrap nodes. */
 const settings = z.object({
   clusterName: nameSchema,
   arnScope: arnScopeSchema.optional(),
@@ -43,7 +43,7 @@ const cluster = z.object({
   replicationFactor: replicationFactorSchema,
 });
 
-/** `ballot` is that of the round, and in replies that of the question. */
+/** `ballot` identifies the round. A reply echoes the request's ballot. */
 const message = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("prepare"),
@@ -54,26 +54,26 @@ const message = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("promise"), ballot, member: memberSchema }),
   z.object({ kind: z.literal("accept"), ballot, cluster }),
   z.object({ kind: z.literal("accepted"), ballot }),
-  // Not now: `promised` is the ballot that beat the round, or the receiver has another `reason`.
+  // Rejects the round, either because `promised` is a higher ballot or for another `reason`.
   z.object({
     kind: z.literal("refuse"),
     ballot,
     promised: ballot,
     reason: text(1, REASON_CHARACTERS_MAX),
   }),
-  // Is there a cluster that I am a founder of?
+  // Asks whether a cluster has formed with the sender as a bootstrap node.
   z.object({ kind: z.literal("ask"), ballot }),
-  // There is.
+  // Announces that this cluster has formed.
   z.object({ kind: z.literal("formed"), ballot, cluster }),
 ]);
 
-/** What a node must not forget. */
+/** The bootstrap state that a node must persist. */
 const record = z.object({
-  /** Invariant: never goes down. */
+  /** Invariant: never decreases. */
   promised: ballot,
   /** Invariant: its ballot is at most `promised`. */
   pledge: z.object({ ballot, cluster }).optional(),
-  /** Invariant: once set, never changed. */
+  /** Invariant: never changes once set. */
   formed: cluster.optional(),
 });
 
@@ -88,7 +88,7 @@ export function encodeBootstrapMessage(value: BootstrapMessage): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(value));
 }
 
-/** Throws FormatError, and nothing else. */
+/** Decodes a message. Throws only FormatError. */
 export function decodeBootstrapMessage(bytes: Uint8Array): BootstrapMessage {
   return parseDocument(message, bytes, BYTES_MAX);
 }
@@ -97,7 +97,10 @@ export function encodeBootstrapRecord(value: BootstrapRecord): Uint8Array {
   return new TextEncoder().encode(JSON.stringify({ version: RECORD_VERSION, ...value }));
 }
 
-/** Throws FormatError, and nothing else. A record that cannot be read must stop the node: it may be pledged. */
+/**
+ * Decodes the record. Throws only FormatError. An unreadable record must stop the node, because it may hold an accepted
+ * proposal.
+ */
 export function decodeBootstrapRecord(bytes: Uint8Array): BootstrapRecord {
   return parseDocument(storedRecord, bytes, BYTES_MAX);
 }

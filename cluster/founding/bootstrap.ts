@@ -1,32 +1,31 @@
 /**
- * Forms exactly one cluster out of nodes that are started together (R34).
+ * Forms exactly one cluster from nodes that start together (R34).
  *
- * One node proposes the cluster; every founder must pledge itself to it, on disk, before it exists. Since all are
- * needed, any two clusters that could be formed share a founder, unless its disk was wiped in between; and a founder is
- * pledged to one. What is left to solve is how a pledge to a cluster that never came about may be replaced:
+ * One node proposes the cluster, and it exists only once every bootstrap node has durably accepted the proposal. Any
+ * two possible clusters therefore share a node, unless its disk was wiped in between, and a node holds only one
+ * accepted proposal. Three rules make it safe to replace an accepted proposal whose cluster never formed:
  *
- * 1. A round has a ballot. First all N founders promise it, on disk, and from then on answer no lower one; so when the
- *    promises are complete, no earlier round can be completed by any of these nodes.
- * 2. A node promises only if the new founders bear every *name* in its pledge. A name with the same node id belongs to a
- *    node that has promised too and has not formed; a name with another id belongs to a disk that was wiped. So nobody is
- *    left, anywhere, who formed the cluster of that pledge or still may.
- * 3. A node that has formed its cluster never promises; it answers with the cluster. That answer carries the ballot of the
- *    question, and the asker believes it only while that is still what it has promised, and while it has not pledged
- *    itself to another cluster in that very round: an answer that was long under way may come from a cluster that has
- *    since been wiped out and replaced.
+ * - Rule 1. Each round has a ballot. All N nodes first promise it durably and then reject lower ballots. Once all have
+ *   promised, none of them can complete an earlier round.
+ * - Rule 2. A node promises only if the new set of nodes includes every *name* in the proposal it has accepted. If a
+ *   name has the same node id as before, that node has also promised and has not formed a cluster. If it has a
+ *   different id, its disk was wiped. Either way, no remaining node has formed the old cluster or still can.
+ * - Rule 3. A node that has formed a cluster never promises. It replies with the cluster and the request's ballot
+ *   instead. The requester trusts the reply only if that is still its promised ballot and it has not accepted a
+ *   different cluster in that round. A delayed reply could come from a cluster that has since been wiped and replaced.
  *
- * It holds while no more nodes exist than each expects, whatever is wiped; or, with more, while fewer than twice as many
- * exist and none is wiped. Beyond that no rule can help, since founders of the first cluster need not be among those
- * of the second; the first seed (founding.ts) then still keeps two halves of a network apart.
- * test/ring/bootstrap.test.ts explores every order of events in small worlds, with and without each rule.
+ * This is safe with any number of wiped disks if there are at most N nodes, and with no wiped disks if there are fewer
+ * than 2N. Beyond that no rule can help, because two clusters need not share a node. Requiring the first seed
+ * (`readiness.ts`) still prevents a cluster on each side of a network partition. `test/ring/bootstrap.test.ts` explores
+ * every event order in small configurations, with and without each rule.
  *
- * This is Paxos with both quorums grown to "all" (Howard, Malkhi, Spiegelman, "Flexible Paxos", 2016). Because the first
- * quorum is everybody who could have learned of a choice, the value of an earlier round need not be adopted, which Paxos
- * must do, and which would wait for ever for a founder whose disk was wiped.
- * Rejected: a majority of promises and accepts; two majorities of {A,B,C} and {C,D,E} share one wiped node at most.
+ * This is Paxos with both quorums set to all nodes (Howard, Malkhi, Spiegelman, "Flexible Paxos", 2016). The first
+ * quorum includes every node that could know a chosen value, so a round does not have to adopt an earlier round's value
+ * as in standard Paxos. Adopting it could mean waiting forever for a node whose disk was wiped. Majority quorums were
+ * rejected, because majorities of {A,B,C} and {C,D,E} share at most one node, which may have been wiped.
  *
- * The core is a state machine over plain values. Its driver keeps the order of `persist` effects, and hands back each
- * one's sequence number when it is on disk; what must be sent after that comes as effects of that call.
+ * This is a pure state machine. Its driver must execute `persist` effects in order and call `persisted` with each
+ * sequence number once the record is on disk. That call returns the messages that were waiting for the write.
  */
 import { BALLOT_NONE, compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
 import type { ClusterId, NodeId } from "../../core/ids.js";
@@ -44,26 +43,32 @@ import type { MemberDescription, TopologyInputs } from "../../ring/topology.js";
 export interface BootstrapOptions {
   readonly self: MemberDescription;
   readonly settings: FoundingSettings;
-  /** After this long without an answer, messages are sent again. */
+  /** Messages are resent after this long without a reply. */
   readonly retryMs: number;
-  /** After this long without a proposal, the next founder makes one; the one after it after twice as long, … */
+  /** The second node proposes after this long without seeing a proposal, the third after twice as long, and so on. */
   readonly takeOverMs: number;
-  /** Makes the identity of a proposed cluster. */
+  /** Generates the id for a proposed cluster. */
   readonly newId: () => ClusterId;
 }
 
 export const BOOTSTRAP_RECORD_NONE: BootstrapRecord = Object.freeze({ promised: BALLOT_NONE });
 
 export type BootstrapEffect =
-  /** Make `record` durable, in place of the former one, then call `persisted(sequence)`. */
+  /** Durably replace the previous record with `record`, then call `persisted(sequence)`. */
   | { readonly kind: "persist"; readonly sequence: number; readonly record: BootstrapRecord }
-  /** May be lost, delayed, repeated or reordered. */
+  /** Messages may be lost, delayed, duplicated or reordered. */
   | { readonly kind: "send"; readonly to: NodeId; readonly message: BootstrapMessage }
-  /** Format the store for this cluster, with `initialTopology(cluster)`. Repeated after a restart: do it once. */
+  /**
+   * Format the store for this cluster using `initialTopology(cluster)`. This effect is emitted again after a restart,
+   * so handling it must be idempotent.
+   */
   | { readonly kind: "form"; readonly cluster: TopologyInputs };
 
 export interface BootstrapStatus {
-  /** waiting: for something outside; proposing: its own round runs; pledged: bound to another's; formed: done. */
+  /**
+   * `waiting` means blocked on something external, `proposing` means leading a round, and `pledged` means taking part
+   * in another node's round.
+   */
   readonly kind: "waiting" | "proposing" | "pledged" | "formed";
   /** One sentence for the operator. */
   readonly reason: string;
@@ -73,17 +78,19 @@ export interface BootstrapStatus {
 interface Round {
   readonly ballot: Ballot;
   readonly founders: readonly Founder[];
-  /** Founders whose promise is here, this node first. */
+  /** Nodes that have promised, starting with this one. */
   readonly promised: readonly MemberDescription[];
-  /** Set once all have promised: what they are asked to accept. */
+  /** The proposal to accept. Set once all nodes have promised. */
   readonly cluster?: TopologyInputs | undefined;
   readonly accepted: readonly NodeId[];
 }
 
-/** Everything a Bootstrap knows; plain JSON, so that a model checker can store and compare it. */
+/** The complete state of a `Bootstrap`, as plain JSON so that a model checker can store and compare it. */
 export interface BootstrapState {
   readonly record: BootstrapRecord;
-  /** A record on its way to disk, and what may be done once it is there. Nothing else is decided meanwhile. */
+  /**
+   * The record being written, and the effects to emit once it is durable. No other decisions are made in the meantime.
+   */
   readonly writing?:
     | {
         readonly sequence: number;
@@ -97,7 +104,7 @@ export interface BootstrapState {
   readonly round?: Round | undefined;
   /** The highest ballot round seen in refusals. */
   readonly roundSeen: number;
-  /** Since when this node has been ready without hearing from a proposer. */
+  /** When this node became ready or last heard from a round's leader. */
   readonly quietSinceMs?: number | undefined;
   readonly sentAtMs?: number | undefined;
   readonly announced: boolean;
@@ -109,13 +116,13 @@ export class Bootstrap {
   readonly #options: BootstrapOptions;
   #state: BootstrapState;
 
-  /** `record` is what was last persisted. */
+  /** `record` is the last persisted record. */
   constructor(options: BootstrapOptions, record: BootstrapRecord = BOOTSTRAP_RECORD_NONE) {
     this.#options = options;
     this.#state = { record, sequence: 0, candidates: [], seeds: [], roundSeen: 0, announced: false };
   }
 
-  /** Continues from a stored state, for exploration of all its futures. */
+  /** Restores a saved state, for model checking. */
   static from(options: BootstrapOptions, state: BootstrapState): Bootstrap {
     const bootstrap = new Bootstrap(options);
     bootstrap.#state = state;
@@ -152,7 +159,7 @@ export class Bootstrap {
     return { kind: "pledged", reason: `waiting for ${record.promised.nodeId} to form the cluster` };
   }
 
-  /** The nodes that can be reached now, and which of them answer at the seeds. Call it when that changes. */
+  /** Updates the reachable nodes and the seeds they correspond to. Call it whenever they change. */
   observe(candidates: readonly Candidate[], seeds: readonly Seed[]): void {
     this.#update({ candidates, seeds });
     if (this.#readiness().kind === "notReady") {
@@ -160,7 +167,7 @@ export class Bootstrap {
     }
   }
 
-  /** Call it often, at least every `retryMs`. */
+  /** Call this at least every `retryMs`. */
   tick(nowMs: number): BootstrapEffect[] {
     const { record, announced, writing } = this.#state;
     if (record.formed !== undefined) {
@@ -187,7 +194,7 @@ export class Bootstrap {
       const question = message.kind === "prepare" || message.kind === "accept" || message.kind === "ask";
       return question ? [send(from, { kind: "formed", ballot: message.ballot, cluster: record.formed })] : [];
     }
-    // Decisions are made on what is on disk. Whoever asked will ask again.
+    // Decide only on durable state. The sender will retry.
     if (writing !== undefined) return [];
     switch (message.kind) {
       case "prepare":
@@ -204,7 +211,7 @@ export class Bootstrap {
     }
   }
 
-  /** The record of that number is on disk. */
+  /** Call this once the record with this sequence number is on disk. */
   persisted(sequence: number): BootstrapEffect[] {
     const { writing } = this.#state;
     if (writing?.sequence !== sequence) return [];
@@ -224,7 +231,10 @@ export class Bootstrap {
     return sentAtMs === undefined || nowMs - sentAtMs >= this.#options.retryMs;
   }
 
-  /** How long this node leaves the proposing to others: nothing for the first founder, as long as nobody else has begun. */
+  /**
+   * Returns how long this node waits before proposing. The first node does not wait unless another has already started
+   * a round.
+   */
   #patienceMs(founders: readonly Founder[]): number {
     const { self, takeOverMs } = this.#options;
     if (this.#state.round !== undefined) return 0;
@@ -234,7 +244,7 @@ export class Bootstrap {
     return takeOverMs * (another ? rank + 1 : rank);
   }
 
-  /** Begins a round, or sends the present one's messages again to those who have not answered. */
+  /** Starts a round, or resends the current round's messages to nodes that have not replied. */
   #propose(founders: readonly Founder[]): BootstrapEffect[] {
     const { record, round, roundSeen } = this.#state;
     if (round !== undefined && sameFounders(round.founders, founders)) return this.#roundMessages(round);
@@ -243,7 +253,8 @@ export class Bootstrap {
     const ballot: Ballot = {
       round: Math.max(record.promised.round, roundSeen) + 1,
       nodeId: self.nodeId,
-      // Its own promise is on disk before a ballot is used, so no life of this node uses it again.
+      // No boot id is needed. A node persists its own promise before using a ballot, so it cannot reuse the ballot
+      // after a restart.
       boot: 0,
     };
     const begun: Round = { ballot, founders, promised: [self], accepted: [] };
@@ -263,7 +274,7 @@ export class Bootstrap {
       .map(({ nodeId }) => send(nodeId, message));
   }
 
-  /** A founder's part in the first half of a round. */
+  /** Handles phase 1 (prepare). */
   #promise(
     from: NodeId,
     message: Extract<BootstrapMessage, { kind: "prepare" }>,
@@ -290,7 +301,7 @@ export class Bootstrap {
     return this.#persist({ ...record, promised: ballot }, [promise]);
   }
 
-  /** A founder's part in the second half: the pledge. */
+  /** Handles phase 2 (accept). */
   #accept(
     from: NodeId,
     { ballot, cluster }: Extract<BootstrapMessage, { kind: "accept" }>,
@@ -307,7 +318,7 @@ export class Bootstrap {
     return this.#persist({ ...record, pledge: { ballot, cluster } }, [accepted]);
   }
 
-  /** An answer to the round that this node leads. */
+  /** Records a reply to the round that this node leads. */
   #count(
     from: NodeId,
     message: Extract<BootstrapMessage, { kind: "promise" } | { kind: "accepted" }>,
@@ -325,7 +336,7 @@ export class Bootstrap {
     return this.#advance();
   }
 
-  /** Goes on with the round when everybody has answered. */
+  /** Advances the round once all nodes have replied. */
   #advance(): BootstrapEffect[] {
     const { record, round, writing } = this.#state;
     if (round === undefined || writing !== undefined || !sameBallot(record.promised, round.ballot)) return [];
@@ -351,7 +362,7 @@ export class Bootstrap {
     return this.#persist({ ...record, formed: cluster }, [{ kind: "form", cluster }, ...told]);
   }
 
-  /** The round was refused: leave it, and come back later with a higher ballot. */
+  /** Abandons a refused round. It is retried later with a higher ballot. */
   #yield({ ballot, promised, reason }: Extract<BootstrapMessage, { kind: "refuse" }>, nowMs: number): [] {
     const { round, roundSeen } = this.#state;
     if (round === undefined || !sameBallot(ballot, round.ballot)) return [];
@@ -364,7 +375,7 @@ export class Bootstrap {
     return [];
   }
 
-  /** Another founder has formed the cluster. Believed only as an answer to the present: rule 3 above. */
+  /** Handles the news that another node has formed the cluster. Stale replies are ignored (rule 3 above). */
   #learn({ ballot, cluster }: Extract<BootstrapMessage, { kind: "formed" }>): BootstrapEffect[] {
     const { record, writing } = this.#state;
     if (record.formed !== undefined || writing !== undefined || !sameBallot(ballot, record.promised))
@@ -395,7 +406,10 @@ export class Bootstrap {
   }
 }
 
-/** Names in a pledge that no founder bears: with one of those missing, the pledge cannot be replaced. */
+/**
+ * Returns the names in the accepted proposal that are missing from `founders`. The proposal cannot be replaced while
+ * any are missing.
+ */
 function unkeptNames(pledge: BootstrapRecord["pledge"], founders: readonly Founder[]): string[] {
   const names = new Set(founders.map(({ name }) => name));
   return (pledge?.cluster.members ?? []).map(({ name }) => name).filter((name) => !names.has(name));
@@ -405,7 +419,6 @@ function pledgedTo(names: readonly string[]): string {
   return `pledged to a cluster with ${names.join(", ")}: start each of them, or a new node with the same name`;
 }
 
-/** The first setting in which two nodes differ. */
 function differenceOf(a: FoundingSettings, b: FoundingSettings): string | undefined {
   const fields = ["clusterName", "expect", "partitionCount", "replicationFactor"] as const;
   return (

@@ -1,7 +1,6 @@
 /**
- * Forms a cluster out of nodes that were started together, or learns that there is one: carries the pure core
- * (cluster/founding/bootstrap.ts) over the peer transport and the node's directory. It goes on answering after the cluster is
- * formed, for those that were late.
+ * Runs the bootstrap state machine (`bootstrap.ts`) against the peer transport and the data directory, to form a
+ * cluster or learn that one exists. It keeps replying after the cluster has formed, for nodes that are late.
  */
 import { readFile } from "node:fs/promises";
 import { lookup } from "node:dns/promises";
@@ -32,24 +31,24 @@ import { unlessMissing } from "../../storage/directory/missing-file.js";
 import type { Transport } from "../../replication/transport.js";
 import { StartError } from "../../core/start-error.js";
 
-/** The topic of control messages that carry bootstrap messages as JSON. */
+/** Control message topic for JSON-encoded bootstrap messages. */
 export const FOUNDING_TOPIC = "founding";
 
 const FILE_NAME = "founding.json";
 const TICK_MS = 100;
-/** How often the seeds' names are looked up until the cluster is formed. Milliseconds. */
+/** DNS lookup interval for the seeds, until the cluster has formed. */
 const LOOKUP_MS = 2_000;
 
 export interface FoundingOptions extends Omit<BootstrapOptions, "retryMs" | "takeOverMs"> {
   readonly clock: Clock;
   readonly transport: Transport;
-  /** The data directory: the pledge is kept in a file of its own there. */
+  /** The data directory, where the bootstrap record is stored in its own file. */
   readonly directory: string;
-  /** The node belongs to a cluster already, whatever its pledge says. */
+  /** True if the node already belongs to a cluster, regardless of its bootstrap record. */
   readonly inCluster: boolean;
   readonly seeds: readonly string[];
   readonly members: () => readonly Member[];
-  /** The cluster is formed: called once in a life. */
+  /** Called when the cluster has formed, at most once per process. */
   readonly onFormed: (cluster: TopologyInputs) => void;
   readonly fail: (error: unknown) => void;
 }
@@ -60,7 +59,7 @@ export class Founding {
   readonly #addresses = new Map<string, string>();
   #stopTimer: (() => void) | undefined;
   #cancelLookup: (() => void) | undefined;
-  /** Records reach the disk one after another. */
+  /** Serializes record writes. */
   #work: Promise<void> = Promise.resolve();
   #announced = false;
 
@@ -69,7 +68,10 @@ export class Founding {
     this.#bootstrap = new Bootstrap({ ...options, retryMs: 500, takeOverMs: 2_000 }, record);
   }
 
-  /** Rejects with StartError when the record on disk cannot be read: the node may have pledged itself. */
+  /**
+   * Loads the bootstrap record. Rejects with StartError if it is unreadable, because the node may have accepted a
+   * proposal.
+   */
   static async open(options: FoundingOptions): Promise<Founding> {
     return new Founding(options, await readRecord(options));
   }
@@ -78,7 +80,9 @@ export class Founding {
     return this.#bootstrap.status;
   }
 
-  /** Why this node must not join another cluster than the one it may be about to found; "" when it may. */
+  /**
+   * Explains why this node must not join another cluster while its accepted proposal is pending. Empty if it may join.
+   */
   get commitment(): string {
     const { record, writing } = this.#bootstrap.state;
     if ((writing?.record ?? record).pledge === undefined) return "";
@@ -97,7 +101,7 @@ export class Founding {
     await this.#work;
   }
 
-  /** A control message with the topic above. Throws FormatError when it cannot be read. */
+  /** Handles a control message on `FOUNDING_TOPIC`. Throws FormatError if it is malformed. */
   receive(from: NodeId, bytes: Uint8Array): void {
     const message = decodeBootstrapMessage(bytes);
     this.#carryOut(this.#bootstrap.receive(from, message, this.#options.clock.monotonicMs()));
@@ -122,7 +126,7 @@ export class Founding {
         case "form":
           if (!this.#announced) this.#options.onFormed(effect.cluster);
           this.#announced = true;
-          // From now on this node only answers.
+          // From now on this node only replies to messages.
           this.#stopTimer?.();
       }
     }
@@ -158,7 +162,7 @@ export class Founding {
     });
   }
 
-  /** Seeds may be names; members are known by the addresses they advertise, which are new ones after a pod's restart. */
+  /** Seeds may be host names, but members are known by their advertised addresses, which change when a pod restarts. */
   async #resolveSeeds(): Promise<void> {
     for (const seed of this.#options.seeds) {
       const colon = seed.lastIndexOf(":");
@@ -167,7 +171,7 @@ export class Founding {
         const { address } = await lookup(host);
         this.#addresses.set(seed, `${address}${seed.slice(colon)}`);
       } catch {
-        // Gossip reports seeds without an address.
+        // Gossip already reports seeds that do not resolve.
       }
     }
     if (this.#stopTimer !== undefined && this.status.kind !== "formed")

@@ -1,24 +1,25 @@
 /**
- * Whether the nodes that are here may found a cluster, seen from one of them: exactly as many as expected, all without a
- * cluster, all meaning the same one. The answer "not yet" comes in words that tell an operator what to do.
+ * Decides whether the nodes visible to this one may bootstrap a cluster. There must be exactly the expected number,
+ * none may belong to a cluster, and their settings must agree. If they are not ready, the reason tells the operator
+ * what to do.
  */
 import type { ClusterId, NodeId } from "../../core/ids.js";
 
-/** A node as gossip shows it before there is a cluster. */
+/** A node as seen through gossip before the cluster exists. */
 export interface Candidate {
   readonly nodeId: NodeId;
-  /** Stable over a wiped disk, unlike the id. */
+  /** Unlike the id, the name survives a disk wipe. */
   readonly name: string;
   readonly clusterName: string;
-  /** How many nodes it expects. */
+  /** Number of bootstrap nodes that it expects. */
   readonly expect: number;
-  /** The cluster that its data directory belongs to; absent while it is not formatted. */
+  /** The cluster that its data directory belongs to. Absent until the directory is formatted. */
   readonly clusterId?: ClusterId | undefined;
 }
 
 export interface Seed {
   readonly address: string;
-  /** The node that answers there; absent while none has. */
+  /** The node at this address. Absent until one has responded. */
   readonly nodeId?: NodeId | undefined;
 }
 
@@ -28,15 +29,16 @@ export interface Founder {
 }
 
 export type Readiness =
-  /** By ascending id: the first proposes, the others stand in for it in this order. */
+  /** `founders` is sorted by id. The first node proposes, and the others take over in this order if it does not. */
   | { readonly kind: "ready"; readonly founders: readonly Founder[] }
   | { readonly kind: "notReady"; readonly reason: string };
 
 /**
- * `others` are the candidates that can be reached now. `seeds` are those of this node's configuration, in order.
+ * Returns the bootstrap nodes, or the reason they are not ready. `others` are the currently reachable candidates, and
+ * `seeds` are this node's configured seeds, in order.
  *
- * The first seed that is set must be among the founders: nodes that share a seed list then never found two clusters on
- * two sides of a network partition, even if there are more of them than they were told to expect.
+ * The first seed, if there is one, must be a bootstrap node. Nodes that share a seed list then cannot form a cluster on
+ * each side of a network partition, even if there are more of them than expected.
  */
 export function readinessOf(
   self: Candidate,
@@ -88,7 +90,7 @@ export function readinessOf(
   return { kind: "ready", founders: candidates.map(({ nodeId, name }) => ({ nodeId, name })) };
 }
 
-/** Whether two lists of founders, both by ascending id, name the same nodes. */
+/** Whether two lists of bootstrap nodes are equal. Both must be sorted by id. */
 export function sameFounders(a: readonly Founder[], b: readonly Founder[]): boolean {
   return (
     a.length === b.length && a.every(({ nodeId, name }, i) => nodeId === b[i]!.nodeId && name === b[i]!.name)

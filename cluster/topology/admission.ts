@@ -1,6 +1,6 @@
 /**
- * What a member answers to a node that wants to join: become a member, take the place of a dead one of the same name, or
- * wait for an operator. The plan that gives the newcomer its partitions is committed in the same document.
+ * Decides how to handle a join request: admit the node, let it replace a dead member with the same name, or make it
+ * wait for an operator. The plan that gives the new node its partitions is committed in the same topology update.
  */
 import type { PartitionId, StoreId } from "../../core/ids.js";
 import type { MembershipChange } from "../changes/membership-change.js";
@@ -10,20 +10,20 @@ import type { TopologyChange } from "../changes/topology-change.js";
 import type { MemberDescription, Topology, TopologyMember } from "../../ring/topology.js";
 
 export interface JoinPolicy {
-  /** Whether a newcomer gets its share at once, or when an operator commits a plan. */
+  /** Whether a new node gets its partitions immediately, or only when an operator commits a plan. */
   readonly rebalance: "automatic" | "manual";
-  /** Whether a node without its disk replaces the dead member of its name at once. */
+  /** Whether a node that lost its disk immediately replaces the dead member with the same name. */
   readonly replace: "automatic" | "manual";
 }
 
 export interface JoinSurroundings {
   readonly policy: JoinPolicy;
-  /** Whether a member is dead as far as gossip and the links can tell. */
+  /** Whether a member appears dead according to gossip and the peer links. */
   readonly isDead: (member: TopologyMember) => boolean;
   readonly bytesOf: (partition: PartitionId) => number;
 }
 
-/** The changes that make `newcomer` a member; none when it is one already. */
+/** Returns the changes that admit `newcomer`, or an empty list if it is already a member. */
 export function admissionOf(
   topology: Topology,
   newcomer: MemberDescription,

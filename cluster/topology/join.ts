@@ -1,6 +1,6 @@
 /**
- * How a node without a cluster gets into one that is there: it asks its members, one after another, until one of them
- * answers with a topology in which it is a member. It never founds anything (R34).
+ * Joins an existing cluster by asking its members in turn until one replies with a topology that includes this node. It
+ * never bootstraps a new cluster (R34).
  */
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
@@ -18,11 +18,14 @@ export interface JoinOptions {
   readonly transport: Transport;
   /** Other live nodes that belong to a cluster. */
   readonly members: () => readonly NodeId[];
-  /** Why this node may not join now, for instance because it has promised to found another cluster; "" when it may. */
+  /**
+   * Returns why this node cannot join now, for example because it has accepted a bootstrap proposal. Returns "" if it
+   * can.
+   */
   readonly obstacle: () => string;
-  /** Whether the topology can be one of this node's cluster, as far as its directory knows it. */
+  /** Whether the topology could belong to this node's cluster, judging by its data directory. */
   readonly isOwn: (topology: Topology) => boolean;
-  /** Called once: this node is a member of this topology. */
+  /** Called once, with the first topology that includes this node. */
   readonly onJoined: (topology: Topology) => void;
 }
 
@@ -45,13 +48,13 @@ export class Join {
     this.#stopTimer?.();
   }
 
-  /** What the node waits for; undefined when there is no cluster to join. */
+  /** The reason the node is still waiting, or undefined if there is no cluster to join. */
   get waitingFor(): string | undefined {
     if (this.#options.members().length === 0) return undefined;
     return this.#refusal ?? "waiting for a reply from the cluster to join";
   }
 
-  /** A control message of the topology's topic. Throws FormatError when it cannot be read. */
+  /** Handles a control message on `TOPOLOGY_TOPIC`. Throws FormatError if it is malformed. */
   receive(from: NodeId, bytes: Uint8Array): void {
     const message = decodeTopologyMessage(bytes);
     if (!this.#options.members().includes(from)) return;

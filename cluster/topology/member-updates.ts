@@ -1,9 +1,9 @@
-/** Members that were restarted with another name or zone than the topology has for them. */
+/** Detects members that were restarted with a name or zone that differs from the topology. */
 import type { NodeId } from "../../core/ids.js";
 import { memberOf, stayingMembers, type Topology } from "../../ring/topology.js";
 import type { MemberUpdate } from "../changes/membership-change.js";
 
-/** The name and zone that a node runs with; undefined while it is not known to be running. */
+/** Returns a node's current name and zone, or undefined if it is not known to be running. */
 export type RunningAs = (nodeId: NodeId) => Omit<MemberUpdate, "nodeId"> | undefined;
 
 export function pendingUpdates(topology: Topology, runningAs: RunningAs): MemberUpdate[] {
@@ -13,7 +13,7 @@ export function pendingUpdates(topology: Topology, runningAs: RunningAs): Member
   });
 }
 
-/** For a plan: "node-1: zone a -> b". */
+/** Returns a line for a plan summary, such as "node-1: zone a -> b". */
 export function describeUpdate(topology: Topology, update: MemberUpdate): string {
   const { name, differences } = compare(topology, update);
   return `${name}: ${differences.map(({ field, from, to }) => `${field} ${from} -> ${to}`).join(", ")}`;

@@ -1,4 +1,7 @@
-/** How far the moves of the committed plan are, from the documents that go by: counted since there was last nothing to move. */
+/**
+ * Tracks the progress of the committed plan by watching topology updates. The counts reset when moves start after an
+ * idle period.
+ */
 import type { NodeId, PartitionId } from "../../core/ids.js";
 import { sameNodes, type PartitionConfiguration, type Topology } from "../../ring/topology.js";
 
@@ -6,7 +9,7 @@ export type MoveView = ReturnType<typeof viewOf>;
 
 interface Move {
   readonly bytes: number;
-  /** Since when copies are made; undefined before. */
+  /** When copying started. Undefined until then. */
   readonly sinceMs: number | undefined;
   readonly configuration: PartitionConfiguration;
 }
@@ -15,10 +18,10 @@ export class MoveProgress {
   #sinceMs = 0;
   #done = 0;
   #bytesDone = 0;
-  /** Of the partitions that have to move. */
+  /** Moves that have not finished yet. */
   #left = new Map<PartitionId, Move>();
 
-  /** To be called with every document, in order. */
+  /** Call this with every topology, in order. */
   observe(topology: Topology, bytesOf: (partition: PartitionId) => number, nowMs: number): void {
     const left = new Map<PartitionId, Move>();
     for (const [partition, configuration] of topology.partitions.entries()) {
@@ -35,7 +38,7 @@ export class MoveProgress {
     }
     for (const [partition, { bytes, configuration }] of this.#left) {
       if (left.has(partition)) continue;
-      // One that is not where it was to go was cancelled.
+      // If the partition did not end up on its target, the move was canceled.
       const { next = [], target = next } = configuration;
       if (!sameNodes(topology.partitions[partition]!.replicas, target)) continue;
       this.#done++;
@@ -44,14 +47,14 @@ export class MoveProgress {
     this.#left = left;
   }
 
-  /** `copiedOf` tells how many bytes the learners of a partition have got, as far as is known. */
+  /** `copiedOf` returns the number of bytes that a partition's learners are known to have received. */
   view(nowMs: number, copiedOf: (partition: PartitionId) => number) {
     const moves = [...this.#left].map(([partition, move]) =>
       viewOf(partition, move, { nowMs, copied: copiedOf(partition) }),
     );
     const copied = moves.reduce((sum, { bytesDone }) => sum + bytesDone, 0);
     const bytes = moves.reduce((sum, move) => sum + move.bytes, 0);
-    // Moves that are under way count as the part of them that is copied.
+    // A move in progress counts as the fraction copied so far.
     const begun = moves.reduce((sum, move) => sum + (move.bytes > 0 ? move.bytesDone / move.bytes : 0), 0);
     const done = this.#done + begun;
     const left = moves.length - begun;
@@ -59,10 +62,10 @@ export class MoveProgress {
     return {
       partitionsDone: this.#done,
       partitionsLeft: moves.length,
-      /** About how much has been and is still to be copied. */
+      /** Estimated bytes copied and remaining. */
       bytesDone: this.#bytesDone + copied,
       bytesLeft: bytes - copied,
-      /** At the pace so far; undefined while nothing is done, or nothing left. */
+      /** Estimated from the rate so far. Undefined before any progress and once nothing is left. */
       msLeft: isKnown ? Math.round(((nowMs - this.#sinceMs) * left) / done) : undefined,
       moves,
     };
@@ -79,15 +82,18 @@ function viewOf(
   const bytesDone = phase === "joint" ? bytes : Math.min(bytes, copied);
   return {
     partition,
-    /** `waiting`: not begun. `learners`: copies are made. `joint`: old and new replicas decide together. */
+    /**
+     * `waiting` has not started, `learners` is copying, and `joint` needs both the old and the new replicas for a
+     * quorum.
+     */
     phase: phase === "stable" ? ("waiting" as const) : phase,
-    /** Replicas that go, and nodes that become replicas. */
+    /** The replicas being removed and added. */
     from: replicas.filter((nodeId) => !after.includes(nodeId)),
     to: comingTo(configuration),
-    /** About how much is copied, and has been. */
+    /** Estimated total bytes, and bytes copied so far. */
     bytes,
     bytesDone,
-    /** At the pace so far; undefined while nothing is copied. */
+    /** Estimated from the rate so far. Undefined until something has been copied. */
     msLeft:
       bytesDone === 0 || sinceMs === undefined
         ? undefined

@@ -1,7 +1,7 @@
 /**
- * Carries the committed plan out, step by step, on whichever node is on duty: it gathers what the nodes report, asks the
- * schedule which steps may be taken (cluster/changes/move-schedule.ts), and writes them. All that lasts is in the document, so
- * another node goes on wherever this one stopped, and two at once do no harm (R30).
+ * Executes the committed plan step by step on the node that is on duty. It collects the nodes' reports, gets the
+ * allowed steps from `cluster/changes/move-schedule.ts`, and commits them. All durable state is in the topology, so
+ * another node can resume at any point, and it is safe for two to run concurrently (R30).
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
@@ -19,9 +19,9 @@ import { nextVoterChange } from "../changes/voters.js";
 import type { TopologyReport } from "./topology-report.js";
 import type { TopologyWriter } from "./topology-writer.js";
 
-/** How often the node on duty looks, when no report makes it look sooner. Milliseconds. */
+/** Poll interval of the node on duty. A report triggers an earlier check. */
 const LOOK_MS = 250;
-/** After a report: a little later, so that reports of one step are weighed together. Milliseconds. */
+/** Delay between a report and the check, so that reports about the same step are handled together. */
 const SETTLE_MS = 20;
 
 export interface MoveDriverOptions {
@@ -31,13 +31,12 @@ export interface MoveDriverOptions {
   readonly topology: () => Topology;
   readonly limits: MoveLimits;
   readonly isReachable: (nodeId: NodeId) => boolean;
-  /** This node's own report. */
   readonly report: () => TopologyReport;
-  /** Whether it is this node that carries moves out now. */
+  /** Whether this node is currently responsible for executing moves. */
   readonly onDuty: () => boolean;
-  /** Whether this node is the system group's proposer and has committed an entry under its ballot (R29). */
+  /** Whether this node leads the system group and has committed an entry under its ballot (R29). */
   readonly leadsSystemGroup: () => boolean;
-  /** Makes the system group have a proposer. */
+  /** Ensures that the system group has a leader. */
   readonly rouseSystemGroup: () => Promise<void>;
   readonly sendDrop: (
     to: NodeId,
@@ -47,7 +46,7 @@ export interface MoveDriverOptions {
   readonly fail: (error: unknown) => void;
 }
 
-/** "3 enterJoint, 1 finishMove" */
+/** Returns, for example, "3 enterJoint, 1 finishMove". */
 function countsOf(changes: readonly TopologyChange[]): string {
   const counts = new Map<string, number>();
   for (const { kind } of changes) counts.set(kind, (counts.get(kind) ?? 0) + 1);
@@ -61,7 +60,10 @@ export class Moves {
   #stopTimer: (() => void) | undefined;
   #scheduled = false;
   #running = false;
-  /** The last look found nothing to wait for. News brings the next one, and so does each repeat of this node's own report. */
+  /**
+   * True if the last check found nothing pending, which pauses polling. A change triggers the next check, as does each
+   * repeat of this node's own report.
+   */
   #isAtRest = false;
   #stopped = false;
 
@@ -80,12 +82,15 @@ export class Moves {
     this.#stopTimer?.();
   }
 
-  /** Why moves do not go on, as this node saw it when it was last on duty. */
+  /** The reasons why moves are blocked, as of the last check. Empty unless this node is on duty. */
   get waiting(): MoveSchedule["waiting"] {
     return this.#options.onDuty() ? this.#waiting : [];
   }
 
-  /** Bytes that the learners of a partition have got by the transfers under way, as they told; whole copies count as 0. */
+  /**
+   * Returns the bytes that a partition's learners report having received in ongoing transfers. Completed copies count
+   * as 0.
+   */
   copiedOf(partition: PartitionId): number {
     let bytes = 0;
     for (const { copied } of this.#reports.values())
@@ -93,7 +98,6 @@ export class Moves {
     return bytes;
   }
 
-  /** A member told how far it is. */
   reported(from: NodeId, report: TopologyReport): void {
     const isRepeated = JSON.stringify(report) === JSON.stringify(this.#reports.get(from));
     this.#reports.set(from, report);
@@ -117,7 +121,7 @@ export class Moves {
     this.#work()
       .finally(() => (this.#running = false))
       .catch((error: unknown) => {
-        // No majority, or an outcome that nobody knows: the next look sees what became of it.
+        // There is no majority, or the outcome is unknown. The next check will see what happened.
         if (error instanceof CoveyError) this.#options.log({ err: error }, "topology step postponed");
         else this.#options.fail(error);
       });
@@ -131,7 +135,7 @@ export class Moves {
     this.#reports.set(self, report());
     this.#sendDrops();
 
-    // Voters wait for an entry of the present ballot, and an idle group has no ballot.
+    // A voter change requires an entry committed under the current ballot, and an idle group has no ballot.
     if (!leadsSystemGroup() && this.#voterChange(topology(), true) !== undefined) await rouseSystemGroup();
     let taken: readonly TopologyChange[] = [];
     const outcome = await writer.change((newest) => (taken = this.#steps(newest)));
@@ -150,13 +154,13 @@ export class Moves {
     );
   }
 
-  /** The steps that may be taken now: a voter alone, or any number of others. */
+  /** Returns the steps that can be taken now: either a single voter change or any number of other steps. */
   #steps(topology: Topology): readonly TopologyChange[] {
     const voter = this.#voterChange(topology, this.#options.leadsSystemGroup());
     if (voter !== undefined) return [voter];
     const { changes, waiting } = scheduleMoves(topology, this.#observation(topology), this.#options.limits);
     this.#waiting = waiting;
-    // What one step makes impossible for another waits for the next look.
+    // A step that conflicts with an earlier one waits for the next check.
     const fitting: TopologyChange[] = [];
     for (const change of changes)
       if (applyChanges(topology, [...fitting, change]).kind === "changed") fitting.push(change);

@@ -1,4 +1,7 @@
-/** Nodes that have asked this one to join and wait for an operator: they ask again every second or so, as long as they wait. */
+/**
+ * Tracks nodes that have sent this node a join request and are waiting for an operator. They repeat the request about
+ * once a second while they wait.
+ */
 import type { NodeId } from "../../core/ids.js";
 import type { MemberDescription } from "../../ring/topology.js";
 

@@ -2,8 +2,8 @@ import type { PartitionId } from "../../core/ids.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
 
 /**
- * About how many bytes on disk a replica of each partition takes: measured for those of this node, the average of them for
- * the others.
+ * Returns a function that estimates the disk size of one replica of a partition. Local partitions are measured, and
+ * their average is used for the rest.
  */
 export async function estimateSizes(
   replication: ReplicationDriver,

@@ -1,4 +1,6 @@
-/** Names a plan by what it would do: two plans with one name are the same plan, made on the same document. */
+/**
+ * Derives a plan's id from its contents. Plans with the same id do the same thing and are based on the same topology.
+ */
 import { createHash } from "node:crypto";
 import type { MovePlan } from "../changes/move-plan.js";
 import type { RecoveryPlan } from "../changes/unsafe-recovery.js";
@@ -9,7 +11,7 @@ export function planIdOf({ basedOn, changes, targets }: MovePlan): string {
   return nameOf(basedOn, { changes, targets });
 }
 
-/** What may be lost belongs to the name: an operator confirms that too. */
+/** The id also covers the potential data loss, because the operator confirms that too. */
 export function recoveryIdOf(plan: RecoveryPlan): string {
   const { basedOn, system, partitions, emptied, stuck, changes, targets } = plan;
   return nameOf(basedOn, { system, partitions, emptied, stuck, changes, targets });

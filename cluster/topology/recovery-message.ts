@@ -1,4 +1,4 @@
-/** What nodes say to each other about an unsafe recovery, as control messages: JSON, of which nothing is trusted. */
+/** JSON control messages for unsafe recovery. All input is validated. */
 import { z } from "zod";
 import { list, parseDocument, row, text } from "../../core/json-document.js";
 import {
@@ -40,12 +40,12 @@ const stateSchema = z
     copies: new Map(copies.map(({ partition, ...copy }) => [partition, toCopyState(copy)])),
   }));
 
-/** `id` names one attempt: replies to an earlier one are of no use. */
+/** `id` identifies the attempt, so replies to an earlier attempt can be ignored. */
 const messageSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("ask"), id: nameSchema }),
   z.object({ kind: z.literal("state"), id: nameSchema, state: stateSchema }),
   z.object({ kind: z.literal("install"), id: nameSchema, topology: topologyTextSchema }),
-  // `refusal` is empty when the topology is on disk and in force.
+  // `refusal` is empty if the topology was persisted and activated.
   z.object({ kind: z.literal("installed"), id: nameSchema, refusal: text(0, REASON_MAX) }),
 ]);
 
@@ -55,7 +55,7 @@ export function encodeRecoveryMessage(message: RecoveryMessage): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(plainOf(message)));
 }
 
-/** Throws FormatError, and nothing else. */
+/** Decodes a message. Throws only FormatError. */
 export function decodeRecoveryMessage(bytes: Uint8Array): RecoveryMessage {
   return parseDocument(messageSchema, bytes, BYTES_MAX);
 }

@@ -1,4 +1,4 @@
-/** An unsafe recovery as an operator sees it, before it is confirmed: what goes on, with what, and what may be lost. */
+/** Shows an operator what an unsafe recovery would keep and what it may lose, before they confirm it. */
 import type { RecoveryPlan } from "../changes/unsafe-recovery.js";
 import { recoveryIdOf } from "./plan-id.js";
 
@@ -13,20 +13,19 @@ export function recoveryView(plan: RecoveryPlan) {
     basedOn,
     lost: lost.map(({ nodeId, name, storeId }) => ({ nodeId, name, storeId })),
     survivors: survivors.map(({ nodeId, name }) => ({ nodeId, name })),
-    /** Absent when the system group has its majority. */
+    /** Undefined if the system group still has its majority. */
     systemGroup: system,
-    /** Acknowledged writes behind `lastIndex` may be lost; up to `commitIndex` none is. */
+    /** Acknowledged writes after `lastIndex` may be lost. None are lost up to `commitIndex`. */
     partitions,
     emptied: emptied.map(({ partition }) => partition),
     stuck,
-    /** One sentence each. */
     warnings: warningsOf(plan),
-    /** To be repeated, word for word, by whoever commits. */
+    /** The operator must repeat this text exactly to commit the recovery. */
     confirmation: confirmationOf(plan),
   };
 }
 
-/** Names the lost nodes, and the partitions of which nothing is left. */
+/** Returns the confirmation text, which names the lost nodes and the partitions with no copy left. */
 export function confirmationOf({ lost, emptied }: RecoveryPlan): string {
   const nodes = lost.map(({ name }) => name).sort();
   const gone = `${nodes.join(", ")} ${nodes.length === 1 ? "is" : "are"} gone for good`;

@@ -1,15 +1,16 @@
 /**
- * Carries an unsafe recovery out (R33): asks every survivor what it has, plans (cluster/changes/unsafe-recovery.ts), and, when an
- * operator has confirmed exactly that plan, puts the new document in force.
+ * Performs an unsafe recovery (R33). It collects every survivor's state, makes a plan
+ * (`cluster/changes/unsafe-recovery.ts`), and activates the new topology once an operator has confirmed that exact
+ * plan.
  *
- * Where the system group still has its majority, that is one more change in its log. Where it has not, nobody can decide
- * for it: the document goes straight to every survivor, onto its disk and into force, and the survivor with the greatest
- * log of the system group leads that group alone and records it.
+ * If the system group still has its majority, the recovery is a normal change in its log. Otherwise the group cannot
+ * commit anything, so the topology is sent directly to every survivor, which persists and activates it. The survivor
+ * with the most advanced system group log then leads the group alone and records the topology.
  *
- * Two operators must not make two documents of one epoch. So a survivor takes a document only from the attempt that it
- * has told its state to last, and an attempt needs the states of all survivors: of two attempts, the later one has made
- * the earlier one's documents worthless, or it sees them. What a node has promised here is forgotten by a restart, and
- * with it the attempt that it was promised to.
+ * Two operators must not be able to create different topologies with the same epoch. A survivor therefore only accepts
+ * a topology from the last attempt it reported its state to, and an attempt needs the state of every survivor. A later
+ * attempt then either invalidates the earlier one's topology or sees it. This promise is held in memory only, so a
+ * restart cancels the attempt it was made to.
  */
 import { randomUUID } from "node:crypto";
 import type { Clock } from "../../core/clock.js";
@@ -39,9 +40,9 @@ import {
 import { findMember } from "./topology-request.js";
 import type { TopologyDriver } from "./topology-driver.js";
 
-/** How long all survivors may take to answer. */
+/** Timeout for all survivors to reply. */
 const ANSWER_MS = 5_000;
-/** How long the recovered system group may take to record its first document. */
+/** Timeout for the recovered system group to record its first topology. */
 const RECORD_MS = 20_000;
 const RECORD_RETRY_MS = 200;
 
@@ -51,23 +52,23 @@ export interface RecoveryDriverOptions {
   readonly transport: Transport;
   readonly replication: ReplicationDriver;
   readonly topology: TopologyDriver;
-  /** Whether a member is dead as far as gossip and the links can tell. */
+  /** Whether a member appears dead according to gossip and the peer links. */
   readonly isDead: (member: TopologyMember) => boolean;
   readonly log: (what: object, message: string) => void;
 }
 
-/** An attempt of this node that waits for answers. */
+/** A recovery attempt started by this node that is awaiting replies. */
 interface Attempt {
   readonly id: string;
   readonly states: Map<NodeId, SurvivorState>;
-  /** Answers to the document: "" or why not. */
+  /** Replies to `install`: "" for success, or the reason for refusing. */
   readonly answers: Map<NodeId, string>;
   onAnswer: () => void;
 }
 
 export class Recovery {
   readonly #options: RecoveryDriverOptions;
-  /** The attempt, of whichever node, that this node has told its state to last. */
+  /** Id of the last attempt, by any node, that this node reported its state to. */
   #promisedTo = "";
   #attempt: Attempt | undefined;
 
@@ -75,15 +76,15 @@ export class Recovery {
     this.#options = options;
   }
 
-  /** What a recovery without these nodes (ids or names) would do and may lose. Changes nothing. */
+  /** Plans a recovery without the given nodes (ids or names), without changing anything. */
   async plan(lost: readonly string[]): Promise<RecoveryPlan | Refused> {
     const gathered = await this.#gather(lost);
     return "kind" in gathered ? gathered : gathered.plan;
   }
 
   /**
-   * Carries out what `plan` showed, if `isSame` says that it is still what it would show. Throws CoveyError when the
-   * document is in force and the system group does not work yet: it will, as soon as its survivor can be reached.
+   * Plans the recovery again and carries it out, unless `check` refuses the plan. Throws CoveyError if the topology is
+   * active but the system group is not available yet. The group becomes available once its survivor is reachable.
    */
   async commit(
     lost: readonly string[],
@@ -109,7 +110,7 @@ export class Recovery {
     return outcome;
   }
 
-  /** A control message of this topic. Throws FormatError when it cannot be read. */
+  /** Handles a control message on `RECOVERY_TOPIC`. Throws FormatError if it is malformed. */
   receive(from: NodeId, bytes: Uint8Array): void {
     const message = decodeRecoveryMessage(bytes);
     if (memberOf(this.#options.topology.topology, from) === undefined) return;
@@ -133,7 +134,7 @@ export class Recovery {
     }
   }
 
-  /** Asks all survivors and plans on what they say. */
+  /** Collects the state of all survivors and makes a plan from it. */
   async #gather(
     names: readonly string[],
   ): Promise<{ plan: RecoveryPlan; attempt: Attempt; base: Topology } | Refused> {
@@ -173,7 +174,7 @@ export class Recovery {
     return plan.kind === "refused" ? plan : { plan, attempt, base: newestOf(attempt.states)! };
   }
 
-  /** Undefined when every survivor has the document in force. */
+  /** Sends the topology to every survivor. Resolves to undefined unless one of them refuses it. */
   async #install(
     attempt: Attempt,
     topology: Topology,
@@ -187,7 +188,7 @@ export class Recovery {
     for (const { nodeId, name } of others) {
       const refusal = attempt.answers.get(nodeId);
       if (refusal === undefined) {
-        // It learns the document by its epoch, as any node that was away does.
+        // The node will notice the newer epoch and catch up, like any node that was offline.
         this.#options.log(
           { peer: nodeId, peerName: name },
           "survivor has not confirmed the unsafe recovery yet",
@@ -199,7 +200,7 @@ export class Recovery {
     return undefined;
   }
 
-  /** Resolves to "" when the document is in force here, or to why it was not taken. */
+  /** Resolves to "" once the topology is active on this node, or to the reason it was refused. */
   async #take(id: string, topology: Topology): Promise<string> {
     const { topology: driver } = this.#options;
     if (this.#promisedTo !== id) return "another recovery started or the node restarted in the meantime";
@@ -208,7 +209,7 @@ export class Recovery {
     return driver.topology.epoch === topology.epoch ? "" : "a newer topology arrived first";
   }
 
-  /** Resolves when the recovered system group has recorded the document; throws what kept it from that. */
+  /** Retries until the recovered system group has recorded the topology. Throws CoveyError on timeout. */
   async #untilRecorded(topology: Topology): Promise<void> {
     const { clock, topology: driver } = this.#options;
     const untilMs = clock.monotonicMs() + RECORD_MS;
@@ -229,7 +230,7 @@ export class Recovery {
     }
   }
 
-  /** Resolves when `isComplete`, or after a while. */
+  /** Resolves when `isComplete` returns true, or after `ANSWER_MS`. */
   #answered(attempt: Attempt, isComplete: () => boolean): Promise<void> {
     if (isComplete()) return Promise.resolve();
     return new Promise((resolve) => {
@@ -251,7 +252,7 @@ export class Recovery {
     const unseen = systemGroup.consensus.lastIndex - driver.followedIndex;
     return {
       topology: driver.topology,
-      // Each entry that is not in this node's copy yet may hold one more document.
+      // Each log entry that this node has not applied yet may contain one more topology.
       epochBound: driver.newestEpoch + unseen,
       system: copyOf(systemGroup),
       copies: new Map(copies),

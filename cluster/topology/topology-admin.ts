@@ -1,7 +1,7 @@
 /**
- * What operators see and do, on any node: plan, then commit. A plan is a pure function of the document and of the
- * request, so nothing is kept between the two: committing names the epoch that was planned on, and is refused as stale
- * when the topology has changed since.
+ * The operator API for planning and then committing topology changes, available on any node. A plan is a pure function
+ * of the topology and the request, so no state is kept between the two calls. A commit names the epoch it was planned
+ * on, and is refused as stale if the topology has changed since.
  */
 import type { Epoch } from "../../core/ids.js";
 import { commitmentOf, type MovePlan } from "../changes/move-plan.js";
@@ -18,16 +18,16 @@ import type { TopologyDriver } from "./topology-driver.js";
 import { planOf, type TopologyRequest } from "./topology-request.js";
 import type { Decide } from "./topology-writer.js";
 
-/** A plan, and the name by which it is committed. */
+/** A plan with the id used to commit it. */
 export interface NamedPlan extends MovePlan {
   readonly planId: string;
-  /** One line for each change of the replication factor or of a member's name or zone. */
+  /** One line per change to the replication factor or to a member's name or zone. */
   readonly summary: readonly string[];
-  /** What will still need attention when the plan is complete. */
+  /** Warnings that will remain after the plan completes. */
   readonly warnings: readonly string[];
 }
 
-/** What is committed: the plan of that name, or whatever the request means at that epoch. */
+/** Identifies the plan to commit, either by id or by the epoch to evaluate the request at. */
 export type Basis = { readonly planId: string } | { readonly basedOn: Epoch };
 
 export class TopologyAdmin {
@@ -35,20 +35,20 @@ export class TopologyAdmin {
   readonly #recovery: Recovery;
   readonly #localWarnings: () => readonly string[];
 
-  /** `localWarnings` are about this node's own settings. */
+  /** `localWarnings` returns warnings about this node's own settings. */
   constructor(driver: TopologyDriver, recovery: Recovery, localWarnings: () => readonly string[]) {
     this.#localWarnings = localWarnings;
     this.#driver = driver;
     this.#recovery = recovery;
   }
 
-  /** The topology and its moves, as this node knows them. */
+  /** Returns this node's view of the topology and its moves. */
   view() {
     const { self, topology, progress, moves, onDuty, leftovers } = this.#driver;
     const without = this.#driver.withoutMajority();
     const updates = pendingUpdates(topology, this.#driver.surroundings().runningAs);
     return {
-      /** The node that was asked. */
+      /** The responding node. */
       nodeId: self,
       clusterId: topology.clusterId,
       epoch: topology.epoch,
@@ -60,24 +60,24 @@ export class TopologyAdmin {
         votes: topology.voters.includes(member.nodeId),
       })),
       fenced: topology.fenced,
-      /** The newest unsafe recovery, if there was one. */
+      /** The most recent unsafe recovery, if any. */
       lineage: topology.lineage,
       progress,
-      /** The node that carries moves out, by id; empty while no voter of the system group can be reached. */
+      /** Id of the node that executes moves. Empty while no system group voter is reachable. */
       onDuty: onDuty ?? "",
-      /** Partitions that moved away from the node that was asked, and whose data it has yet to delete. */
+      /** Partitions that have moved off this node but whose data it has not deleted yet. */
       leftovers,
-      /** Why moves do not go on, with the nodes' names; known to the node on duty alone. */
+      /** Why moves are blocked, with node ids replaced by names. Only the node on duty knows this. */
       waiting: moves.waiting.map(({ partition, reason }) => ({
         partition,
         reason: topology.members.reduce((text, { nodeId, name }) => text.replaceAll(nodeId, name), reason),
       })),
-      /** Groups of which the node that is asked cannot reach a majority: they refuse (R33). */
+      /** Groups in which this node cannot reach a majority. They refuse requests (R33). */
       lostMajority: {
         systemGroup: without.includes(topology.partitionCount),
         partitions: without.filter((partition) => partition < topology.partitionCount),
       },
-      /** What needs an operator's attention, as whole sentences. */
+      /** Problems that need an operator's attention, as full sentences. */
       warnings: [
         ...currentWarnings(topology),
         ...updates.map((update) => updateWarning(topology, update)),
@@ -87,7 +87,7 @@ export class TopologyAdmin {
     };
   }
 
-  /** What the request would move. Changes nothing. */
+  /** Returns the moves that the request would cause, without changing anything. */
   async plan(request: TopologyRequest): Promise<NamedPlan | Refused> {
     const bytesOf = await this.#driver.estimateSizes();
     const { topology } = this.#driver;
@@ -100,9 +100,9 @@ export class TopologyAdmin {
   }
 
   /**
-   * Carries out what `plan` showed, if it would still show that. Throws CoveyError: ServiceUnavailable when the system
-   * group has no majority, InternalServerError when nobody knows whether it was committed; committing again then
-   * is refused as stale if it was.
+   * Commits the plan that `plan` returned, if it is still current. Throws CoveyError ServiceUnavailable if the system
+   * group has no majority, or InternalServerError if the outcome is unknown. Retrying is safe, because it is refused as
+   * stale if the first attempt succeeded.
    */
   async commit(request: TopologyRequest, basis: Basis): Promise<ChangeOutcome> {
     const bytesOf = await this.#driver.estimateSizes();
@@ -121,8 +121,8 @@ export class TopologyAdmin {
   }
 
   /**
-   * Moves under way go back, what has moved stays, and members that were about to leave stay, if their disks may. Where
-   * there is nothing to cancel the topology stays as it is. Throws CoveyError as `commit`.
+   * Rolls back moves in progress and keeps completed ones. Leaving members are recommissioned where their stores still
+   * allow it. Does nothing if there is nothing to cancel. Throws CoveyError like `commit`.
    */
   async cancel(): Promise<ChangeOutcome> {
     await this.#driver.writer.refresh();
@@ -138,13 +138,13 @@ export class TopologyAdmin {
     });
   }
 
-  /** What a recovery without these nodes would do, and what may be lost by it (R33). Changes nothing. */
+  /** Shows what a recovery without these nodes would do and might lose (R33), without changing anything. */
   async planRecovery(lost: readonly string[]): Promise<RecoveryView | Refused> {
     const plan = await this.#recovery.plan(lost);
     return plan.kind === "refused" ? plan : recoveryView(plan);
   }
 
-  /** Carries out what `planRecovery` showed, for whoever repeats its confirmation. Throws CoveyError as `commit`. */
+  /** Carries out the plan from `planRecovery` if the confirmation text matches. Throws CoveyError like `commit`. */
   commitRecovery(
     lost: readonly string[],
     given: { readonly planId: string; readonly confirmation: string },
@@ -158,7 +158,7 @@ export class TopologyAdmin {
     });
   }
 
-  /** What this node shows from now on has the change in it. */
+  /** Commits a change and activates it locally, so this node's view includes it on return. */
   async #change(decide: Decide): Promise<ChangeOutcome> {
     const outcome = await this.#driver.writer.change(decide);
     if (outcome.kind === "changed") await this.#driver.take(outcome.topology);

@@ -1,9 +1,10 @@
 /**
- * A formed node's part in the topology: follows it from the system group and from its peers, tells the others how far it
- * is, answers newcomers, deletes what it does not hold any more, and carries moves out while it is on duty.
+ * Manages the topology on a cluster member. It follows updates from the system group and from peers, reports this
+ * node's progress, handles join requests, deletes partitions that have moved away, and executes moves while this node
+ * is on duty.
  *
- * On duty is the system group's proposer, or the first voter that can be reached while there is none. Reports go to all
- * voters, so the next one on duty knows what the last one knew.
+ * The node on duty is the system group's leader, or the first reachable voter if there is no leader. Reports go to all
+ * voters, so the next node on duty already has them.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
@@ -36,13 +37,13 @@ import { TopologyWriter } from "./topology-writer.js";
 
 const MOVE_LIMITS: MoveLimits = { total: 16, perSource: 6, perTarget: 8 };
 
-/** How often a report is made, while partitions move, and sent when it says something new. Milliseconds. */
+/** How often a report is built while partitions are moving. It is only sent if it has changed. */
 const REPORT_MS = 100;
-/** A report is sent again after this long, whatever it says: it may have been lost. Milliseconds. */
+/** An unchanged report is resent after this long, in case it was lost. */
 const REPEAT_MS = 2_000;
-/** Newcomers that are admitted one after another; others ask again. */
+/** Maximum number of queued join requests. Further nodes have to retry. */
 const ADMISSIONS_MAX = 100;
-/** A peer is told or asked about epochs at most this often. Milliseconds. */
+/** Minimum interval between epoch messages to the same peer. */
 const ASK_MS = 100;
 
 export interface TopologyDriverOptions {
@@ -53,13 +54,13 @@ export interface TopologyDriverOptions {
   readonly transport: Transport;
   readonly replication: ReplicationDriver;
   readonly systemGroup: SystemGroup;
-  /** What replication was started with. */
+  /** The topology that replication was started with. */
   readonly topology: Topology;
   readonly joining: Omit<JoinSurroundings, "bytesOf">;
   readonly runningAs: RunningAs;
-  /** What else goes into the system group with the first record of a lineage (R33). */
+  /** Extra changes to write to the system group with the first record of a lineage (R33). */
   readonly lineageChanges?: () => readonly SystemChange[];
-  /** A newer topology is in force on this node. */
+  /** Called when a newer topology becomes active on this node. */
   readonly onChange: (topology: Topology, before: Topology) => void;
   readonly log: (what: object, message: string) => void;
   readonly fail: (error: unknown) => void;
@@ -78,9 +79,12 @@ export class TopologyDriver {
   readonly #newcomers = new Newcomers();
   readonly #reporting: Ticker;
   readonly #stops: (() => void)[] = [];
-  /** Newcomers are admitted one after another, so that none is planned on a document that is about to change. */
+  /** Serializes admissions, so that none is planned on a topology that is about to change. */
   #admissions: Promise<void> = Promise.resolve();
-  /** Whose turn is to come. A node asks again every second, however long the system group takes. */
+  /**
+   * Nodes with a queued join request. Prevents duplicates, since a node retries every second however slow the system
+   * group is.
+   */
   readonly #awaitingAdmission = new Set<NodeId>();
 
   constructor(options: TopologyDriverOptions) {
@@ -125,7 +129,7 @@ export class TopologyDriver {
     return this.#keeper.topology;
   }
 
-  /** The node that carries moves out now, as far as this one can tell; undefined while it reaches no voter. */
+  /** The node that currently executes moves, as far as this node knows. Undefined if no voter is reachable. */
   get onDuty(): NodeId | undefined {
     const { self, replication, transport } = this.#options;
     const isThere = (nodeId: NodeId): boolean => nodeId === self || transport.isLinked(nodeId);
@@ -135,37 +139,40 @@ export class TopologyDriver {
     return voters.find(isThere);
   }
 
-  /** Of the newest document that this node has from anywhere: in force, on its way, or in its copy of the system group. */
+  /** The highest epoch this node has seen, whether active, pending, or in its copy of the system group. */
   get newestEpoch(): Epoch {
     const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
     const recorded = record === undefined ? 1 : recordedTopology(record).epoch;
     return Math.max(this.#keeper.newestEpoch, recorded);
   }
 
-  /** How much of the system group's log `newestEpoch` covers. While the disk is slow, that is less than is applied. */
+  /** The system group log index that `newestEpoch` reflects. It can lag the applied index while the disk is slow. */
   get followedIndex(): LogIndex {
     return this.#options.systemGroup.version;
   }
 
-  /** Partitions of which this node has rows and takes no part. */
+  /** Partitions that this node still has rows for but does not belong to. */
   get leftovers(): readonly PartitionId[] {
     return this.#leftovers;
   }
 
-  /** About how many bytes a replica takes, by partition. */
+  /** Returns a function that estimates the size of one replica of a partition, in bytes. */
   estimateSizes(): Promise<(partition: PartitionId) => number> {
     return estimateSizes(this.#options.replication);
   }
 
-  /** Takes a topology that was committed, or made by an unsafe recovery; resolves when it is on disk and in force here. */
+  /**
+   * Adopts a topology that was committed or produced by an unsafe recovery. Resolves once it is persisted and active on
+   * this node.
+   */
   take(topology: Topology): Promise<void> {
     this.#keeper.offer(topology);
     return this.#keeper.run(() => Promise.resolve());
   }
 
   /**
-   * Groups of which this node cannot reach a majority: partitions, the system group by its number. None if it has left the
-   * cluster: the others do not speak to it any more, and are well.
+   * Returns the groups in which this node cannot reach a majority, including the system group under its partition
+   * number. Empty once this node has left the cluster, since the others are healthy and just no longer talk to it.
    */
   withoutMajority(): PartitionId[] {
     const { replication } = this.#options;
@@ -175,7 +182,7 @@ export class TopologyDriver {
     );
   }
 
-  /** Those with a majority that one more node would end, because other voters cannot be reached. */
+  /** Returns the groups that already have unreachable voters and would lose their majority if one more failed. */
   atRisk(): PartitionId[] {
     const { replication } = this.#options;
     const { isReachable } = this.surroundings();
@@ -201,7 +208,7 @@ export class TopologyDriver {
     );
   }
 
-  /** What an operator's request is weighed against. */
+  /** Returns the context needed to plan an operator's request. */
   surroundings(): Omit<RequestSurroundings, "bytesOf"> {
     const { self, transport, clock, joining, runningAs } = this.#options;
     return {
@@ -212,7 +219,7 @@ export class TopologyDriver {
     };
   }
 
-  /** Resolves when the present topology is on disk. */
+  /** Resolves once the current topology is on disk. */
   async start(): Promise<void> {
     const { systemGroup } = this.#options;
     await this.#keeper.start();
@@ -235,16 +242,18 @@ export class TopologyDriver {
     await this.#keeper.run(() => Promise.resolve());
   }
 
-  /** A control message of this topic. Throws FormatError when it cannot be read. */
+  /** Handles a control message on `TOPOLOGY_TOPIC`. Throws FormatError if it is malformed. */
   receive(from: NodeId, bytes: Uint8Array): void {
     const message = decodeTopologyMessage(bytes);
     if (message.kind === "join") return this.#admit(from, message.clusterName, message.member);
     if (memberOf(this.topology, from) !== undefined) return this.#hear(from, message);
-    // One that was removed and has not heard of it. Its own document, like any stranger's, is no fact here.
+    // The sender was removed but does not know it yet. Send it our topology, and never accept one from a non-member.
     if (message.kind !== "document") this.#send(from, { kind: "document", topology: this.topology });
   }
 
-  /** A peer has another epoch of some partition: one of us is behind (R31). */
+  /**
+   * Called when a peer has a different epoch for a partition, which means that one of the two nodes is behind (R31).
+   */
   onEpochMismatch(peer: NodeId, partition: PartitionId, theirEpoch: Epoch): void {
     const { clock, replication } = this.#options;
     const now = clock.monotonicMs();
@@ -254,7 +263,7 @@ export class TopologyDriver {
     this.#send(peer, isBehind ? { kind: "fetch" } : { kind: "announce", epoch: this.topology.epoch });
   }
 
-  /** Somebody, by gossip perhaps, has this epoch. */
+  /** Fetches the topology if a peer is known to have a newer epoch, for example through gossip. */
   heardOfEpoch(peer: NodeId, epoch: Epoch): void {
     if (epoch > this.topology.epoch) this.#send(peer, { kind: "fetch" });
   }
@@ -278,15 +287,13 @@ export class TopologyDriver {
     }
   }
 
-  // Following.
-
   #followRecord(): void {
     const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
     if (record !== undefined) this.#keeper.offer(recordedTopology(record));
   }
 
   #changed(topology: Topology, before: Topology): void {
-    // Whoever is no member any more is cut off soon, and has no log to learn it from.
+    // Notify removed members directly. They will be disconnected soon and cannot learn of their removal from the log.
     for (const { nodeId } of before.members)
       if (nodeId !== this.#options.self && memberOf(topology, nodeId) === undefined)
         this.#send(nodeId, { kind: "document", topology });
@@ -305,13 +312,11 @@ export class TopologyDriver {
       .catch(fail);
   }
 
-  // Reports.
-
   #report(): TopologyReport {
     return reportOf(this.topology, this.#options.replication, this.#leftovers);
   }
 
-  /** Answers whether there may soon be something new to report. */
+  /** Returns whether the report is likely to change again soon. */
   #sendReport(nowMs: number): boolean {
     const { self, transport } = this.#options;
     const report = this.#report();
@@ -327,8 +332,6 @@ export class TopologyDriver {
     return isNew || this.topology.partitions.some(({ phase }) => phase !== "stable");
   }
 
-  // What is not held any more.
-
   async #findLeftovers(): Promise<void> {
     this.#leftovers = await this.#options.replication.leftovers();
   }
@@ -338,7 +341,7 @@ export class TopologyDriver {
     return this.#keeper.run(async () => {
       for (const { partition, epoch } of partitions) {
         const known = this.topology.partitions[partition];
-        // Decided on another configuration than the one that is in force here: it will be decided again.
+        // Skip a drop that was based on a different configuration. It will be reissued if it still applies.
         if (known?.epoch !== epoch || takesPart(known, self) || !this.#leftovers.includes(partition))
           continue;
         await replication.dropData(partition);
@@ -347,8 +350,6 @@ export class TopologyDriver {
       await this.#findLeftovers();
     });
   }
-
-  // Newcomers.
 
   #admit(from: NodeId, clusterName: string, member: MemberDescription): void {
     const refuse = (reason: string): void => this.#send(from, { kind: "joinRefused", reason });

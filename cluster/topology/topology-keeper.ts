@@ -1,7 +1,8 @@
 /**
- * Holds the topology of one node: takes newer documents from wherever they come (they are committed, so they are
- * facts), puts each on disk before anything acts on it, and has replication follow. One document after another; those
- * that were overtaken meanwhile are left out, which refuses older epochs all the more (R29, R30).
+ * Holds a node's current topology. It accepts newer topologies from any source, since they are already committed,
+ * persists each one before anything acts on it, and then reconfigures replication. Topologies are applied one at a
+ * time, and superseded ones are skipped. Skipping is safe because a later topology also rejects all older epochs (R29,
+ * R30).
  */
 import type { Epoch, NodeId } from "../../core/ids.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
@@ -14,14 +15,14 @@ export interface TopologyKeeperOptions {
   readonly self: NodeId;
   readonly store: Store;
   readonly replication: ReplicationDriver;
-  /** What replication was started with. */
+  /** The topology that replication was started with. */
   readonly topology: Topology;
-  /** The newer topology is on disk and in force here. */
+  /** Called once a newer topology is persisted and active. */
   readonly onChange: (topology: Topology, before: Topology) => void;
   readonly fail: (error: unknown) => void;
 }
 
-/** What replication needs to know of a topology: configurations by partition, the system group's last. */
+/** Returns the replication configurations, indexed by partition, with the system group's last. */
 export function configurationsOf(topology: Topology): Configuration[] {
   return [...topology.partitions.map(configurationOf), systemConfigurationOf(topology)];
 }
@@ -29,9 +30,8 @@ export function configurationsOf(topology: Topology): Configuration[] {
 export class TopologyKeeper {
   readonly #options: TopologyKeeperOptions;
   #topology: Topology;
-  /** The newest document that is not in force yet. */
+  /** The newest topology that is waiting to be applied. */
   #offered: Topology | undefined;
-  /** Of all documents that were offered. */
   #newestEpoch: Epoch;
   #work: Promise<void> = Promise.resolve();
 
@@ -41,22 +41,22 @@ export class TopologyKeeper {
     this.#newestEpoch = options.topology.epoch;
   }
 
-  /** The newest topology that is on disk and in force. */
+  /** The newest topology that is persisted and active. */
   get topology(): Topology {
     return this.#topology;
   }
 
-  /** Of the newest document that was offered, which may not be in force yet. */
+  /** The highest epoch offered so far, which may not be active yet. */
   get newestEpoch(): Epoch {
     return this.#newestEpoch;
   }
 
-  /** Resolves when the topology that replication was started with is on disk. */
+  /** Persists the topology that replication was started with. */
   start(): Promise<void> {
     return storeTopology(this.#options.store, this.#topology);
   }
 
-  /** Takes a committed topology; one that is not newer changes nothing. */
+  /** Queues a committed topology to be applied. It is ignored unless it is newer. */
   offer(topology: Topology): void {
     if (topology.clusterId !== this.#topology.clusterId || topology.epoch <= this.#newestEpoch) return;
     const waiting = this.#offered !== undefined;
@@ -65,7 +65,7 @@ export class TopologyKeeper {
     if (!waiting) void this.run(() => this.#takeOver());
   }
 
-  /** Runs `task` while no topology is being taken over. Tasks run one after another. */
+  /** Runs `task` serially with other tasks and with topology updates. */
   run(task: () => Promise<void>): Promise<void> {
     this.#work = this.#work.then(task).catch(this.#options.fail);
     return this.#work;

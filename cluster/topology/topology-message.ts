@@ -1,4 +1,4 @@
-/** What nodes say to each other about the topology, as control messages: JSON, of which nothing is trusted. */
+/** JSON control messages about the topology. All input is validated. */
 import { z } from "zod";
 import { parseDocument, text } from "../../core/json-document.js";
 import {
@@ -16,16 +16,16 @@ const BYTES_MAX = 20 * 1024 * 1024;
 const REASON_MAX = 4_096;
 
 const messageSchema = z.discriminatedUnion("kind", [
-  // "I have this epoch": a node with an older one fetches the document.
+  // Announces the sender's epoch. A receiver with an older epoch fetches the topology.
   z.object({ kind: z.literal("announce"), epoch: epochSchema }),
   z.object({ kind: z.literal("fetch") }),
   z
     .object({ kind: z.literal("document"), text: topologyTextSchema })
     .transform(({ kind, text: topology }) => ({ kind, topology })),
   z.object({ kind: z.literal("report"), report: reportSchema }),
-  // Partitions whose data is no longer needed, each with the epoch at which that was decided.
+  // Partitions whose data can be deleted, each with the epoch on which that decision was based.
   z.object({ kind: z.literal("drop"), partitions: stepsSchema }),
-  // From a node without a cluster. The reply is a document that has it as a member, or a refusal.
+  // Sent by a node that has no cluster. The reply is either a topology that includes the node, or a refusal.
   z.object({ kind: z.literal("join"), clusterName: nameSchema, member: memberSchema }),
   z.object({ kind: z.literal("joinRefused"), reason: text(1, REASON_MAX) }),
 ]);
@@ -38,7 +38,7 @@ export function encodeTopologyMessage(message: TopologyMessage): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(plain));
 }
 
-/** Throws FormatError, and nothing else. */
+/** Decodes a message. Throws only FormatError. */
 export function decodeTopologyMessage(bytes: Uint8Array): TopologyMessage {
   return parseDocument(messageSchema, bytes, BYTES_MAX);
 }

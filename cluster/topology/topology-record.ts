@@ -1,21 +1,22 @@
 /**
- * Where the topology is kept: in the system group, whose log orders its epochs (R29), and on each node's own disk, so that
- * a node that starts knows what it holds and never goes back behind an epoch that it has acted on (R30).
+ * The topology is stored in the system group, whose log orders its epochs (R29), and on each node's disk. The local
+ * copy tells a starting node which partitions it holds, and keeps it from reverting to an epoch older than one it has
+ * acted on (R30).
  */
 import { decodeTopology, encodeTopology } from "../../ring/topology-codec.js";
 import type { Topology } from "../../ring/topology.js";
 import type { SystemRecord } from "../../replication/system-group/system-group.js";
 import type { Store } from "../../storage/store.js";
 
-/** The record of the system group. Absent while the founders' topology has not been changed. */
+/** Key of the topology record in the system group. The record does not exist until the initial topology is changed. */
 export const TOPOLOGY_RECORD = "topology";
 
 const STORED_KEY = new TextEncoder().encode("topology");
 
-/** By their bytes, which never change: records are asked for several times a second, and long to decode. */
+/** Cache keyed by a record's immutable bytes. Records are read several times a second and are slow to decode. */
 const decoded = new WeakMap<Uint8Array, Topology>();
 
-/** What the system group's record says. */
+/** Decodes the system group's topology record. */
 export function recordedTopology({ value }: SystemRecord): Topology {
   const known = decoded.get(value);
   if (known !== undefined) return known;
@@ -24,13 +25,13 @@ export function recordedTopology({ value }: SystemRecord): Topology {
   return topology;
 }
 
-/** The newest topology on this node's disk. Throws FormatError when it cannot be read. */
+/** Reads the topology stored on this node's disk. Throws FormatError if it is corrupt. */
 export async function readStoredTopology(store: Store): Promise<Topology | undefined> {
   const bytes = await store.get(store.nodeFamily, STORED_KEY);
   return bytes === undefined ? undefined : decodeTopology(bytes);
 }
 
-/** Resolves when the topology is on stable storage, whatever the durability. */
+/** Resolves once the topology is synced to disk, regardless of the durability setting. */
 export function storeTopology(store: Store, topology: Topology): Promise<void> {
   const value = encodeTopology(topology);
   return store.write([{ family: store.nodeFamily, key: STORED_KEY, value }], { sync: "always" });

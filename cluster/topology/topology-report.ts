@@ -1,6 +1,6 @@
 /**
- * What one node tells about the steps that it has taken: all that the schedule of moves needs to know (R30). A report
- * replaces the one before it; everything in it, once true, stays true, but for `copied`, which is for people.
+ * A node's progress report, with everything that the move scheduler needs (R30). Each report replaces the previous one.
+ * Once true, its contents stay true, except for `copied`, which is only for display.
  */
 import { z } from "zod";
 import type { PartitionId } from "../../core/ids.js";
@@ -15,26 +15,28 @@ const step = z.object({ partition: partitionIdSchema, epoch: epochSchema });
 export const stepsSchema = list(step, 0, partitionsMax);
 
 export const reportSchema = z.object({
-  /** Of the document that the node has on disk. */
+  /** Epoch of the topology on the node's disk. */
   epoch: epochSchema,
   votersEpoch: epochSchema,
-  /** By partition: the partition's epoch in that document. */
+  /** Each partition's epoch in that topology. */
   partitions: list(epochSchema, 0, partitionsMax),
-  /** Learners that have a whole copy and follow the log, as the proposer of their partition knows. */
+  /** Learners that have a full copy and are following the log, according to their partition's leader. */
   matched: list(step.extend({ nodeIds: list(nameSchema, 0, replicationFactor) }), 0, partitionsMax),
-  /** Moving partitions whose OPEN this node has committed under that epoch. */
+  /** Moving partitions for which this node has committed an OPEN in the given epoch. */
   opened: stepsSchema,
-  /** Bytes of the transfers that this node is taking as a learner. */
+  /** Bytes received so far in this node's transfers as a learner. */
   copied: list(z.object({ partition: partitionIdSchema, bytes: z.int().min(0) }), 0, partitionsMax),
-  /** The node has a whole copy of the system group, so it may vote there. */
+  /** True if the node has a full copy of the system group and can therefore vote in it. */
   followsSystemGroup: z.boolean(),
-  /** Partitions of which the node has data and no replica. */
+  /** Partitions for which the node has data but no replica. */
   leftovers: list(partitionIdSchema, 0, partitionsMax),
 });
 
 export type TopologyReport = z.infer<typeof reportSchema>;
 
-/** A learner this close behind keeps up: a joint configuration will not have to wait for it. Log entries. */
+/**
+ * A learner within this many log entries counts as caught up, so a joint configuration will not have to wait for it.
+ */
 const LAG_MAX = 256;
 
 export function reportOf(

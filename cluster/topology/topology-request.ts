@@ -1,4 +1,3 @@
-/** What an operator may ask of the topology, and which changes of the membership it means. */
 import type { NodeId } from "../../core/ids.js";
 import { isQuorum, configurationOf } from "../../ring/configuration.js";
 import type { MembershipChange } from "../changes/membership-change.js";
@@ -7,34 +6,37 @@ import { refused, type Refused } from "../changes/refusal.js";
 import type { MemberDescription, Topology, TopologyMember } from "../../ring/topology.js";
 import { pendingUpdates, type RunningAs } from "./member-updates.js";
 
-/** A node is named by its id or, when that is unambiguous, by its name. */
+/** A node is identified by its id, or by its name if that is unambiguous. */
 export type TopologyRequest =
   /** Moves partitions so that every member has its share. */
   | { readonly change: "rebalance" }
-  /** Keeps this many replicas of each partition from now on. */
   | { readonly change: "setReplicationFactor"; readonly replicationFactor: number }
-  /** Adopts the names and zones that the members run with. */
+  /** Adopts the names and zones that the members are currently running with. */
   | { readonly change: "updateMembers" }
-  /** A live member gives everything away and leaves. */
+  /** Moves all partitions off a live member and removes it. */
   | { readonly change: "decommission"; readonly node: string }
-  /** A decommission is taken back. */
   | { readonly change: "recommission"; readonly node: string }
-  /** A member that is dead for good is fenced, and its partitions get other replicas. */
+  /** Fences a permanently dead member and gives its partitions new replicas. */
   | { readonly change: "removeDead"; readonly node: string }
-  /** A node that waits to join, or has joined and has no partitions yet, takes the place of a member, one for one. */
+  /**
+   * Replaces a member one for one. The successor must be waiting to join, or have joined but have no partitions yet.
+   */
   | { readonly change: "replace"; readonly node: string; readonly successor: string };
 
 export interface RequestSurroundings {
   readonly isReachable: (nodeId: NodeId) => boolean;
-  /** Whether a member is dead as far as gossip and the links can tell. One that only this node cannot reach is not. */
+  /**
+   * Whether a member appears dead according to gossip and the peer links. Being unreachable from this node alone does
+   * not count.
+   */
   readonly isDead: (member: TopologyMember) => boolean;
-  /** Nodes that have asked to join and were not admitted. */
+  /** Nodes that have asked to join but have not been admitted. */
   readonly newcomers: readonly MemberDescription[];
   readonly runningAs: RunningAs;
   readonly bytesOf: (partition: number) => number;
 }
 
-/** The plan of what the request would do; a pure function of the topology and of who can be reached. */
+/** Plans a request as a pure function of the topology and of which nodes are reachable. */
 export function planOf(
   topology: Topology,
   request: TopologyRequest,
@@ -65,7 +67,7 @@ function changesOf(
   { isDead, newcomers, runningAs }: RequestSurroundings,
 ): readonly MembershipChange[] | Refused {
   if (request.change === "rebalance") return [];
-  // When one of these two is repeated, it plans the moves that are still missing.
+  // Repeating either of the next two requests plans any moves that are still missing.
   if (request.change === "setReplicationFactor") {
     const { replicationFactor } = request;
     return replicationFactor === topology.replicationFactor
@@ -104,7 +106,7 @@ function changesOf(
   }
 }
 
-/** Undefined when no node, or more than one, is meant by the id or name. */
+/** Finds a node by id or name. Returns undefined if there is no match or the name is ambiguous. */
 export function findMember<T extends { readonly nodeId: NodeId; readonly name: string }>(
   nodes: readonly T[],
   wanted: string,

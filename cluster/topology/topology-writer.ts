@@ -1,6 +1,6 @@
 /**
- * Changes the topology in the system group: reads, decides, writes if nobody else has written meanwhile, and decides
- * again otherwise. Any node may; the log puts the epochs in order (R29).
+ * Updates the topology in the system group with a compare-and-set, and retries on conflict. Any node can do this, since
+ * the log orders the epochs (R29).
  */
 import { CoveyError } from "../../core/errors.js";
 import type { SystemChange, SystemGroup } from "../../replication/system-group/system-group.js";
@@ -10,24 +10,24 @@ import { encodeTopology } from "../../ring/topology-codec.js";
 import type { Topology } from "../../ring/topology.js";
 import { recordedTopology, TOPOLOGY_RECORD } from "./topology-record.js";
 
-/** Changes of others in between that a decision outlives. */
+/** A change fails after this many conflicts with other writers. */
 const ATTEMPTS_MAX = 20;
 
-/** Given the newest topology: what to change, nothing (`[]`), or why it cannot be. */
+/** Given the newest topology, returns the changes to make (possibly none) or a refusal. */
 export type Decide = (topology: Topology) => readonly TopologyChange[] | Refused;
 
 interface Found {
   readonly topology: Topology;
-  /** Of the record to be replaced; 0 for none. */
+  /** Version of the record to replace, or 0 if there is none. */
   readonly version: number;
   readonly isRecorded: boolean;
 }
 
 export interface TopologyWriterOptions {
   readonly systemGroup: SystemGroup;
-  /** The newest topology that this node knows from anywhere. */
+  /** Returns the newest topology that this node has seen from any source. */
   readonly known: () => Topology;
-  /** What else goes into the system group with the first record of a lineage (R33). */
+  /** Extra changes to write to the system group with the first record of a lineage (R33). */
   readonly lineageChanges: () => readonly SystemChange[];
 }
 
@@ -39,10 +39,11 @@ export class TopologyWriter {
   }
 
   /**
-   * Makes one document out of what `decide` asks for, or none when it asks for nothing. The first document of a lineage,
-   * which came about without the system group, is recorded on the way, whatever is asked for. Throws CoveyError:
-   * ServiceUnavailable when the system group cannot be reached, InternalServerError when the outcome is unknown; asking
-   * again is safe, since a change that was made is refused the second time.
+   * Commits the changes from `decide` as one new topology, or writes nothing if there are none. If the first topology
+   * of a lineage was created outside the system group, it is recorded even when there are no changes.
+   *
+   * Throws CoveyError ServiceUnavailable if the system group is unreachable, or InternalServerError if the outcome is
+   * unknown. Retrying is safe, because a change that was already applied is refused.
    */
   async change(decide: Decide): Promise<ChangeOutcome> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -63,8 +64,8 @@ export class TopologyWriter {
   }
 
   /**
-   * Waits until this node has every change that was committed before the call. Without it, a decision to change nothing
-   * may rest on an old topology, as no write checks it. Throws CoveyError.
+   * Waits until this node has every change committed before the call. Without this, a decision to change nothing could
+   * be based on a stale topology, since no write validates it. Throws CoveyError.
    */
   async refresh(): Promise<void> {
     await this.#options.systemGroup.refresh();
@@ -79,11 +80,11 @@ export class TopologyWriter {
     throw new CoveyError("ServiceUnavailable", "this node's copy of the system group is behind; try again");
   }
 
-  /** Undefined while this node's copy of the system group is older than what it has heard. */
+  /** Returns undefined if this node's copy of the system group is behind the newest topology it has seen. */
   #find(): Found | undefined {
     const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
     const known = this.#options.known();
-    // The founders' topology, the first epoch, is in no record.
+    // The initial topology (epoch 1) has no record.
     if (record === undefined)
       return known.epoch === 1 ? { topology: known, version: 0, isRecorded: true } : undefined;
     const topology = recordedTopology(record);
@@ -92,8 +93,8 @@ export class TopologyWriter {
   }
 
   /**
-   * The first document of a lineage came about without the system group. The copy being fresh, a record that is older
-   * than it means that nobody has written since: then it is the newest (R33).
+   * Handles the first topology of a lineage, which was created outside the system group. Our copy was just refreshed,
+   * so an older record means that nothing has been written since, and the known topology is the newest (R33).
    */
   #beginningOfLineage(): Found | undefined {
     const known = this.#options.known();
