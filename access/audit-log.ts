@@ -1,4 +1,4 @@
-/** One JSON line, with CloudTrail's member names, for each change and each refusal (W4, docs/security/audit-log.md). */
+/** Writes one JSON line per change or refusal, using CloudTrail's field names (W4, docs/security/audit-log.md). */
 import { randomUUID } from "node:crypto";
 import type { Clock } from "../core/clock.js";
 import type { Principal } from "./principal.js";
@@ -12,7 +12,7 @@ export interface AuditEvent {
   readonly accessKeyId?: string | undefined;
   readonly sourceIp?: string | undefined;
   readonly requestId?: string | undefined;
-  /** Never items, secrets or signatures. */
+  /** Must not contain items, secrets or signatures. */
   readonly parameters?: unknown;
   readonly errorCode?: string | undefined;
   readonly errorMessage?: string | undefined;
@@ -20,10 +20,13 @@ export interface AuditEvent {
 
 const IDENTITY_TYPES = { administrator: "Root", user: "IAMUser", session: "AssumedRole" } as const;
 const REPEATS_MS = 60_000;
-/** Different refusals in that time. Strangers get a part only, so that they cannot hide those of principals. */
+/**
+ * Distinct refusals logged per `REPEATS_MS`. Unauthenticated callers have a lower limit, so they cannot crowd out the
+ * refusals of authenticated ones.
+ */
 const REFUSALS_MAX = 1_000;
 const STRANGERS_MAX = 200;
-/** Holds a resource policy of 20 KB beside the longest other parameters, even if every character is escaped. */
+/** Large enough for a 20 KB resource policy plus the longest other parameters, even if every character is escaped. */
 const PARAMETERS_LENGTH_MAX = 65_536;
 const OTHERS: AuditEvent = { service: "covey", name: "OtherRefusals" };
 
@@ -46,7 +49,7 @@ export class AuditLog {
     this.#line(event);
   }
 
-  /** The first of its kind is written at once, its repeats as one line at the end of the minute. */
+  /** Logs the first occurrence of a refusal immediately, and its repeats as a single line at the end of the minute. */
   refused(event: AuditEvent): void {
     const { sourceIp, principal, name, errorCode, errorMessage } = event;
     const kind = [sourceIp, principal?.arn, name, errorCode, errorMessage].join("\n");
@@ -61,7 +64,7 @@ export class AuditLog {
     }
   }
 
-  /** Writes the repeats counted so far. */
+  /** Stops the timer and flushes the pending repeat counts. */
   stop(): void {
     this.#stop();
     this.#writeRepeats();

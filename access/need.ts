@@ -1,6 +1,9 @@
-/** What a request must be allowed to do. Operations declare it, and one gate decides (P2). */
+/** The permissions that a request requires. Operations declare them, and a single gate checks them (P2). */
 
-/** Undefined: the request has no such key. Null: its value cannot be told, which satisfies every Deny and no Allow (P6). */
+/**
+ * Undefined means the request has no such key. Null means the value cannot be determined, which satisfies every Deny
+ * and no Allow (P6).
+ */
 export type ConditionValue = string | readonly string[] | null | undefined;
 
 export interface Need {
@@ -8,25 +11,31 @@ export interface Need {
   readonly action: string;
   /** An ARN, or `*`. */
   readonly resource: string;
-  /** By condition key in lower case, such as `dynamodb:leadingkeys`. Called only if a policy asks. */
+  /**
+   * Keyed by lowercase condition key, such as `dynamodb:leadingkeys`. Each function is called only if a policy uses its
+   * key.
+   */
   readonly values?: Readonly<Record<string, () => ConditionValue>> | undefined;
-  /** As JSON, with principals named by their unique ids (P8). */
+  /** Policy JSON that refers to principals by their unique ids (P8). */
   readonly resourcePolicy?: string | undefined;
-  /** Of a role, as JSON. Unlike a resource policy, it must allow the request. */
+  /** A role's trust policy as JSON. Unlike a resource policy, it must allow the request. */
   readonly trustPolicy?: string | undefined;
   readonly resourceTags?: (() => ReadonlyMap<string, string>) | undefined;
   readonly requestTags?: (() => ReadonlyMap<string, string>) | undefined;
-  /** Replaces the usual message if this need is refused. */
+  /** Overrides the default error message if this permission is denied. */
   readonly refusal?: string | undefined;
 }
 
-/** Decides for one caller. */
+/** Checks permissions for one caller. */
 export interface Authorize {
-  /** `needCount` is that of the whole request, 1 by default (P6). Throws CoveyError AccessDeniedException. */
+  /**
+   * `needCount` is the number of permissions that the whole request requires, 1 by default (P6). Throws CoveyError
+   * AccessDeniedException.
+   */
   (need: Need, needCount?: number): void;
   /**
-   * Call it before deciding. If this node's copy of keys and policies is too old (F6), returns a promise that resolves once
-   * it is refreshed, or rejects with CoveyError if the caller's key is gone.
+   * Call this before checking permissions. If this node's copy of the keys and policies is stale (F6), it returns a
+   * promise that resolves after a refresh, or rejects with CoveyError if the caller's key no longer exists.
    */
   readonly confirm?: (() => Promise<void> | undefined) | undefined;
 }

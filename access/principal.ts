@@ -1,51 +1,51 @@
-/** Who sends a request. */
-
-/** Immutable, and the same object until something about it changes, so that it can be the key of a cache (P3). */
+/** Immutable. The same object is reused until the principal changes, so it can serve as a cache key (P3). */
 export interface Principal {
-  /** The administrator may do everything, whatever policies say. */
+  /** The administrator is exempt from all policies. */
   readonly kind: "administrator" | "user" | "session";
   /** `arn:aws:iam::…:root`, `arn:aws:iam::…:user/alice` or `arn:aws:sts::…:assumed-role/role/session`. */
   readonly arn: string;
   /** `aws:userid`: the account id, a user's unique id, or `<id of the role>:<session name>`. */
   readonly id: string;
-  /** Of a user. */
+  /** Users only. */
   readonly userName?: string | undefined;
-  /** Of a session. */
+  /** Sessions only. */
   readonly roleArn?: string | undefined;
-  /** Of a session, in milliseconds since the epoch: `aws:TokenIssueTime`. */
+  /** `aws:TokenIssueTime` in Unix milliseconds. Sessions only. */
   readonly issuedAtMs?: number | undefined;
   readonly tags: ReadonlyMap<string, string>;
-  /** Its identity policies as JSON: its own, attached ones, and those of its groups. */
+  /** Identity policies as JSON, including inline, attached and group policies. */
   readonly policies: readonly string[];
-  /** As JSON. If present, one of them must allow a request, too (P1). */
+  /** Session policies as JSON. If present, one of them must also allow the request (P1). */
   readonly sessionPolicies?: readonly string[] | undefined;
-  /** The ids of the managed session policies, then the inline one. Fixed for the life of a session (A5). */
+  /** The managed session policies' ids, followed by the inline policy. Never changes during a session (A5). */
   readonly sessionPolicySources?: readonly string[] | undefined;
 }
 
-/** A cluster is one account, so this is also the account of every resource. */
+/** Returns the principal's account id. A cluster is a single account, so every resource has the same id. */
 export function accountIdOf({ arn }: Principal): string {
   return arn.split(":", 5)[4]!;
 }
 
-/** Immutable, and the same object until something about it changes. */
+/** Immutable. The same object is reused until the key changes. */
 export interface AccessKey {
   readonly secretAccessKey: string;
   readonly principal: Principal;
-  /** Of a session, in milliseconds since the epoch. */
+  /** Unix milliseconds. Sessions only. */
   readonly expiresAtMs?: number | undefined;
 }
 
 export interface AccessKeys {
-  /** Undefined if the key is unknown or inactive, or the token is not its own. Cheap enough for every request. */
+  /**
+   * Returns undefined if the key is unknown or inactive, or the token does not belong to it. Cheap enough to call on
+   * every request.
+   */
   find(accessKeyId: string, sessionToken: string | undefined): AccessKey | undefined;
 }
 
-/** A principal and the circumstances of its request. */
+/** A principal plus details of its request. */
 export interface Caller {
   readonly principal: Principal;
   readonly accessKeyId: string;
   readonly sourceIp: string;
-  /** The request came over TLS. */
   readonly isSecureTransport: boolean;
 }

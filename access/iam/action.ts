@@ -1,4 +1,4 @@
-/** What an action is, and how it finds the entity that it is about. It authorizes before it tells what exists. */
+/** Types and entity lookups for IAM actions. Lookups authorize the caller before revealing whether an entity exists. */
 import type { Account } from "../identities/account.js";
 import type { Entity, EntityOf, Kind, User } from "../identities/entity.js";
 import type { Change } from "../identities/identity-catalog.js";
@@ -15,24 +15,27 @@ export interface Call {
   readonly principal: Principal;
   readonly secrets: ClusterSecrets;
   readonly nowMs: number;
-  /** The time that a majority of clocks has reached (X16); undefined while they are unknown. */
+  /** The time that a majority of node clocks has reached (X16). Undefined until the clocks have been compared. */
   readonly agreedMs: number | undefined;
-  /** Every action must call it. The need's `action` is the request's unless given. Throws CoveyError AccessDeniedException. */
+  /**
+   * Every action must call this. The permission's `action` defaults to the request's action. Throws CoveyError
+   * AccessDeniedException.
+   */
   readonly authorize: (resource: string, need?: Partial<Need>) => void;
 }
 
 export interface ActionResult extends Change {
   readonly result?: XmlMembers;
-  /** Of credentials that the action has issued, for the audit log. */
+  /** Access key id of any credentials that the action issued, for the audit log. */
   readonly issuedKeyId?: string;
 }
 
-/** Has no effects, so it can run again when its change loses to another. Throws IamError or CoveyError. */
+/** An action has no side effects, so it can be retried after a conflicting change. Throws IamError or CoveyError. */
 export type Action = (call: Call) => ActionResult;
-/** By name. Those that begin with Get or List change nothing. */
+/** Keyed by action name. Actions that start with Get or List are read-only. */
 export type Actions = Readonly<Record<string, Action>>;
 
-/** Authorizes the call for the entity that it names, and returns the entity. */
+/** Authorizes the call against the entity named in its parameters, and returns that entity. */
 export function target<K extends Kind>(call: Call, kind: K, need: Partial<Need> = {}): EntityOf<K> {
   const { parameters, account } = call;
   const isPolicy = kind === "Policy";
@@ -43,7 +46,7 @@ export function target<K extends Kind>(call: Call, kind: K, need: Partial<Need> 
   throw notFound(kind, name);
 }
 
-/** Like `target`, but a user who names nobody means itself. */
+/** Like `target`, but defaults to the calling user if UserName is omitted. */
 export function targetOrSelf(call: Call): User {
   if (call.parameters.optional("UserName") !== undefined) return target(call, "User");
   const self = call.account.byId("User", call.principal.id);

@@ -1,4 +1,4 @@
-/** The query API of IAM and STS: a form with `Action=` in, XML out (U5). */
+/** The IAM and STS query API. Takes a form with an `Action` field and responds with XML (U5). */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, quoted } from "../../core/errors.js";
 import type { Account } from "../identities/account.js";
@@ -17,9 +17,9 @@ const READS = /^(?:Get|List)/;
 export interface IamRequest {
   readonly form: URLSearchParams;
   readonly requestId: string;
-  /** Absent: signatures are not verified, and the request counts as the administrator's. */
+  /** Absent if signatures are not verified, in which case the request runs as the administrator. */
   readonly caller?: Caller | undefined;
-  /** Absent: everything is allowed. */
+  /** If absent, everything is allowed. */
   readonly authorize?: Authorize | undefined;
 }
 
@@ -30,12 +30,12 @@ interface XmlResponse {
 
 export interface IamResponse extends XmlResponse {
   readonly service: Service;
-  /** `Unknown` for one that Covey does not have. */
+  /** `Unknown` if Covey does not support the action. */
   readonly action: string;
-  /** If it succeeds, the action changes identities or issues credentials. */
+  /** True for actions that change identities or issue credentials. */
   readonly isChange: boolean;
   readonly errorCode?: string | undefined;
-  /** Without secrets. `accessKeyId` also names the credentials that were issued. */
+  /** Excludes secrets. If the action issued credentials, `accessKeyId` identifies them. */
   readonly auditParameters: Readonly<Record<string, string>>;
 }
 
@@ -56,7 +56,7 @@ export class IamApi {
     this.#agreedMs = options.agreedMs;
   }
 
-  /** Errors become responses: it rejects only because of a bug. */
+  /** Handles one request. Errors are returned as responses, so a rejection indicates a bug. */
   async handle(request: IamRequest): Promise<IamResponse> {
     const { form, requestId } = request;
     const name = form.get("Action") ?? "";
@@ -90,7 +90,7 @@ export class IamApi {
 
   async #run(name: string, parameters: Parameters, { caller, authorize }: IamRequest): Promise<ActionResult> {
     const principal = caller?.principal ?? this.#identities.administrator;
-    // As at AWS, no policy can deny it: the refusal would tell the same.
+    // As on AWS, no policy can deny this action, because the error message would reveal the same information.
     if (name === "GetCallerIdentity") {
       // All other actions refresh the identities anyway.
       await authorize?.confirm?.();
@@ -119,14 +119,14 @@ export class IamApi {
       parameters.refuseUnread();
       return outcome;
     };
-    // AssumeRole stores nothing, so it need not queue behind changes.
+    // AssumeRole stores nothing, so it does not have to queue behind changes.
     return READS.test(name) || STS_ACTIONS.has(name)
       ? decide(await catalog.read())
       : await catalog.change(decide);
   }
 }
 
-/** The response to a request that was refused before it reached the API. */
+/** Builds the error response for a request that was refused before it reached `IamApi`. */
 export function iamErrorXml(error: CoveyError, requestId: string): XmlResponse {
   return errorResponse("iam", IamError.from(error), requestId);
 }

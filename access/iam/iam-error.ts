@@ -1,4 +1,4 @@
-/** The errors of IAM and STS, whose codes and statuses differ from DynamoDB's. */
+/** IAM and STS errors, whose codes and HTTP statuses differ from DynamoDB's. */
 import type { CoveyError } from "../../core/errors.js";
 
 const STATUSES = {
@@ -22,7 +22,7 @@ const STATUSES = {
 };
 type IamErrorCode = keyof typeof STATUSES;
 
-/** By the code of a CoveyError. All others are a ValidationError. */
+/** Keyed by CoveyError code. Unlisted codes map to ValidationError. */
 const TRANSLATIONS: Readonly<Record<string, IamErrorCode>> = {
   AccessDeniedException: "AccessDenied",
   ExpiredTokenException: "ExpiredToken",
@@ -53,7 +53,7 @@ export class IamError extends Error {
   }
 }
 
-/** Throws LimitExceeded. `quota` is its name at AWS. */
+/** Throws LimitExceeded if `count` is over the limit. `quota` is the AWS name of the quota. */
 export function checkQuota(quota: string, count: number, countMax: number): void {
   if (count > countMax) throw new IamError("LimitExceeded", `Cannot exceed quota for ${quota}: ${countMax}`);
 }

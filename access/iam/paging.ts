@@ -1,4 +1,4 @@
-/** Lists in pages. A marker holds the sort key of a page's last entry, so it works on any node and after any change. */
+/** Pagination. A marker holds the sort key of the page's last entry, so it stays valid across nodes and changes. */
 import type { Entity } from "../identities/entity.js";
 import type { Call } from "./action.js";
 import type { XmlMembers } from "./xml.js";
@@ -6,7 +6,9 @@ import type { XmlMembers } from "./xml.js";
 const ITEMS_DEFAULT = 100;
 const ITEMS_MAX = 1_000;
 
-/** The entries that `Marker` and `MaxItems` ask for, and the result's members that tell how to go on. Keys must be unique. */
+/**
+ * Returns the entries selected by `Marker` and `MaxItems`, and the paging fields for the response. Keys must be unique.
+ */
 export function page<T>(
   { parameters }: Call,
   all: readonly T[],
@@ -25,7 +27,7 @@ export function page<T>(
   ];
 }
 
-/** A page of the entities under `PathPrefix`, by name. */
+/** Returns a page of the entities under `PathPrefix`, sorted by name. */
 export function entityPage<T extends Entity>(
   call: Call,
   all: readonly T[],

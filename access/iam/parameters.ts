@@ -1,4 +1,4 @@
-/** The parameters of a request, checked as they are read. Those that an action does not read are refused (U7). */
+/** Request parameters, validated as they are read. Any parameter that the action does not read is rejected (U7). */
 import { quoted } from "../../core/errors.js";
 import { IamError } from "./iam-error.js";
 
@@ -10,7 +10,7 @@ const TAG = /^[\p{L}\p{Z}\p{N}_.:/=+\-@]*$/u;
 
 type Format = readonly [lengthMin: number, lengthMax: number, pattern: RegExp];
 
-/** From the API references of IAM and STS. */
+/** Taken from the IAM and STS API references. */
 const FORMATS = {
   AccessKeyId: [16, 128, /^\w+$/],
   AssumeRolePolicyDocument: [1, 131_072, LATIN1],
@@ -37,12 +37,12 @@ const FORMATS = {
 } as const satisfies Record<string, Format>;
 export type TextName = keyof typeof FORMATS;
 
-/** What the protocol itself puts in a form. */
+/** Form fields that belong to the protocol rather than the action. */
 const ENVELOPE = /^(?:Action$|Version$|X-Amz-)/;
-/** That of the longest valid value. */
+/** Length of the longest valid value. */
 const AUDITED_LENGTH_MAX = 131_072;
 
-/** All methods, and the constructor, throw IamError ValidationError. */
+/** The constructor and the methods throw IamError ValidationError on invalid input. */
 export class Parameters {
   readonly #values = new Map<string, string>();
   readonly #read = new Set<string>();
@@ -55,7 +55,7 @@ export class Parameters {
     }
   }
 
-  /** `name` differs from `format` for the members of a list. */
+  /** `name` differs from `format` only for list members. */
   optional(format: TextName, name: string = format): string | undefined {
     const value = this.#take(name);
     if (value === undefined) return undefined;
@@ -81,7 +81,7 @@ export class Parameters {
     return Number(text);
   }
 
-  /** Required unless there is a `fallback`. */
+  /** The parameter is required unless `fallback` is given. */
   choice(name: string, choices: readonly string[], fallback?: string): string {
     const value = this.#take(name);
     if (value === undefined && fallback !== undefined) return fallback;
@@ -93,7 +93,10 @@ export class Parameters {
     return this.choice(name, ["true", "false"], "false") === "true";
   }
 
-  /** The names of a list's members, such as `Tags.member.1`. `field`, such as `.Key`, is one that every member has. */
+  /**
+   * Returns the parameter names of a list's members, such as `Tags.member.1`. `field` is a suffix that every member
+   * has, such as `.Key`.
+   */
   members(list: string, field: string, lengthMax: number): string[] {
     // This is how SDKs send an empty list.
     if (this.#values.get(list) === "") this.#take(list);
@@ -109,7 +112,7 @@ export class Parameters {
         throw new IamError("ValidationError", `Covey does not support the parameter ${quoted(name)}.`);
   }
 
-  /** The parameters that were read, without the one secret among them, named as in CloudTrail (W4). */
+  /** Returns the parameters that were read, with CloudTrail's naming (W4). Omits ExternalId, the only secret one. */
   forAudit(): Record<string, string> {
     const known = [...this.#values].filter(([name]) => this.#read.has(name) && name !== "ExternalId");
     return Object.fromEntries(

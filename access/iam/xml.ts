@@ -1,6 +1,4 @@
-/** The XML of AWS's query protocol. */
-
-/** Undefined members are left out. The entries of a list become `member` elements. */
+/** Undefined members are omitted. List entries become `member` elements. */
 type XmlValue = string | number | boolean | Date | undefined | readonly XmlValue[] | XmlMembers;
 export interface XmlMembers {
   readonly [name: string]: XmlValue;
@@ -13,7 +11,7 @@ const NAMESPACES = {
 export type Service = keyof typeof NAMESPACES;
 
 const ESCAPES: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", "\r": "&#13;" };
-/** Markup, and the characters that XML 1.0 cannot carry at all. */
+/** Matches markup, and characters that XML 1.0 cannot represent. */
 const SPECIAL = /[&<>]|[^\t\n -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
 export function xmlDocument(service: Service, root: string, members: XmlMembers): string {

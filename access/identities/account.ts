@@ -1,4 +1,4 @@
-/** All entities at one moment, with the indexes that requests need. Immutable. */
+/** An immutable snapshot of all entities, indexed for lookups. */
 import type { ArnScope } from "../../core/ids.js";
 import type { Principal } from "../principal.js";
 import {
@@ -41,13 +41,13 @@ export class Account {
     return isOfKind(kind, entity) ? entity : undefined;
   }
 
-  /** Ignores case. */
+  /** Case-insensitive. */
   byName<K extends Kind>(kind: K, name: string): EntityOf<K> | undefined {
     const entity = this.#byName.get(nameKey(kind, name));
     return isOfKind(kind, entity) ? entity : undefined;
   }
 
-  /** Only by the exact ARN: another spelling would get past a policy that names this one. */
+  /** Requires the exact ARN, because a different spelling could bypass a policy that names the entity. */
   byArn<K extends Kind>(kind: K, arn: string): EntityOf<K> | undefined {
     const entity = this.byName(kind, arn.slice(arn.lastIndexOf("/") + 1));
     return entity !== undefined && this.arnOf(entity) === arn ? entity : undefined;
@@ -68,7 +68,7 @@ export class Account {
     return this.#byAccessKey.get(accessKeyId);
   }
 
-  /** The users, groups and roles to which the policy is attached. */
+  /** Returns the users, groups and roles that the policy is attached to. */
   holdersOf(policy: ManagedPolicy): readonly PolicyHolder[] {
     return this.#holders.get(policy.id) ?? [];
   }

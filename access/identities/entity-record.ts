@@ -1,4 +1,4 @@
-/** An entity as a record of the system group: JSON. Members that a newer release has added are kept. */
+/** Entities are stored in the system group as JSON records. Fields added by a newer release are preserved. */
 import { z } from "zod";
 import { parseRecord, type SystemRecord } from "../../replication/system-group/system-group.js";
 import type { Entity } from "./entity.js";
@@ -44,14 +44,17 @@ const entitySchema = z.discriminatedUnion("kind", [
   }),
 ]);
 
-/** Throws FormatError for a record that `decodeEntity` would refuse: once committed, it would stop every node. */
+/**
+ * Encodes an entity. Throws FormatError if `decodeEntity` would reject the record, because committing it would stop
+ * every node.
+ */
 export function encodeEntity(entity: Entity): Uint8Array {
   const value = Buffer.from(JSON.stringify(entity));
   decodeEntity({ key: entity.name, value });
   return value;
 }
 
-/** Throws FormatError. */
+/** Decodes an entity record. Throws FormatError. */
 export function decodeEntity(record: Pick<SystemRecord, "key" | "value">): Entity {
   return parseRecord(entitySchema, record);
 }

@@ -1,11 +1,14 @@
-/** Users, groups, roles and managed policies, as they are stored. They refer to each other by id, which is never used again. */
+/**
+ * The stored form of users, groups, roles and managed policies. They refer to each other by id, and ids are never
+ * reused.
+ */
 import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 
 export type Tag = readonly [key: string, value: string];
 
 export interface EntityBase {
   readonly id: string;
-  /** Unique within its kind, whatever the case. */
+  /** Unique within its kind, ignoring case. */
   readonly name: string;
   /** Begins and ends with a slash. */
   readonly path: string;
@@ -15,13 +18,13 @@ export interface EntityBase {
 
 interface HolderBase extends EntityBase {
   readonly inlinePolicies: readonly { readonly name: string; readonly document: string }[];
-  /** Of the attached managed policies. */
+  /** Ids of the attached managed policies. */
   readonly policyIds: readonly string[];
 }
 
 export interface StoredKey {
   readonly id: string;
-  /** The secret access key, sealed under `wrap` with `id` as its owner, in base64 (U1). */
+  /** The secret access key in base64, sealed with the `wrap` key and with `id` as its owner (U1). */
   readonly wrapped: string;
   readonly isInactive: boolean;
   readonly createdAtMs: number;
@@ -40,7 +43,7 @@ export interface Group extends HolderBase {
 export interface Role extends HolderBase {
   readonly kind: "Role";
   readonly description?: string | undefined;
-  /** It names principals by their unique ids (P8). */
+  /** Refers to principals by their unique ids (P8). */
   readonly trustPolicy: string;
   readonly sessionSecondsMax: number;
 }
@@ -55,7 +58,7 @@ export interface PolicyVersion {
 export interface ManagedPolicy extends EntityBase {
   readonly kind: "Policy";
   readonly description?: string | undefined;
-  /** The newest first. */
+  /** Newest first. */
   readonly versions: readonly PolicyVersion[];
   readonly defaultVersionId: string;
   readonly versionsCreated: number;
@@ -63,18 +66,18 @@ export interface ManagedPolicy extends EntityBase {
 
 export type PolicyHolder = User | Group | Role;
 export type Entity = PolicyHolder | ManagedPolicy;
-/** Spelled as in the names of IAM's actions and parameters. */
+/** Spelled as in IAM's action and parameter names. */
 export type Kind = Entity["kind"];
 export type EntityOf<K extends Kind> = Extract<Entity, { kind: K }>;
 
 const BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
-/** `length` includes the prefix. */
+/** Returns a random id. `length` includes the prefix. */
 export function newIamId(prefix: string, length: number): string {
   return prefix + Array.from(kernelRandomBytes(length - prefix.length), (byte) => BASE32[byte % 32]).join("");
 }
 
-/** AKIA: of a user. ASIA: of a session. */
+/** Generates an access key. The prefix is AKIA for a user and ASIA for a session. */
 export function newCredentials(prefix: "AKIA" | "ASIA"): { accessKeyId: string; secretAccessKey: string } {
   return { accessKeyId: newIamId(prefix, 20), secretAccessKey: kernelRandomBytes(30).toString("base64") };
 }

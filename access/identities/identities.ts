@@ -1,4 +1,4 @@
-/** Tells whose an access key is: the administrator's (U2), a user's (U1, U3) or a session's (U4). */
+/** Resolves an access key to its owner: the administrator (U2), a user (U1, U3) or a session (U4). */
 import { isDeepStrictEqual } from "node:util";
 import { BoundedMap } from "../../core/bounded-map.js";
 import { DEFAULT_ARN_SCOPE, type ArnScope } from "../../core/ids.js";
@@ -18,14 +18,16 @@ const CACHED_KEYS_MAX = 10_000;
 export interface IdentitiesOptions {
   readonly secrets: ClusterSecrets;
   readonly hasAdministrator: boolean;
-  /** The administrator's account until `attach` gives the cluster's. Default: that of DEFAULT_ARN_SCOPE. */
+  /**
+   * The administrator's account id until `attach` supplies the cluster's. Defaults to the one in `DEFAULT_ARN_SCOPE`.
+   */
   readonly accountId?: string;
 }
 
 interface CachedKey {
   readonly key: AccessKey;
   readonly sessionToken: string | undefined;
-  /** The key holds as long as this is the current generation. */
+  /** The entry is valid while this is the current generation. */
   readonly generation: number;
 }
 
@@ -36,7 +38,7 @@ export class Identities implements AccessKeys, WrappedKeys {
   #administrator: Principal;
   #catalog: IdentityCatalog | undefined;
   #account: Account | undefined;
-  /** Rises when the account or the secrets change. */
+  /** Incremented when the account or the secrets change. */
   #generation = 0;
 
   constructor({ secrets, hasAdministrator, accountId = DEFAULT_ARN_SCOPE.accountId }: IdentitiesOptions) {
@@ -66,12 +68,12 @@ export class Identities implements AccessKeys, WrappedKeys {
     throw new CoveyError("ServiceUnavailable", "this node has not loaded the cluster's identities yet");
   }
 
-  /** Waits until this node has everything that was committed before the call. Throws CoveyError. */
+  /** Waits until this node has applied everything committed before the call. Throws CoveyError. */
   async refresh(): Promise<void> {
     await this.catalog.read();
   }
 
-  /** Finds an expired session, too: the caller checks `expiresAtMs`. */
+  /** Also returns expired sessions, so the caller must check `expiresAtMs`. */
   find(accessKeyId: string, sessionToken: string | undefined): AccessKey | undefined {
     const account = this.#catalog?.account;
     if (account !== this.#account) {
@@ -95,7 +97,10 @@ export class Identities implements AccessKeys, WrappedKeys {
     return this.#storedKeys().map(sealedBytes);
   }
 
-  /** Throws CoveyError ValidationException, after it has rewrapped all others, if this node cannot open a key. */
+  /**
+   * Rewraps stored keys with the first secret and returns how many changed. If this node cannot unwrap a key, it
+   * rewraps the rest and then throws CoveyError ValidationException.
+   */
   async rewrap(): Promise<number> {
     await this.refresh();
     let count = 0;
@@ -156,7 +161,7 @@ export class Identities implements AccessKeys, WrappedKeys {
   }
 }
 
-/** Returns `wrapped` of a StoredKey. */
+/** Encrypts a secret access key for `StoredKey.wrapped`. */
 export function wrapKey(secrets: ClusterSecrets, accessKeyId: string, secretAccessKey: string): string {
   return secrets.seal("wrap", Buffer.from(secretAccessKey), accessKeyId).toString("base64");
 }

@@ -1,8 +1,9 @@
 /**
- * The entities as records of the system group, one for each.
+ * Stores each entity as one record in the system group.
  *
- * Every change also rewrites one guard record, so it commits only if no other change came between its reads and its write (U6).
- * That keeps names unique, quotas exact and references intact, whichever nodes the changes go through.
+ * Every change also rewrites a shared guard record, so it commits only if nothing else changed between its reads and
+ * its write (U6). This keeps names unique, quotas exact and references intact, even when changes go through different
+ * nodes.
  */
 import { DEFAULT_ARN_SCOPE, type ArnScope } from "../../core/ids.js";
 import { CoveyError, throttled } from "../../core/errors.js";
@@ -13,14 +14,17 @@ import type { Entity } from "./entity.js";
 
 const ENTITY_PREFIX = "identity/";
 const GUARD_KEY = "identity-guard";
-/** A change that loses this often in a row to those of other nodes is given up. */
+/** A change fails after this many consecutive conflicts with other nodes. */
 const ATTEMPTS_MAX = 32;
 const WAITING_MAX = 256;
-/** A record is one log entry, and every node keeps all records in memory. IAM's quotas bound neither: they ignore white space. */
+/**
+ * Each record is one log entry, and every node keeps all records in memory. IAM's quotas bound neither size, because
+ * they ignore whitespace.
+ */
 const ENTITY_BYTES_MAX = 256 * 1024;
 const TOTAL_BYTES_MAX = 32 * 1024 * 1024;
 
-/** At most one is set. */
+/** At most one field is set. */
 export interface Change {
   readonly put?: Entity | undefined;
   readonly remove?: Entity | undefined;
@@ -32,13 +36,13 @@ export class IdentityCatalog {
   readonly #entries = new Map<string, { readonly entity: Entity; readonly bytes: number }>();
   #account: Account | undefined;
   #totalBytes = 0;
-  /** This node's changes take turns, so that they do not refuse each other. */
+  /** Serializes this node's changes so that they do not conflict with each other. */
   #lastTurn: Promise<unknown> = Promise.resolve();
   #waiting = 0;
-  /** How often the group has failed to answer a change. */
+  /** Number of changes that failed with an error from the system group. */
   #failures = 0;
 
-  /** Follows `group` for as long as the group lives. */
+  /** Subscribes to `group` for the group's lifetime. */
   constructor(group: SystemGroup, scope: ArnScope = DEFAULT_ARN_SCOPE) {
     this.#scope = scope;
     this.#group = group;
@@ -48,7 +52,7 @@ export class IdentityCatalog {
     });
   }
 
-  /** This node's copy: the same object until an entity changes. */
+  /** This node's snapshot. Returns the same object until an entity changes. */
   get account(): Account {
     return (this.#account ??= new Account(
       Array.from(this.#entries.values(), ({ entity }) => entity),
@@ -56,13 +60,16 @@ export class IdentityCatalog {
     ));
   }
 
-  /** Resolves to an account with everything that was committed before the call. Throws CoveyError. */
+  /** Resolves to a snapshot that includes everything committed before the call. Throws CoveyError. */
   async read(): Promise<Account> {
     await this.#group.refresh();
     return this.account;
   }
 
-  /** Commits what `decide` returns, and resolves to it. `decide` may be called again, and may throw. Throws CoveyError. */
+  /**
+   * Commits and returns the change produced by `decide`, which may throw and may be called more than once. Throws
+   * CoveyError.
+   */
   async change<T extends Change>(decide: (account: Account) => T): Promise<T> {
     await this.#group.refresh();
     if (this.#waiting >= WAITING_MAX) throw throttled("identity changes");
@@ -70,7 +77,8 @@ export class IdentityCatalog {
     const failures = this.#failures;
     const commit = (): Promise<T> => {
       if (this.#failures === failures) return this.#commit(decide);
-      // Each would wait for its own timeout, and the last could take effect long after its caller gave up.
+      // Fail fast. Otherwise each queued change would wait out its own timeout, and the last could take effect long
+      // after its caller gave up.
       throw new CoveyError("ServiceUnavailable", "the system group did not reply to an earlier change");
     };
     const turn = this.#lastTurn.then(commit).finally(() => this.#waiting--);
@@ -83,7 +91,8 @@ export class IdentityCatalog {
       const decision = decide(this.account);
       const change = this.#recordChange(decision);
       if (change === undefined) return decision;
-      // A guard newer than this copy stands for changes that `decide` has not seen: expecting less refuses the attempt.
+      // If the guard is newer than this snapshot, `decide` has missed changes. Expecting the lower version makes the
+      // attempt fail.
       const expectedVersion = Math.min(this.#versionOf(GUARD_KEY), this.#group.version);
       const guard = { key: GUARD_KEY, expectedVersion, value: new Uint8Array() };
       try {

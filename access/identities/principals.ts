@@ -1,4 +1,7 @@
-/** Gathers what policies need to know of a user or session. Without all of its policies there is no principal: a missing one may deny. */
+/**
+ * Builds the principal for a user or session. If any of its policies is missing, no principal is returned, because that
+ * policy might deny.
+ */
 import type { Principal } from "../principal.js";
 import type { Account } from "./account.js";
 import type { PolicyHolder, User } from "./entity.js";
@@ -24,7 +27,7 @@ export function userPrincipal(account: Account, user: User): Principal | undefin
   };
 }
 
-/** A session has the policies that its role has now, not those at its start. */
+/** Builds a session's principal from the role's current policies, not the ones it had when the session started. */
 export function sessionPrincipal(account: Account, session: RoleSession): Principal | undefined {
   const role = account.byId("Role", session.roleId);
   if (role === undefined) return undefined;

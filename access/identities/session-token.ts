@@ -3,14 +3,14 @@ import type { ClusterSecrets } from "../secret/cluster-secrets.js";
 
 export interface RoleSession {
   readonly secretAccessKey: string;
-  /** Not its name: a role that is deleted and created again does not revive sessions. */
+  /** The id rather than the name, so that deleting and recreating a role does not revive its sessions. */
   readonly roleId: string;
   readonly name: string;
   readonly issuedAtMs: number;
   readonly expiresAtMs: number;
   /** The inline session policy, as JSON. */
   readonly policy?: string | undefined;
-  /** Of the managed session policies. */
+  /** Ids of the managed session policies. */
   readonly policyIds: readonly string[];
 }
 
@@ -18,14 +18,17 @@ export function sealSession(secrets: ClusterSecrets, accessKeyId: string, sessio
   return secrets.seal("session", Buffer.from(JSON.stringify(session)), accessKeyId).toString("base64");
 }
 
-/** Undefined unless this cluster issued the token for this access key. The session may have expired. */
+/**
+ * Decodes a session token, or returns undefined if this cluster did not issue it for this access key. Does not check
+ * expiry.
+ */
 export function openSession(
   secrets: ClusterSecrets,
   accessKeyId: string,
   token: string,
 ): RoleSession | undefined {
   const sealed = Buffer.from(token, "base64");
-  // Node's decoder skips what is not base64.
+  // Node's base64 decoder silently skips invalid characters.
   if (sealed.toString("base64") !== token) return undefined;
   const plain = secrets.open("session", sealed, accessKeyId);
   return plain && (JSON.parse(plain.toString()) as RoleSession);

@@ -1,4 +1,7 @@
-/** The statements that can apply to a principal, action and resource. They are cached, so a request evaluates conditions only (P3). */
+/**
+ * Finds the statements that can apply to a principal, action and resource. The result is cached, so a request only has
+ * to evaluate conditions (P3).
+ */
 import type { Principal } from "../principal.js";
 import { compilePolicy, type PolicyKind, type Statement } from "./policy.js";
 import type { PolicyRequest } from "./request-keys.js";
@@ -8,23 +11,26 @@ export type Source = PolicyKind | "session";
 export interface Rule {
   readonly statement: Statement;
   readonly source: Source;
-  /** It names the principal, not only its account. */
+  /** True if the statement names the principal itself, not just its account. */
   readonly isDirect: boolean;
 }
 
 export interface Applicable {
   /** Every Deny comes before every Allow. */
   readonly rules: readonly Rule[];
-  /** Where a malformed policy is. */
+  /** Source of a malformed policy, if there is one. */
   readonly unreadable: Source | undefined;
   readonly resourcePolicy: string | undefined;
   readonly trustPolicy: string | undefined;
 }
 
-/** Callers choose resources and session policies, so each cache starts over when its keys reach this many characters. */
+/**
+ * Callers control resource names and session policies, so each cache is cleared when its keys total this many
+ * characters.
+ */
 const POLICY_CHARACTERS_MAX = 2_000_000;
 const RULE_CHARACTERS_MAX = 4_000_000;
-/** What a cached rule counts as. */
+/** Size charged for each cached rule. */
 const RULE_CHARACTERS = 32;
 
 const policies = new Map<string, ReturnType<typeof compilePolicy>>();
@@ -82,7 +88,7 @@ function compiled(json: string, kind: PolicyKind): ReturnType<typeof compilePoli
   if (policyCharacters > POLICY_CHARACTERS_MAX) {
     policies.clear();
     policyCharacters = 0;
-    // Rules would keep the statements alive.
+    // Cached rules would keep the evicted statements in memory.
     forgetRules();
   }
   policy = compilePolicy(json, kind);

@@ -12,11 +12,11 @@ const POLICY_NAMES: Readonly<Record<Source, string>> = {
   trust: "a role trust policy",
 };
 
-/** A caller may write both the request and a policy, and must not be able to stall the node (P6). */
+/** Work limits. A caller may control both the request and a policy, and must not be able to stall the node (P6). */
 const NEED_STEPS_MAX = 1_000_000;
 const REQUEST_STEPS_MAX = 4_000_000;
 
-/** The message of the AccessDeniedException; undefined if the request is allowed. `nowMs` is since the epoch. */
+/** Returns the AccessDeniedException message, or undefined if the request is allowed. `nowMs` is Unix time. */
 export function refusalOf(
   caller: Caller,
   need: Need,
@@ -48,7 +48,7 @@ function reasonToRefuse(request: PolicyRequest): string | undefined {
     if (source === "trust") isTrusted = true;
     if (isGranted && isInSession && isTrusted) return undefined;
   }
-  // In this order, a caller without permissions reads the same whether or not the resource exists.
+  // With this order, a caller without permissions gets the same message whether or not the resource exists.
   const lacking = !isGranted ? "identity-based" : !isInSession ? "session" : "role trust";
   return `because no ${lacking} policy allows the ${need.action} action`;
 }

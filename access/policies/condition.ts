@@ -1,30 +1,30 @@
-/** The `Condition` element: operators, with `IfExists`, `ForAllValues` and `ForAnyValue`. */
+/** Compiles the `Condition` element, including the `IfExists`, `ForAllValues` and `ForAnyValue` modifiers. */
 import { listOf, MalformedPolicy, objectOf } from "./grammar.js";
 import { OPERATORS } from "./operators.js";
 import { keyReader, type PolicyRequest } from "./request-keys.js";
 import { compileTemplate, matchesAny } from "./variables.js";
 
-/** One operator on one key. */
+/** One operator applied to one key. */
 export interface Condition {
-  /** In lower case. */
+  /** Lowercase. */
   readonly key: string;
-  /** As written, such as `ForAllValues:StringEquals`. */
+  /** As written in the policy, such as `ForAllValues:StringEquals`. */
   readonly operator: string;
-  /** As written. */
+  /** As written in the policy. */
   readonly values: readonly string[];
   readonly holdsWhenAbsent: boolean;
   readonly holds: (request: PolicyRequest) => boolean;
 }
 
 interface Place {
-  /** In doubt, the condition of a Deny holds and that of an Allow does not (P6). */
+  /** A condition that cannot be evaluated is true in a Deny and false in an Allow (P6). */
   readonly isDeny: boolean;
   readonly hasVariables: boolean;
 }
 
 const OPERATOR_NAME = /^(?:(ForAllValues|ForAnyValue):)?(\w+?)(IfExists)?$/;
 
-/** All of them must hold. Throws MalformedPolicy. */
+/** Returns the conditions of a statement, all of which must hold. Throws MalformedPolicy. */
 export function compileConditions(element: unknown, place: Place): readonly Condition[] {
   if (element === undefined) return [];
   return Object.entries(objectOf(element, "Condition")).flatMap(([operator, keys]) =>
@@ -71,7 +71,7 @@ function comparison(
   const { matcherOf, takesVariables, isNegated = false } = found;
   const templates = texts.map((text) => compileTemplate(text, hasVariables && takesVariables, matcherOf));
   const holdsWhenAbsent = ifExists !== undefined || (set === undefined ? isNegated : set === "ForAllValues");
-  // Without a set operator, several values are read in the way that allows less (P4).
+  // Without a set operator, a multivalued key gets the more restrictive interpretation (P4).
   const needsAll = set === undefined ? !isDeny : set === "ForAllValues";
   const read = keyReader(key);
 

@@ -1,9 +1,12 @@
-/** The JSON forms that all elements of a policy share. */
+/** JSON validation helpers shared by all policy elements. */
 
-/** Its message tells the policy's author what is wrong. */
+/** A policy error whose message is meant for the policy's author. */
 export class MalformedPolicy extends Error {}
 
-/** Throws MalformedPolicy unless `value` is an object, with no other members than `known` if that is given. */
+/**
+ * Returns `value` as an object. Throws MalformedPolicy if it is not one, or if `known` is given and it has other
+ * fields.
+ */
 export function objectOf(
   value: unknown,
   what: string,
@@ -17,7 +20,7 @@ export function objectOf(
   return value as Record<string, unknown>;
 }
 
-/** A single value stands for a list of one. Throws MalformedPolicy if there is none. */
+/** Returns `value` as a list, wrapping a single value. Throws MalformedPolicy if it is missing or empty. */
 export function listOf(value: unknown, what: string): readonly unknown[] {
   const list: readonly unknown[] = Array.isArray(value) ? value : [value];
   if (list[0] === undefined) throw new MalformedPolicy(`${what} must not be missing or empty.`);

@@ -1,4 +1,4 @@
-/** How each condition operator compares one value of a request with one value of a policy. */
+/** Condition operators. Each compares one request value with one policy value. */
 import { BlockList, isIP } from "node:net";
 import { CoveyError } from "../../core/errors.js";
 import type { AttributeValue } from "../../core/items/attribute-value.js";
@@ -8,16 +8,18 @@ import { MalformedPolicy } from "./grammar.js";
 import { arnMatcher, wildcardMatcher, withPasses, type Matcher, type Piece } from "./wildcard.js";
 
 export interface Operator {
-  /** For one value of the policy. Throws MalformedPolicy, unless the operator takes variables. */
+  /**
+   * Builds the matcher for one policy value. May throw MalformedPolicy, but never for an operator that takes variables.
+   */
   readonly matcherOf: (pieces: readonly Piece[]) => Matcher;
   readonly takesVariables: boolean;
-  /** It holds if none of the policy's values matches. */
+  /** If true, the condition holds when none of the policy's values match. */
   readonly isNegated?: boolean;
 }
 
 type Entry = readonly [name: string, operator: Operator];
 
-/** A subnet is checked in native code, and the call is slow. */
+/** Subnet checks cost extra because the call into native code is slow. */
 const SUBNET_PASSES = 8;
 const ISO_TIME = /^\d{4}-\d\d(?:-\d\d(T\d\d:\d\d(?::\d\d(?:\.\d+)?)?)?)?(Z|[+-]\d\d:?\d\d)?$/;
 
@@ -82,13 +84,13 @@ function ordered<T>(
   ];
 }
 
-/** `parse` returns undefined for text of another type. Such a value of a request matches nothing. */
+/** `parse` returns undefined for text of the wrong type. A request value of the wrong type matches nothing. */
 function typed<T>(
   type: string,
   parse: (text: string) => T | undefined,
   fits: (given: T, wanted: T) => boolean,
 ): Operator {
-  // One value of a request is compared with all those of a policy in turn.
+  // Cache the last parse, because each request value is compared with every policy value in turn.
   let last: { readonly text: string; readonly given: T | undefined } | undefined;
   return {
     takesVariables: false,
@@ -129,7 +131,7 @@ function inSubnet(pieces: readonly Piece[]): Matcher {
   return withPasses(SUBNET_PASSES, (text) => isIP(text) === version && subnet.check(text, family));
 }
 
-/** Numbers are compared as DynamoDB's, with 38 digits: as doubles, neighbouring keys would be equal. */
+/** Uses DynamoDB's 38-digit numbers, because adjacent keys would compare equal as doubles. */
 function validValue(value: AttributeValue): AttributeValue | undefined {
   try {
     return canonicalValue(value);
@@ -139,7 +141,7 @@ function validValue(value: AttributeValue): AttributeValue | undefined {
   }
 }
 
-/** Of seconds since the epoch, or of ISO 8601, which is in UTC unless it names a zone. */
+/** Parses Unix seconds or an ISO 8601 date. A date without a time zone is treated as UTC. */
 function timeMs(text: string): number | undefined {
   if (/^\d+$/.test(text)) return Number(text) * 1000;
   const [whole, time, zone] = ISO_TIME.exec(text) ?? [];

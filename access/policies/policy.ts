@@ -1,4 +1,7 @@
-/** Reads a document in the IAM policy language. Anything unknown in it makes it malformed: nothing is skipped. */
+/**
+ * Parses documents in the IAM policy language. An unknown element makes the whole document malformed; nothing is
+ * skipped.
+ */
 import type { ArnScope } from "../../core/ids.js";
 import { unmatchableArnProblem, type StatementArns } from "./unmatchable-arns.js";
 import type { Principal } from "../principal.js";
@@ -8,10 +11,13 @@ import type { PolicyRequest } from "./request-keys.js";
 import { compileTemplate, matchesAny } from "./variables.js";
 import { arnMatcher, wildcardMatcher } from "./wildcard.js";
 
-/** Session policies are written like identity policies. */
+/** Session policies use the same grammar as identity policies. */
 export type PolicyKind = "identity" | "resource" | "trust";
 
-/** How a statement names a principal. An Allow for its account leaves the decision to its identity policies. */
+/**
+ * How a statement refers to a principal. An Allow that names only the account defers to the principal's identity
+ * policies.
+ */
 type Naming = "itself" | "account" | "not";
 
 export interface Statement extends StatementArns {
@@ -19,7 +25,7 @@ export interface Statement extends StatementArns {
   readonly names: (principal: Principal) => Naming;
   readonly coversAction: (action: string) => boolean;
   readonly coversResource: (request: PolicyRequest) => boolean;
-  /** `coversResource` depends on more than the resource. */
+  /** True if `coversResource` depends on policy variables as well as the resource. */
   readonly hasVariableResource: boolean;
 }
 
@@ -31,18 +37,18 @@ const ELEMENTS: Readonly<Record<PolicyKind, readonly string[]>> = {
   resource: [...COMMON, "Resource", "NotResource", "Principal", "NotPrincipal"],
   trust: [...COMMON, "Principal"],
 };
-/** IAM's bound on any document, white space included. */
+/** IAM's length limit for any document, including whitespace. */
 const LENGTH_MAX = 131_072;
 const ACTION = /^(\*|[\w*-]+:[\w*?-]+)$/;
 const RESOURCE = /^(\*$|arn:([^:]*:){4}.|arn:.*\*$)/;
 const ACCOUNT = /^(\d{12}|arn:aws[a-z-]*:iam::\d{12}:root)$/;
 const PRINCIPAL = /^(\*|arn:aws[a-z-]*:(iam::\d{12}:(user|role)|sts::\d{12}:assumed-role)\/[^*?]+)$/;
-/** Of a user, role or session. Stored policies have these in place of ARNs (P8). */
+/** The unique id of a user, role or session. Stored policies use these instead of ARNs (P8). */
 const PRINCIPAL_ID = /^(AIDA\w+|AROA\w+(:.+)?)$/;
 
 /**
- * Why a cluster with this scope cannot store the document, in a sentence; undefined if it can. `attachedTo` is the ARN of
- * the table or stream that a resource policy is for.
+ * Returns a sentence explaining why a cluster with this scope cannot store the policy, or undefined if it can. For a
+ * resource policy, `attachedTo` is the ARN of its table or stream.
  */
 export function policyProblem(
   json: string,
@@ -54,7 +60,7 @@ export function policyProblem(
   return typeof policy === "string" ? policy : unmatchableArnProblem(policy, scope, attachedTo);
 }
 
-/** The statements in order, or what is wrong with the document. */
+/** Returns the statements in order, or an error message if the document is malformed. */
 export function compilePolicy(json: string, kind: PolicyKind): readonly Statement[] | string {
   if (json.length > LENGTH_MAX) return `The policy is longer than ${LENGTH_MAX} characters.`;
   try {
@@ -66,7 +72,7 @@ export function compilePolicy(json: string, kind: PolicyKind): readonly Statemen
     const statements = listOf(document["Statement"], "Statement").map((one) =>
       compileStatement(objectOf(one, "A statement", ELEMENTS[kind]), kind, version === "2012-10-17"),
     );
-    // JSON.parse keeps only the last of two members with one name, which would drop a restriction unnoticed.
+    // `JSON.parse` keeps only the last of two duplicate keys, which could silently drop a restriction.
     if (memberCount(json) !== memberCount(JSON.stringify(document)))
       return "An object in the policy has the same key twice.";
     return statements;
@@ -101,7 +107,7 @@ function compileStatement(members: Members, kind: PolicyKind, hasVariables: bool
   };
 }
 
-/** The element `name` or its opposite: a statement has exactly one of them. */
+/** Reads the element `name` or its `Not` form. A statement must have exactly one of the two. */
 function either(members: Members, name: string): { readonly value: unknown; readonly isNot: boolean } {
   const { [name]: plain, [`Not${name}`]: opposite } = members;
   if ((plain === undefined) === (opposite === undefined)) {
@@ -142,7 +148,7 @@ function compileResource(
   };
 }
 
-/** Services and federated users may be named, but never call Covey. */
+/** Service and federated principals are accepted, although they never call Covey. */
 function compilePrincipal(members: Members, isDeny: boolean): Pick<Statement, "principals" | "names"> {
   const { value, isNot } = either(members, "Principal");
   if (isNot && !isDeny) throw new MalformedPolicy("NotPrincipal can only be used with Deny.");
@@ -157,7 +163,7 @@ function compilePrincipal(members: Members, isDeny: boolean): Pick<Statement, "p
   );
   if (invalid !== undefined) throw new MalformedPolicy(`Invalid principal in policy: ${invalid}.`);
   const named = new Set(principals);
-  // A policy that names another account is never stored (P7).
+  // Any account named here is ours, because a policy that names another account is never stored (P7).
   const namesAccount = principals.some((text) => ACCOUNT.test(text));
   return {
     principals,

@@ -1,33 +1,36 @@
 /**
- * Resource and trust policies are stored with the unique ids of the principals that they name, and shown with those
- * principals' current ARNs (P8). All functions take a valid policy, and keep the rest of its text as it is.
+ * Resource and trust policies are stored with principals' unique ids and displayed with their current ARNs (P8). All
+ * functions expect a valid policy and leave the rest of its text unchanged.
  */
 import type { Account } from "../identities/account.js";
 
 const STRING = String.raw`"(?:[^"\\]|\\.)*"`;
 const STRINGS = new RegExp(STRING, "g");
-/** Any string, and if it is a key, the string or list of strings that is its value. */
+/** Matches any JSON string. For a key, it also captures the value if that is a string or a list of strings. */
 const MEMBERS = new RegExp(String.raw`(${STRING})(\s*:\s*(?:${STRING}|\[(?:${STRING}|[\s,])*\]))?`, "g");
 const ACCOUNT_OR_ALL = /^(\*|\d+|arn:aws:iam::\d+:root)$/;
 const SESSION_ARN = /:assumed-role\/([^/]+)\/([^/]+)$/;
 
-/** Whether it names a user, role or session. */
+/** Returns true if the policy names a user, role or session. */
 export function namesPrincipals(json: string): boolean {
   return principalsIn(json).length > 0;
 }
 
-/** Why the policy cannot be stored, if it names a user or role that does not exist. */
+/** Returns an error message if the policy names a user or role that does not exist. */
 export function missingPrincipalProblem(json: string, account: Account): string | undefined {
   const missing = principalsIn(json).find((arn) => idOf(arn, account) === undefined);
   return missing && `Invalid principal in policy: ${missing} is not the ARN of an existing user or role.`;
 }
 
-/** The policy as it is stored and evaluated. The ARN of a missing principal stays, and matches nobody. */
+/**
+ * Converts a policy to the form that is stored and evaluated. The ARN of a nonexistent principal is left as is and
+ * never matches.
+ */
 export function bindPrincipals(json: string, account: Account): string {
   return mapPrincipals(json, (text) => idOf(text, account) ?? text);
 }
 
-/** A stored policy as clients see it. The id of a deleted principal stays, as at AWS. */
+/** Converts a stored policy to the form that clients see. As on AWS, a deleted principal still shows as its id. */
 export function withPrincipalArns(json: string, account: Account): string {
   return mapPrincipals(json, (text) => arnOf(text, account) ?? text);
 }

@@ -1,4 +1,4 @@
-/** The values that condition keys and policy variables have in one request. */
+/** Resolves condition keys and policy variables for a request. */
 import type { ConditionValue, Need } from "../need.js";
 import { accountIdOf, type Caller } from "../principal.js";
 
@@ -6,7 +6,7 @@ export interface PolicyRequest {
   readonly caller: Caller;
   readonly need: Need;
   readonly nowMs: number;
-  /** How much more work matching may take (P6). */
+  /** Remaining work budget for matching (P6). */
   stepsLeft: number;
 }
 
@@ -29,7 +29,8 @@ const GLOBAL_KEYS = new Map<string, KeyReader>([
   ["aws:resourceaccount", ({ caller }) => accountIdOf(caller.principal)],
   // The cluster's region, not the one in the signature, which the caller chooses.
   ["aws:requestedregion", ({ need }) => need.resource.split(":", 4)[3] || undefined],
-  // Policies that deny by address often exempt AWS's services with these. Without them they would deny nothing.
+  // Policies that deny by IP address often use these keys to exempt AWS services. If the keys were missing, those
+  // policies would deny nothing.
   ["aws:viaawsservice", () => "false"],
   ["aws:principalisawsservice", () => "false"],
   ["aws:tagkeys", ({ need }) => need.values?.["aws:tagkeys"]?.() ?? [...(need.requestTags?.().keys() ?? [])]],
@@ -45,7 +46,7 @@ const TAG_KEYS = new Map<string, (request: PolicyRequest) => Tags>([
   ["aws:requesttag/", ({ need }) => need.requestTags?.()],
 ]);
 
-/** `key` is in lower case. */
+/** Returns a function that reads a condition key from a request. `key` must be lowercase. */
 export function keyReader(key: string): KeyReader {
   return (
     globalKeyReader(key) ??
@@ -54,7 +55,7 @@ export function keyReader(key: string): KeyReader {
   );
 }
 
-/** Undefined for keys that only an operation can give a value. */
+/** Returns the reader for a global key, or undefined for an operation-specific key. */
 export function globalKeyReader(key: string): KeyReader | undefined {
   const nameAt = key.indexOf("/") + 1;
   const tagsOf = TAG_KEYS.get(key.slice(0, nameAt));
@@ -63,7 +64,7 @@ export function globalKeyReader(key: string): KeyReader | undefined {
   return (request) => tagValue(tagsOf(request), name);
 }
 
-/** Condition keys ignore case and a table's tags do not, so several tags may have the name. */
+/** Condition keys are case-insensitive but table tags are not, so several tags may match. */
 function tagValue(tags: Tags, name: string): ConditionValue {
   const values: string[] = [];
   for (const [key, value] of tags ?? []) if (key.toLowerCase() === name) values.push(value);

@@ -1,11 +1,14 @@
-/** Finds the ARNs and account ids in a policy that can never match in this cluster. A Deny with one would deny nothing (P7). */
+/**
+ * Finds ARNs and account ids in a policy that can never match in this cluster. A Deny that used one would have no
+ * effect (P7).
+ */
 import type { ArnScope } from "../../core/ids.js";
 import type { Condition } from "./condition.js";
 import { arnMatcher, wildcardMatcher } from "./wildcard.js";
 
 /** The parts of a statement that can hold ARNs, as written. */
 export interface StatementArns {
-  /** Of `Resource` or `NotResource`. */
+  /** The values of `Resource` or `NotResource`. */
   readonly resources: readonly string[];
   readonly isNotResource: boolean;
   /** The `AWS` member of `Principal` or `NotPrincipal`. */
@@ -14,13 +17,13 @@ export interface StatementArns {
   readonly hasVariables: boolean;
 }
 
-/** `arn`, partition, service, region and account. The resource follows them. */
+/** The fields before the resource: `arn`, partition, service, region and account. */
 const PREFIX_FIELDS = 5;
 const ARN_KEYS = ["aws:principalarn", "iam:policyarn"];
 const ACCOUNT_KEYS = ["aws:principalaccount", "aws:resourceaccount"];
 const VARIABLE = /\$\{[^{}]*\}/g;
 
-/** The first such value and what to write instead, in a sentence; undefined if there is none. */
+/** Returns a sentence naming the first unmatchable value and its fix, or undefined if there is none. */
 export function unmatchableArnProblem(
   statements: readonly StatementArns[],
   scope: ArnScope,
@@ -34,7 +37,7 @@ export function unmatchableArnProblem(
   return undefined;
 }
 
-/** Each value, and its replacement if it needs one. */
+/** Yields each value with its correction, if it needs one. */
 function* corrections(
   { resources, isNotResource, principals, conditions, hasVariables }: StatementArns,
   scope: ArnScope,
@@ -59,7 +62,7 @@ function* corrections(
     if (ACCOUNT_KEYS.includes(key)) for (const text of values) yield [text, ofAccount(text)];
     if (!ARN_KEYS.includes(key)) continue;
     for (const text of values) {
-      // In StringLike, a star can stand for several fields.
+      // In StringLike, one `*` can span several fields.
       const hasAllFields = patternOf(text).split(":").length > PREFIX_FIELDS;
       if (!hasAllFields && canStartWith(patternOf(text), `arn:aws:iam::${scope.accountId}:`)) continue;
       // For a session, aws:PrincipalArn is the ARN of its role.
@@ -69,7 +72,9 @@ function* corrections(
   }
 }
 
-/** Undefined if the pattern can match, or is about a service or feature that Covey does not have. */
+/**
+ * Returns a corrected ARN, or undefined if the pattern can match or refers to a service or feature that Covey lacks.
+ */
 function arnCorrection(text: string, pattern: string, { region, accountId }: ArnScope): string | undefined {
   const fields = pattern.split(":");
   const prefixes = [
@@ -84,7 +89,10 @@ function arnCorrection(text: string, pattern: string, { region, accountId }: Arn
   return prefixes[0]! + resource.replace(/^tables?[/:]/i, "");
 }
 
-/** What follows the account; the last field, if some are missing. Colons inside variables separate nothing. */
+/**
+ * Returns the part after the account, or the last field of an incomplete ARN. Colons inside variables are not
+ * separators.
+ */
 function resourceOf(arn: string): string {
   const fields = arn.split(/:(?![^{}]*\})/);
   return fields.slice(Math.min(PREFIX_FIELDS, fields.length - 1)).join(":");
@@ -96,7 +104,7 @@ function canCover(pattern: string, arn: string): boolean {
   return !arn.includes("/stream/") && canStartWithFields(pattern, `${arn}/index/`);
 }
 
-/** Like `canStartWith`, but field by field, as `arnMatcher` compares. */
+/** Like `canStartWith`, but compares field by field, as `arnMatcher` does. */
 function canStartWithFields(pattern: string, prefix: string): boolean {
   const [fields, wanted] = [pattern.split(":"), prefix.split(":")];
   const last = Math.min(PREFIX_FIELDS, fields.length - 1);

@@ -1,14 +1,20 @@
-/** Policy variables: `${aws:username}`, `${aws:PrincipalTag/team, 'default'}`, and `${*}`, `${?}`, `${$}` for those signs. */
+/**
+ * Policy variables, such as `${aws:username}` and `${aws:PrincipalTag/team, 'default'}`, and the escapes `${*}`, `${?}`
+ * and `${$}`.
+ */
 import { MalformedPolicy } from "./grammar.js";
 import { keyReader, type KeyReader, type PolicyRequest } from "./request-keys.js";
 import type { Matcher, Piece } from "./wildcard.js";
 
-/** A pattern with one request's variables filled in. Null: one of them is unknown or has several values (P6). */
+/** Substitutes a request's variables into a pattern. Returns null if a variable is unknown or multivalued (P6). */
 export type Template = (request: PolicyRequest) => Matcher | null;
 
 const NOTHING: Matcher = () => false;
 
-/** A pattern with a variable that has no value matches nothing. Throws MalformedPolicy. */
+/**
+ * Compiles a pattern that may contain variables. If a variable has no value, the pattern matches nothing. Throws
+ * MalformedPolicy.
+ */
 export function compileTemplate(
   text: string,
   hasVariables: boolean,
@@ -52,7 +58,10 @@ function variableReader(variable: string): KeyReader {
   };
 }
 
-/** Whether `text` fits one of the templates. Null: it fits none, but one of them is unknown or too costly. */
+/**
+ * Returns whether `text` matches any template. Returns null if there was no match but a template was unresolvable or
+ * exceeded the work budget.
+ */
 export function matchesAny(
   templates: readonly Template[],
   text: string,

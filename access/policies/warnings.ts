@@ -1,4 +1,4 @@
-/** Finds what is valid in a policy, but probably not what its author meant (P4). */
+/** Warns about policy constructs that are valid but probably unintended (P4). */
 import type { Condition } from "./condition.js";
 import type { Statement } from "./policy.js";
 import { globalKeyReader } from "./request-keys.js";
@@ -11,7 +11,7 @@ const READS = ["GetItem", "BatchGetItem", "Query", "Scan", "PartiQLSelect"];
 const UPDATES = ["UpdateItem", "PartiQLUpdate", "ConditionCheckItem"];
 const WHOLE_ITEMS = ["PutItem", "DeleteItem", "BatchWriteItem", "PartiQLDelete", "GetRecords"];
 
-/** Sentences about `json`, whose statements are given. Each statement is judged by itself. */
+/** Returns warnings for `json`, given its compiled statements. Each statement is checked in isolation. */
 export function policyWarnings(json: string, statements: readonly Statement[]): readonly string[] {
   const ofStatements = statements.flatMap((statement, i) =>
     [...statement.conditions.flatMap(conditionWarnings), ...gaps(statement)].map(
@@ -35,7 +35,7 @@ function conditionWarnings({ key, operator }: Condition): readonly string[] {
   return [`${key} has several values: write ForAllValues:${operator} or ForAnyValue:${operator}`];
 }
 
-/** Requests that get around a restriction of keys or attributes. */
+/** Yields a warning for each way a request can bypass the statement's key or attribute restrictions. */
 function* gaps({ isDeny, conditions, coversAction }: Statement): Generator<string> {
   const covered = (names: readonly string[]): string =>
     names.filter((name) => coversAction(`dynamodb:${name}`)).join(", ");

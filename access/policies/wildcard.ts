@@ -1,8 +1,14 @@
-/** Patterns with `*` and `?`. Matching never backtracks: what lies between two stars is taken where it first fits. */
+/**
+ * Matches patterns with `*` and `?` without backtracking. Each segment between two stars is matched at its earliest
+ * position.
+ */
 
 export interface Matcher {
   (text: string): boolean;
-  /** How often it may look at each character of a text. Default 1; 0 if its work does not grow with the text. */
+  /**
+   * Maximum number of times the matcher reads each character. Defaults to 1, and is 0 if the cost is independent of
+   * text length.
+   */
   readonly passes?: number;
 }
 
@@ -10,16 +16,16 @@ export function withPasses(passes: number, matches: (text: string) => boolean): 
   return Object.assign(matches, { passes });
 }
 
-/** Part of a pattern. In a literal one, such as the value of a variable, `*` and `?` stand for themselves. */
+/** Part of a pattern. In a literal piece, such as a variable's value, `*` and `?` are not wildcards. */
 export interface Piece {
   readonly text: string;
   readonly isLiteral: boolean;
 }
 
-/** What lies between two stars: texts, with one arbitrary character between each and the next. */
+/** A pattern segment between two stars, split at each `?`. */
 type Run = readonly string[];
 
-/** The last one is the resource, which may contain colons. */
+/** The last field is the resource, which may contain colons. */
 const ARN_FIELDS = 6;
 
 export function wildcardMatcher(pieces: readonly Piece[]): Matcher {
@@ -48,7 +54,10 @@ export function wildcardMatcher(pieces: readonly Piece[]): Matcher {
   });
 }
 
-/** Matches field by field, so a star for the region cannot reach into the resource. The pattern's last field takes the rest. */
+/**
+ * Matches an ARN field by field, so a `*` in the region cannot extend into the resource. The pattern's last field
+ * matches the remainder.
+ */
 export function arnMatcher(pieces: readonly Piece[]): Matcher {
   const fields: Piece[][] = [[]];
   for (const { text, isLiteral } of pieces) {

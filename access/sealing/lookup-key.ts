@@ -24,7 +24,7 @@ export class LookupKey {
   readonly #maskInput = Buffer.alloc(4);
   readonly #maskOutput = Buffer.alloc(8);
 
-  /** 32 bytes. */
+  /** `key` is 32 bytes long. */
   constructor(key: Uint8Array) {
     this.#ivKey = deriveKey(key, "iv");
     this.#streamKey = deriveKey(key, "stream");
@@ -41,7 +41,7 @@ export class LookupKey {
     return sealed;
   }
 
-  /** Undefined if the bytes were altered. */
+  /** Decrypts `sealed`, or returns undefined if it was altered. */
   open(sealed: Uint8Array): Buffer | undefined {
     if (sealed.length < IV_BYTES) return undefined;
     const storedIv = sealed.subarray(0, IV_BYTES);
@@ -52,7 +52,7 @@ export class LookupKey {
     return timingSafeEqual(this.#iv, storedIv) ? plain : undefined;
   }
 
-  /** A keyed hash, in base64. */
+  /** Returns a keyed hash in base64. */
   digest(text: string): string {
     const digest = Buffer.allocUnsafe(DIGEST_BYTES);
     sodium.crypto_generichash(digest, Buffer.from(text), this.#digestKey);

@@ -1,6 +1,6 @@
 /**
- * The keys of one table as of one revision (E2). Its JSON, which the catalog stores, has them wrapped with a cluster secret.
- * Each is unwrapped when it is first used.
+ * A table's keys at one revision (E2). The catalog stores them as JSON, wrapped with a cluster secret. Each key is
+ * unwrapped on first use.
  */
 import { CoveyError } from "../../core/errors.js";
 import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
@@ -10,7 +10,7 @@ import { keyIdOf, ValueKey } from "./value-key.js";
 
 const KEY_BYTES = 32;
 const LOOKUP_ID = 0;
-/** Revisions stay below it, so a sealed value never begins like JSON. */
+/** Revisions stay below this, so a sealed value never starts with `{` like JSON does. */
 const IDS_END = "{".charCodeAt(0) * 2 ** 24;
 
 export function randomTableKey(): Uint8Array {
@@ -18,13 +18,16 @@ export function randomTableKey(): Uint8Array {
 }
 
 export interface StoredKeys {
-  /** The id of the key that seals. */
+  /** Id of the key used to seal new values. */
   readonly current: number;
-  /** In base64, by id: 0 for the lookup key, otherwise the table's revision that added the key (E7). */
+  /**
+   * Wrapped keys in base64, by id. The lookup key has id 0, and every other id is the table revision that added the key
+   * (E7).
+   */
   readonly wrapped: Readonly<Record<string, string>>;
 }
 
-/** A map that may forget, such as the row cache. */
+/** A map that may evict entries, such as the row cache. */
 export interface Notes {
   noteOf(key: Uint8Array): Uint8Array | undefined;
   setNote(key: Uint8Array, note: Uint8Array): void;
@@ -34,13 +37,13 @@ export interface KeyringOwner {
   readonly table: { readonly name: string; readonly uuid: string; readonly revision: number };
   readonly secrets: ClusterSecrets | undefined;
   readonly notes?: Notes | undefined;
-  /** The table's keyring now: a request may meet a key that was added after it began. */
+  /** Returns the table's current keyring. A request may encounter a key that was added after it started. */
   readonly latest?: () => TableKeyring | undefined;
 }
 
 /**
- * Whatever needs a key throws CoveyError: ServiceUnavailable if this node does not have it yet, InternalServerError if the data
- * were altered (E8).
+ * Methods that need a key throw CoveyError: ServiceUnavailable if this node does not have the key yet, or
+ * InternalServerError if the data was altered (E8).
  */
 export class TableKeyring {
   readonly #stored: StoredKeys;
@@ -53,7 +56,6 @@ export class TableKeyring {
     this.#owner = owner;
   }
 
-  /** For a new table. */
   static create(owner: KeyringOwner, newKey: () => Uint8Array): TableKeyring {
     const current = owner.table.revision;
     return new TableKeyring({ current, wrapped: {} }, owner)
@@ -65,12 +67,15 @@ export class TableKeyring {
     return this.#stored.current;
   }
 
-  /** Of the keys for values, oldest first. */
+  /** Ids of the value keys, oldest first. */
   get ids(): number[] {
     return this.#allIds().filter((id) => id !== LOOKUP_ID);
   }
 
-  /** Where opened rows may be kept. They are reached only through a keyring, so they are out of reach once it is deleted. */
+  /**
+   * Cache for decrypted rows. It is only accessed through a keyring, so the rows become unreachable once the keyring is
+   * deleted.
+   */
   get notes(): Notes | undefined {
     return this.#owner.notes;
   }
@@ -98,7 +103,7 @@ export class TableKeyring {
     return plain;
   }
 
-  /** With `key` wrapped with the first secret. It does not seal yet. */
+  /** Returns a copy that includes `key`, wrapped with the first secret. Does not make it the current key. */
   withKey(id: number, key: Uint8Array): TableKeyring {
     const { secrets } = this.#owner;
     if (secrets === undefined) throw this.#unavailable("it has no cluster secret");
@@ -113,7 +118,7 @@ export class TableKeyring {
     return new TableKeyring({ ...this.#stored, current }, this.#owner);
   }
 
-  /** The same keys, wrapped with the first secret. */
+  /** Returns a copy with all keys rewrapped with the first secret. */
   rewrapped(): TableKeyring {
     return this.#allIds().reduce<TableKeyring>((keyring, id) => keyring.withKey(id, this.#unwrap(id)), this);
   }

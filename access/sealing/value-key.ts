@@ -14,26 +14,26 @@ export class ValueKey {
   readonly #id: number;
   readonly #aead: Aead;
 
-  /** `id` has 32 bits, `key` 32 bytes. */
+  /** `id` is a 32-bit integer and `key` is 32 bytes long. */
   constructor(id: number, key: Uint8Array) {
     this.#id = id;
     this.#aead = new Aead(key);
   }
 
-  /** The result opens only with the same `place`. It begins with `room` bytes that the caller must fill. */
+  /** The result can only be opened with the same `place`. Its first `room` bytes are left for the caller to fill. */
   seal(plain: Uint8Array, place: Uint8Array, room: number): Buffer {
     const sealed = this.#aead.seal(plain, place, kernelRandomBytes(NONCE_BYTES), room + ID_BYTES);
     sealed.writeUInt32BE(this.#id, room);
     return sealed;
   }
 
-  /** Undefined if the bytes were altered, or sealed for another place. */
+  /** Returns undefined if the bytes were altered or were sealed with a different `place`. */
   open(sealed: Uint8Array, place: Uint8Array): Buffer | undefined {
     return keyIdOf(sealed) === this.#id ? this.#aead.open(sealed, place, ID_BYTES) : undefined;
   }
 }
 
-/** Undefined if the bytes are too few to be a sealed value. */
+/** Returns a sealed value's key id, or undefined if the input is too short. */
 export function keyIdOf(sealed: Uint8Array): number | undefined {
   if (sealed.length < VALUE_SEAL_BYTES) return undefined;
   return ((sealed[0]! << 24) | (sealed[1]! << 16) | (sealed[2]! << 8) | sealed[3]!) >>> 0;

@@ -1,5 +1,5 @@
 /**
- * One cluster secret, from which the cluster's keys are derived, and the text in which operators keep secrets (K1).
+ * A cluster secret, from which the cluster's keys are derived, and the file format for secrets (K1).
  *
  * Source: RFC 5869 (HKDF).
  */
@@ -11,28 +11,27 @@ export const FINGERPRINT_BYTES = 8;
 /** 32 bytes in base64. */
 const SECRET_LINE = /^[A-Za-z0-9+/]{43}=$/;
 
-/** What a derived key is for. */
 export type KeyLabel = "gossip" | "authority" | "wrap" | "session" | "administrator" | "administrator id";
 
 export class ClusterSecret {
-  /** Names the secret without revealing it: 16 hex digits. */
+  /** 16 hex digits that identify the secret without revealing it. */
   readonly fingerprint: string;
   readonly #bytes: Uint8Array;
   readonly #keys = new Map<KeyLabel, Buffer>();
 
-  /** Default: a new random secret. */
+  /** Generates a random secret by default. */
   constructor(bytes: Uint8Array = randomBytes(SECRET_BYTES)) {
     this.#bytes = bytes;
     this.fingerprint = this.#derive("fingerprint").toString("hex", 0, FINGERPRINT_BYTES);
   }
 
-  /** 32 bytes, which the caller must not change. */
+  /** Returns a 32-byte derived key, which the caller must not modify. */
   key(label: KeyLabel): Buffer {
     if (!this.#keys.has(label)) this.#keys.set(label, this.#derive(label));
     return this.#keys.get(label)!;
   }
 
-  /** The secret itself, as a line of a secret file. */
+  /** Returns the raw secret as a line for a secret file. */
   toLine(): string {
     return `${Buffer.from(this.#bytes).toString("base64")}\n`;
   }
@@ -42,7 +41,10 @@ export class ClusterSecret {
   }
 }
 
-/** Reads one secret per line, and skips empty lines and those that begin with #. Throws SyntaxError, which never quotes a secret. */
+/**
+ * Parses one secret per line, skipping blank lines and # comments. Throws SyntaxError, whose message never contains a
+ * secret.
+ */
 export function parseSecrets(text: string): ClusterSecret[] {
   const secrets: ClusterSecret[] = [];
   for (const [i, untrimmed] of text.split("\n").entries()) {

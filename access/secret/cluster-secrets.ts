@@ -7,11 +7,11 @@ import { Aead, NONCE_BYTES } from "../../core/crypto/aead.js";
 import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 import { FINGERPRINT_BYTES, type ClusterSecret } from "./cluster-secret.js";
 
-/** A part that stores keys sealed under `wrap`. A secret can be dropped only when no such key needs it (K2). */
+/** A component that stores wrapped keys. A secret can be dropped only when no stored key is wrapped with it (K2). */
 export interface WrappedKeys {
-  /** As this node knows them. */
+  /** Returns this node's copy of the keys. */
   wrappedKeys(): Iterable<Uint8Array>;
-  /** Stores all of them sealed under the first secret. Resolves to how many it changed. Throws CoveyError. */
+  /** Rewraps all keys with the first secret and resolves to the number changed. Throws CoveyError. */
   rewrap(): Promise<number>;
 }
 
@@ -19,7 +19,7 @@ export class ClusterSecrets {
   #all: readonly ClusterSecret[];
   readonly #listeners = new Set<() => void>();
 
-  /** At least one. */
+  /** `all` must not be empty. */
   constructor(all: readonly ClusterSecret[]) {
     this.#all = all;
   }
@@ -37,13 +37,13 @@ export class ClusterSecrets {
     for (const listener of this.#listeners) listener();
   }
 
-  /** Calls back after each `replace`, until the returned function is called. */
+  /** Calls `listener` after each `replace`. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** The result opens only with the same `owner`, such as the id of an access key. */
+  /** The result can only be opened with the same `owner`, such as an access key id. */
   seal(label: "wrap" | "session", plain: Uint8Array, owner: string): Buffer {
     const aead = new Aead(this.first.key(label));
     const sealed = aead.seal(plain, Buffer.from(owner), kernelRandomBytes(NONCE_BYTES), FINGERPRINT_BYTES);
@@ -51,7 +51,9 @@ export class ClusterSecrets {
     return sealed;
   }
 
-  /** Undefined if the bytes were altered, have another owner, or need a secret that this node lacks. */
+  /**
+   * Returns undefined if the bytes were altered, belong to a different owner, or need a secret that this node lacks.
+   */
   open(label: "wrap" | "session", sealed: Uint8Array, owner: string): Buffer | undefined {
     const secret = this.#all.find(({ fingerprint }) => fingerprint === sealerOf(sealed));
     return secret && new Aead(secret.key(label)).open(sealed, Buffer.from(owner), FINGERPRINT_BYTES);

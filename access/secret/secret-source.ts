@@ -1,4 +1,4 @@
-/** Where nodes and commands get the cluster's secrets: from a file, or from a command that asks a vault (K1). */
+/** Loads the cluster secrets from a file, or from a command that queries a vault (K1). */
 import { exec } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { StartError } from "../../core/start-error.js";
@@ -6,13 +6,16 @@ import { parseSecrets, type ClusterSecret } from "./cluster-secret.js";
 
 const COMMAND_TIMEOUT_MS = 30_000;
 
-/** At most one is set. */
+/** At most one field is set. */
 export interface SecretSource {
   readonly clusterSecretFile?: string | undefined;
   readonly clusterSecretCommand?: string | undefined;
 }
 
-/** Undefined if the source names nothing. Rejects with StartError, which never quotes a secret. */
+/**
+ * Loads the secrets, or returns undefined if no source is set. Rejects with StartError, whose message never contains a
+ * secret.
+ */
 export async function readSecrets(source: SecretSource): Promise<ClusterSecret[] | undefined> {
   const { clusterSecretFile: file, clusterSecretCommand: command } = source;
   try {
@@ -26,7 +29,7 @@ export async function readSecrets(source: SecretSource): Promise<ClusterSecret[]
   }
 }
 
-/** The error of `exec` quotes the command and its output, which may hold secrets. */
+/** Discards the error from `exec`, because it includes the command and its output, which may contain secrets. */
 function outputOf(command: string): Promise<string> {
   return new Promise((resolve, reject) => {
     exec(command, { timeout: COMMAND_TIMEOUT_MS, killSignal: "SIGKILL" }, (error, stdout) => {

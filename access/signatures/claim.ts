@@ -1,26 +1,28 @@
-/** What a request says about its signature, read from the `Authorization` header or the query string. Nothing is verified here. */
+/**
+ * Parses a request's signature details from the `Authorization` header or the query string. Nothing is verified here.
+ */
 import { CoveyError } from "../../core/errors.js";
 import { SIGNATURE_ALGORITHM, signatureDate } from "../../core/signature.js";
 import { constantName } from "./header-names.js";
 
-/** The part of a claim that is the same in all requests of a client on one day. */
+/** The part of a claim that stays the same across a client's requests on a given day. */
 export interface Signer {
   readonly accessKeyId: string;
   /** `day/region/service/aws4_request`. */
   readonly scope: string;
   readonly day: string;
   readonly service: string;
-  /** As sent: names separated by semicolons. */
+  /** Semicolon-separated header names, as sent. */
   readonly signedHeaders: string;
   readonly headerNames: readonly string[];
-  /** What precedes the value of each in the canonical request. */
+  /** The text that precedes each header's value in the canonical request. */
   readonly lineStarts: readonly string[];
 }
 
-/** Each one costs a search through the request's headers. SDKs sign about ten. */
+/** Each signed header costs a scan of the request's headers. SDKs sign about ten. */
 const SIGNED_HEADERS_MAX = 64;
 
-/** Throws IncompleteSignatureException or InvalidSignatureException. */
+/** Parses an `Authorization` header. Throws IncompleteSignatureException or InvalidSignatureException. */
 export function readAuthorization(authorization: string): { signer: Signer; signature: string } {
   const algorithm = authorization.split(" ", 1)[0]!;
   const parameters = new Map<string, string>();
@@ -37,7 +39,10 @@ export function readAuthorization(authorization: string): { signer: Signer; sign
   };
 }
 
-/** Throws IncompleteSignatureException or InvalidSignatureException. */
+/**
+ * Validates the parts of a claim and builds its `Signer`. Throws IncompleteSignatureException or
+ * InvalidSignatureException.
+ */
 export function signerOf(algorithm: string, credential: string, signedHeaders: string): Signer {
   if (algorithm !== SIGNATURE_ALGORITHM) throw incomplete(`Unsupported AWS 'algorithm': '${algorithm}'.`);
   const parts = credential.split("/");
@@ -69,7 +74,7 @@ export function signerOf(algorithm: string, credential: string, signedHeaders: s
   };
 }
 
-/** Milliseconds since the epoch of a date such as `20150830T123600Z`. Throws IncompleteSignatureException. */
+/** Parses a date such as `20150830T123600Z` into Unix milliseconds. Throws IncompleteSignatureException. */
 export function epochMsOf(date: string): number {
   const epochMs = Date.parse(date.replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/, "$1-$2-$3:$4:$5"));
   if (!Number.isNaN(epochMs) && signatureDate(epochMs) === date) return epochMs;
@@ -78,7 +83,10 @@ export function epochMsOf(date: string): number {
   );
 }
 
-/** `rawHeaders` alternates names and values; `name` is in lower case. The values of a repeated header are joined. */
+/**
+ * Returns a header's value, joining repeated headers with commas. `rawHeaders` alternates names and values, and `name`
+ * must be lowercase.
+ */
 export function headerValue(rawHeaders: readonly string[], name: string): string | undefined {
   let value: string | undefined;
   for (let i = 0; i < rawHeaders.length; i += 2) {

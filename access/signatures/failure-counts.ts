@@ -1,4 +1,4 @@
-/** Failed signatures by address, within the current second (W3). */
+/** Counts signature failures per address in the current second (W3). */
 
 const FAILURES_MAX = 20;
 const WINDOW_MS = 1_000;
@@ -8,7 +8,10 @@ export class FailureCounts {
   readonly #counts = new Map<string, number>();
   #untilMs = -Infinity;
 
-  /** Counts a failure, and tells whether it is one too many. It is for every address that finds the table full. */
+  /**
+   * Counts a failure and returns true if the address is over the limit. When the table is full, every new address is
+   * treated as over the limit.
+   */
   add(address: string, monotonicMs: number): boolean {
     if (monotonicMs >= this.#untilMs) {
       this.#counts.clear();

@@ -1,6 +1,6 @@
 /**
- * Header names in lower case. Those that SDKs send become constants, which the engine compares by address: a name is compared
- * dozens of times per request, and for a slice of the request each time is a call into the runtime.
+ * Lowercases header names and interns the ones that SDKs send, so the engine can compare them by pointer. Each name is
+ * compared dozens of times per request, and comparing a sliced string calls into the runtime every time.
  */
 const USUAL_NAMES = [
   "accept",
@@ -28,7 +28,7 @@ const LOWER_CASE = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte >= 0x41 && byte <= 0x5a ? byte | 0x20 : byte,
 );
 
-/** The name that stands in `bytes` from `start` to before `end`, in lower case. */
+/** Returns the header name in `bytes` from `start` to `end` (exclusive), in lowercase. */
 export function headerNameIn(bytes: Buffer, start: number, end: number): string {
   const length = end - start;
   for (const usual of BY_LENGTH[length] ?? []) {
@@ -39,7 +39,7 @@ export function headerNameIn(bytes: Buffer, start: number, end: number): string 
   return bytes.toString("latin1", start, end).toLowerCase();
 }
 
-/** An equal string: the constant, if there is one. */
+/** Returns the interned copy of `name` if there is one, and otherwise `name`. */
 export function constantName(name: string): string {
   return USUAL_NAMES.find((usual) => usual === name) ?? name;
 }

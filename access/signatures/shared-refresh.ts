@@ -1,6 +1,7 @@
 /**
- * An unknown access key may just have been created through another node, so its request waits for a refresh that starts
- * after it arrived (A7). Anyone can cause that: refreshes are shared and spaced, and waiting is bounded in time and number.
+ * An unknown access key may have just been created on another node, so the request waits for a refresh that starts
+ * after it arrived (A7). Because anyone can trigger this, refreshes are shared and rate-limited, and both the wait time
+ * and the number of waiters are capped.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, throttled } from "../../core/errors.js";
@@ -23,7 +24,7 @@ export class SharedRefresh {
     this.#clock = clock;
   }
 
-  /** Rejects with ServiceUnavailable or ThrottlingException. */
+  /** Waits for the next refresh. Rejects with ServiceUnavailable or ThrottlingException. */
   next(): Promise<void> {
     if (this.#waiting.size >= WAITING_MAX) return Promise.reject(throttled("unknown access keys"));
     return new Promise((resolve, reject) => {

@@ -1,13 +1,13 @@
 /**
- * Whether a request carries a signature at all, in the form that the service asks for. The signature itself is not verified
- * here. With `auth = "any"` this is the only check.
+ * Checks that a request carries a well-formed signature, without verifying it. With `auth = "any"`, this is the only
+ * check.
  *
- * The order of the checks and their messages are the service's, as the dynalite project recorded them.
+ * The checks, their order and their messages match DynamoDB's, as recorded by the dynalite project.
  */
 import { CoveyError } from "../../core/errors.js";
 
 const HEADER_PARAMETERS = ["Credential", "Signature", "SignedHeaders"];
-/** As SDKs write it: one search instead of one for each parameter. */
+/** Fast path for the format that SDKs send, which avoids a separate search for each parameter. */
 const USUAL_HEADER = /^AWS4-HMAC-SHA256 Credential=[^ ,=]+, ?SignedHeaders=[^ ,=]+, ?Signature=[^ ,]/;
 const QUERY_PARAMETERS = [
   "X-Amz-Algorithm",
@@ -17,7 +17,7 @@ const QUERY_PARAMETERS = [
   "X-Amz-Date",
 ];
 
-/** Throws the service's error when the request is not signed. `url` is the request's path and query. */
+/** Throws DynamoDB's error if the request is not signed. `url` is the request's path and query. */
 export function requireSignature(
   headers: { readonly authorization: string | undefined; readonly dated: boolean },
   url: string,
@@ -63,7 +63,7 @@ function requireQueryParameters(query: URLSearchParams): void {
   }
 }
 
-/** Whether `name=value`, the value not empty, stands in a list separated by spaces and commas. */
+/** Returns true if the space- or comma-separated list contains `name=value` with a nonempty value. */
 function hasParameter(authorization: string, name: string): boolean {
   const at = authorization.indexOf(`${name}=`);
   if (at < 1) return false;

@@ -1,4 +1,4 @@
-/** The key of one secret and scope, ready to check many signatures. */
+/** A signing key derived from one secret and scope, reused to verify many signatures. */
 import { createHmac, createSecretKey, hash, timingSafeEqual, type KeyObject } from "node:crypto";
 import { SIGNATURE_ALGORITHM, signingKey } from "../../core/signature.js";
 
@@ -23,7 +23,7 @@ export class SigningKey {
     return this.#secretAccessKey === secretAccessKey;
   }
 
-  /** `date` is a valid one, such as `20150830T123600Z`. The time taken does not depend on where the signature differs (A2). */
+  /** Compares the signature in constant time (A2). `date` must be valid, such as `20150830T123600Z`. */
   accepts(signature: string, date: string, canonicalRequest: string): boolean {
     // A shorter write would leave digits of the previous signature in the buffer.
     if (signature.length !== SIGNATURE_DIGITS || received.write(signature) !== SIGNATURE_DIGITS) return false;

@@ -1,6 +1,6 @@
 /**
- * Verifies AWS Signature Version 4 (A1 to A4), in two steps: the head of a request is judged before its body is read.
- * Messages and their order are DynamoDB's (docs/security/signatures.md).
+ * Verifies AWS Signature Version 4 (A1 to A4) in two steps, so that a request's head is checked before its body is
+ * read. The error messages and their order match DynamoDB's (docs/security/signatures.md).
  */
 import { hash } from "node:crypto";
 import { BoundedMap } from "../../core/bounded-map.js";
@@ -21,9 +21,9 @@ export interface SignedHead {
   readonly method: string;
   /** Path and query, as sent. */
   readonly url: string;
-  /** Names and values in turn, without blanks around them. */
+  /** Alternating names and values, with surrounding whitespace removed. */
   readonly rawHeaders: readonly string[];
-  /** Those for which the signature may be made (A4). */
+  /** The services that the signature may be scoped to (A4). */
   readonly services: readonly string[];
 }
 
@@ -32,20 +32,20 @@ export interface SignatureClaim {
   readonly signature: string;
   readonly date: string;
   readonly sessionToken: string | undefined;
-  /** How long after `date` the signature is good. */
+  /** How long the signature stays valid after `date`. */
   readonly lifeMs: number;
 }
 
 interface CachedSigner extends Signer {
-  /** The `Authorization` header up to the signature. Absent: not to be cached. */
+  /** The `Authorization` header up to the signature. Undefined if the signer must not be cached. */
   readonly prefix: string | undefined;
   key: SigningKey | undefined;
 }
 
-/** A3. */
+/** Maximum allowed clock skew (A3). */
 export const SKEW_MS = 5 * 60_000;
 const SIGNATURE_LENGTH = 64;
-/** About 2 KB each. */
+/** Each cached signer takes about 2 KB. */
 const SIGNERS_MAX = 4_096;
 const CACHED_LENGTH_MAX = 1_024;
 
@@ -53,14 +53,17 @@ const MISMATCH =
   "The request signature we calculated does not match the signature you provided. Check your AWS Secret Access Key and signing method. Consult the service documentation for details.";
 
 export class Verifier {
-  /** By prefix, oldest first. Only a valid signature adds one, so strangers evict nobody (A2). */
+  /**
+   * Keyed by prefix, oldest first. Only a valid signature adds an entry, so unauthenticated callers cannot cause
+   * evictions (A2).
+   */
   readonly #signers = new BoundedMap<string, CachedSigner>(SIGNERS_MAX);
-  /** Comparing a prefix costs a fraction of hashing it. */
+  /** Saves a map lookup, since comparing a prefix is much cheaper than hashing it. */
   #lastSigner: CachedSigner | undefined;
-  /** Most requests have the date of the one before. */
+  /** Most requests have the same date as the previous one. */
   #last: { readonly date: string; readonly epochMs: number } | undefined;
 
-  /** Checks all that needs neither key nor body. `nowMs` is wall time. Throws CoveyError. */
+  /** Runs the checks that need neither the key nor the body. `nowMs` is wall time. Throws CoveyError. */
   claimOf(head: SignedHead, nowMs: number): SignatureClaim {
     const claim = this.#read(head);
     const { signer, date, lifeMs } = claim;
@@ -76,12 +79,15 @@ export class Verifier {
     return claim;
   }
 
-  /** `body` is as sent: a payload hash in a header, or `UNSIGNED-PAYLOAD`, does not replace it (A1). Throws InvalidSignatureException. */
+  /**
+   * Verifies the signature against the actual `body`. A payload hash header or `UNSIGNED-PAYLOAD` is never used in its
+   * place (A1). Throws InvalidSignatureException.
+   */
   verify(head: SignedHead, body: Uint8Array, claim: SignatureClaim, secretAccessKey: string): void {
     const { signer } = claim;
     const bodyHash = hash("sha256", body);
     let canonical = canonicalRequest(head, signer, bodyHash, false);
-    // Blanks to collapse are rare, and one search of the whole costs less than one of each value.
+    // Whitespace rarely needs collapsing, and searching the whole string once is cheaper than searching each value.
     if (canonical.includes("  ") || canonical.includes("\t"))
       canonical = canonicalRequest(head, signer, bodyHash, true);
     const key = signer.key?.isOf(secretAccessKey)
@@ -109,7 +115,7 @@ export class Verifier {
     const dated = (headerValue(rawHeaders, "x-amz-date") ?? headerValue(rawHeaders, "date")) !== undefined;
     requireSignature({ authorization, dated }, url);
     if (authorization === undefined) return claimInQuery(head);
-    // Slices of the original would keep the whole request alive in the cache.
+    // Copy the header, because cached slices of the original would keep the whole request in memory.
     const copy = Buffer.from(authorization, "latin1").toString("latin1");
     const { signer, signature } = readAuthorization(copy);
     const start = copy.slice(0, -SIGNATURE_LENGTH);
@@ -164,7 +170,7 @@ function dateOf(head: SignedHead, signer: Signer): string | undefined {
   return Number.isNaN(epochMs) ? httpDate : signatureDate(epochMs);
 }
 
-/** The value of a header that must be signed if it is sent (A1). */
+/** Returns the value of a header that must be signed if present (A1). */
 function signedValue({ rawHeaders }: SignedHead, signer: Signer, name: string): string | undefined {
   const value = headerValue(rawHeaders, name);
   if (value === undefined || signer.headerNames.includes(name)) return value;

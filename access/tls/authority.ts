@@ -1,20 +1,20 @@
 /**
- * The certificate authority that a cluster secret stands for. Whoever has the secret derives the same name and key, so nodes
- * trust each other's certificates without exchanging anything.
+ * The certificate authority derived from a cluster secret. Every node with the secret derives the same name and key, so
+ * nodes trust each other's certificates without exchanging anything.
  */
 import { createECDH, createPrivateKey, X509Certificate, type KeyObject } from "node:crypto";
 import type { ClusterSecret } from "../secret/cluster-secret.js";
 import { rootCertificate, type Party } from "./certificate.js";
 
 /**
- * Every node's certificate has this name. Asking for it (SNI) selects that certificate rather than the operator's, and
- * verifies "a node of this cluster" at any address. No public authority issues names under `.invalid`.
+ * Every node certificate includes this name. Requesting it through SNI selects the node's certificate rather than the
+ * operator's, and verifies cluster membership at any address. No public CA issues names under `.invalid`.
  */
 export const ANY_NODE_NAME = "node.covey.invalid";
 
 const NAME_PREFIX = "Covey authority ";
 const P256_ORDER = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n;
-/** An authority ends when its secret is dropped, not at a date (RFC 5280, 4.1.2.5). */
+/** The authority has no expiry date (RFC 5280, 4.1.2.5). It is retired by dropping its secret. */
 const ALWAYS = { fromMs: Date.UTC(2020, 0), untilMs: Date.UTC(9999, 11, 31, 23, 59, 59) };
 const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
@@ -27,12 +27,18 @@ export function authorityOf(secret: ClusterSecret): Authority {
   return { ...party, certificate: rootCertificate(party, ALWAYS) };
 }
 
-/** What clients must trust, as PEM (C4). The bytes differ from call to call; any result is as good as another. */
+/**
+ * Returns the CA certificates that clients must trust, as PEM (C4). The bytes differ between calls, but the results are
+ * interchangeable.
+ */
 export function authorityCertificates(secrets: readonly ClusterSecret[]): string {
   return secrets.map((secret) => authorityOf(secret).certificate.toString()).join("");
 }
 
-/** Whether `pem` holds what `authorityCertificates` returns, and nothing else. Throws if a certificate is malformed. */
+/**
+ * Returns true if `pem` contains only cluster CA certificates, as produced by `authorityCertificates`. Throws if a
+ * certificate is malformed.
+ */
 export function isClusterBundle(pem: string): boolean {
   const isOurs = (one: string): boolean => new X509Certificate(one).subject.startsWith(`CN=${NAME_PREFIX}`);
   return pem.match(PEM_CERTIFICATE)?.every(isOurs) ?? false;
@@ -43,7 +49,7 @@ function privateKeyOf(seed: Buffer): KeyObject {
   const d = Buffer.from(scalar.toString(16).padStart(64, "0"), "hex");
   const curve = createECDH("prime256v1");
   curve.setPrivateKey(d);
-  // One byte for the format, then both coordinates.
+  // A format byte followed by the two coordinates.
   const point = curve.getPublicKey();
   const [x, y] = [point.toString("base64url", 1, 33), point.toString("base64url", 33)];
   return createPrivateKey({

@@ -24,7 +24,7 @@ const VERSION_3 = der.explicit(0, der.integer(Buffer.of(2)));
 const ALGORITHM = der.sequence(der.objectId(OID.ecdsaWithSha256));
 const USAGE_DIGITAL_SIGNATURE = der.bitString(Buffer.of(0x80), 7);
 const USAGE_SIGN_CERTIFICATES = der.bitString(Buffer.of(0x04), 2);
-/** Some verifiers refuse a whole certificate for one name that is not like this. */
+/** Some verifiers reject the whole certificate if one name does not match this pattern. */
 const DNS_NAME = /^(\*\.)?([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?(\.(?!$)|$))+$/i;
 
 export interface Party {
@@ -39,12 +39,12 @@ export interface Validity {
 }
 
 export interface Holder extends Party {
-  /** IP addresses and host names, which may begin with `*.`. Anything else is left out. */
+  /** IP addresses and host names, which may start with `*.`. Invalid entries are skipped. */
   readonly hosts: readonly string[];
   readonly uri: string;
 }
 
-/** Self-signed. It can issue certificates, but not to other authorities. */
+/** Builds a self-signed CA certificate that can issue leaf certificates only. */
 export function rootCertificate(authority: Party, validity: Validity): X509Certificate {
   return certificate(authority, authority, validity, [
     criticalExtension(OID.basicConstraints, der.sequence(der.TRUE, der.integer(Buffer.of(0)))),
@@ -52,7 +52,7 @@ export function rootCertificate(authority: Party, validity: Validity): X509Certi
   ]);
 }
 
-/** For both ends of a TLS connection. */
+/** Builds a certificate that is valid for both TLS clients and servers. */
 export function leafCertificate(holder: Holder, issuer: Party, validity: Validity): X509Certificate {
   const names = [...holder.hosts.flatMap(hostName), der.implicit(NAME_TAG.uri, Buffer.from(holder.uri))];
   return certificate(holder, issuer, validity, [
@@ -113,12 +113,12 @@ function criticalExtension(id: string, value: Buffer): Buffer {
 function hostName(host: string): Buffer[] {
   if (isIP(host) === 0) return DNS_NAME.test(host) ? [der.implicit(NAME_TAG.dns, Buffer.from(host))] : [];
   const bytes = isIP(host) === 4 ? Buffer.from(host.split(".").map(Number)) : ipv6Bytes(host);
-  // 0.0.0.0 and :: name no machine.
+  // Skip the wildcard addresses 0.0.0.0 and ::.
   return bytes.some((byte) => byte !== 0) ? [der.implicit(NAME_TAG.address, bytes)] : [];
 }
 
 function ipv6Bytes(address: string): Buffer {
-  // URL rewrites an embedded IPv4 address in hex, but does not accept a zone.
+  // `URL` converts an embedded IPv4 address to hex, but rejects a zone id.
   const canonical = new URL(`http://[${address.replace(/%.*/, "")}]`).hostname.slice(1, -1);
   const hexOf = (groups: string): string =>
     groups

@@ -1,5 +1,5 @@
 /**
- * Writes the few ASN.1 values that a certificate consists of. Nothing here reads DER: OpenSSL does (docs/adr/0008).
+ * DER-encodes the few ASN.1 types that a certificate needs. Parsing is left to OpenSSL (docs/adr/0008).
  *
  * Source: ITU-T X.690.
  */
@@ -20,7 +20,7 @@ export function setOf(member: Uint8Array): Buffer {
   return element(0x31, member);
 }
 
-/** `bytes` are the shortest two's complement of the number, most significant first. */
+/** `bytes` is the number in minimal big-endian two's complement. */
 export function integer(bytes: Uint8Array): Buffer {
   return element(0x02, bytes);
 }
@@ -37,7 +37,7 @@ export function utf8String(text: string): Buffer {
   return element(0x0c, Buffer.from(text));
 }
 
-/** Such as "2.5.4.3". */
+/** Encodes a dotted OID such as "2.5.4.3". */
 export function objectId(dotted: string): Buffer {
   const [first, second, ...rest] = dotted.split(".").map(Number);
   const bytes = [40 * first! + second!, ...rest].flatMap((arc) =>
@@ -46,19 +46,19 @@ export function objectId(dotted: string): Buffer {
   return element(0x06, Buffer.from(bytes));
 }
 
-/** In whole seconds. Years before 2050 have two digits (RFC 5280, 4.1.2.5). */
+/** Encodes a time in whole seconds. Years before 2050 use two digits (RFC 5280, 4.1.2.5). */
 export function time(wallMs: number): Buffer {
   const date = new Date(wallMs);
   const text = Buffer.from(date.toISOString().replace(/[-:T]|\.\d+/g, ""));
   return date.getUTCFullYear() < 2050 ? element(0x17, text.subarray(2)) : element(0x18, text);
 }
 
-/** `[number] EXPLICIT`, around a whole element. */
+/** Wraps a complete element in a `[number] EXPLICIT` tag. */
 export function explicit(number: number, inner: Uint8Array): Buffer {
   return element(0xa0 | number, inner);
 }
 
-/** `[number] IMPLICIT`, for the contents of a string. */
+/** Encodes a string's contents with a `[number] IMPLICIT` tag. */
 export function implicit(number: number, contents: Uint8Array): Buffer {
   return element(0x80 | number, contents);
 }

@@ -1,4 +1,4 @@
-/** The certificate that a node issues to itself (C1), and its verdict on those of other nodes (C2). */
+/** Issues this node's own certificate (C1) and validates those of other nodes (C2). */
 import { createPrivateKey, generateKeyPairSync, type KeyObject, type X509Certificate } from "node:crypto";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId, StoreId } from "../../core/ids.js";
@@ -10,7 +10,7 @@ import { leafCertificate } from "./certificate.js";
 const DAY_MS = 24 * 3_600_000;
 const VALID_MS = 90 * DAY_MS;
 const RENEW_AFTER_MS = 60 * DAY_MS;
-/** For verifiers whose clocks are behind. */
+/** Certificates are backdated in case a verifier's clock is behind. */
 const BACKDATED_MS = DAY_MS;
 const NODE_URI = /(?:^|, )URI:covey:node\/([^/,]+)\/([^/,]+)$/;
 
@@ -19,17 +19,17 @@ export interface NodeCertificatesOptions {
   readonly clock: Pick<Clock, "wallMs">;
   readonly nodeId: NodeId;
   readonly storeId: StoreId;
-  /** Names and addresses under which clients reach the node, besides those of loopback. */
+  /** Names and addresses that clients use to reach the node. Loopback is added automatically. */
   readonly hosts: readonly string[];
 }
 
 export interface IssuedCertificate {
   readonly certificate: X509Certificate;
-  /** As `node:tls` takes them. `ca` has all trusted authorities. */
+  /** In the format that `node:tls` expects. `ca` contains all trusted authorities. */
   readonly pem: { readonly cert: string; readonly key: string; readonly ca: string };
 }
 
-/** Whom a certificate must name. What is absent may be anything. */
+/** The node that a certificate must identify. Omitted fields match anything. */
 export interface ExpectedNode {
   readonly nodeId?: NodeId | undefined;
   readonly storeId?: StoreId | undefined;
@@ -39,13 +39,13 @@ interface State extends IssuedCertificate {
   readonly secrets: readonly ClusterSecret[];
   readonly authorities: readonly Authority[];
   readonly issuedMs: number;
-  /** Certificates that one of these authorities is known to have signed. */
+  /** Certificates already verified against these authorities. */
   readonly verified: WeakSet<X509Certificate>;
 }
 
 export class NodeCertificates {
   readonly #options: NodeCertificatesOptions;
-  /** One for the life of the process, so that a new certificate also vouches for open connections (C5). */
+  /** The key is fixed for the process, so a reissued certificate also covers connections that are already open (C5). */
   readonly #privateKey = newPrivateKey();
   #state: State;
 
@@ -54,12 +54,15 @@ export class NodeCertificates {
     this.#state = this.#issue();
   }
 
-  /** The same object until the secrets change or the certificate is due for renewal. */
+  /** Returns the same object until the secrets change or the certificate is due for renewal. */
   get current(): IssuedCertificate {
     return this.#freshState();
   }
 
-  /** Why the certificate does not identify that node now, in words that name it; undefined if it does. */
+  /**
+   * Returns a message naming the certificate and why it is not currently valid for the expected node, or undefined if
+   * it is valid.
+   */
   problemWith(certificate: X509Certificate, expected: ExpectedNode): string | undefined {
     const name = describeCertificate(certificate);
     if (!this.#isTrusted(certificate)) return `${name} was not issued by an authority of this cluster`;
@@ -84,7 +87,7 @@ export class NodeCertificates {
   #freshState(): State {
     const { secrets, clock } = this.#options;
     const ageMs = clock.wallMs() - this.#state.issuedMs;
-    // The age is negative when a clock that was ahead has been corrected.
+    // The age can be negative after a fast clock is corrected.
     const isDue = ageMs >= RENEW_AFTER_MS || ageMs < -BACKDATED_MS / 2;
     if (isDue || secrets.all !== this.#state.secrets) this.#state = this.#issue();
     return this.#state;
@@ -111,7 +114,7 @@ export class NodeCertificates {
   }
 }
 
-/** For the log. Its sender chooses the names, so they are cut short. */
+/** Describes a certificate for logging. The names are truncated because the peer controls them. */
 export function describeCertificate({ subject = "", issuer = "" }: X509Certificate): string {
   return `the certificate "${subject.slice(0, 200)}" issued by "${issuer.slice(0, 200)}"`;
 }

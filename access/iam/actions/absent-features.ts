@@ -1,4 +1,7 @@
-/** What no user or role of Covey can have. Terraform asks for these before it deletes one, and fails on an unknown action. */
+/**
+ * Stubs for IAM features that Covey lacks. Terraform calls them before deleting a user or role, and fails on an unknown
+ * action.
+ */
 import { target, targetOrSelf, type Action, type Actions, type Call } from "../action.js";
 import { IamError } from "../iam-error.js";
 import { entityPage } from "../paging.js";

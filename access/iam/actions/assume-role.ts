@@ -7,10 +7,10 @@ import { checkDocument } from "../documents.js";
 import { IamError } from "../iam-error.js";
 
 export const SESSION_SECONDS = { min: 900, default: 3_600, chainedMax: 3_600, max: 43_200 };
-/** The agreed time lags by as long as a message takes. */
+/** Allowed lead over the agreed time, which lags by one message delay. */
 const LEAD_MS_MAX = 1_000;
 const MANAGED_POLICIES_MAX = 10;
-/** Stands in for the trust policy of a role that does not exist, so that the refusal does not tell which roles do. */
+/** Used as the trust policy of a nonexistent role, so the refusal does not reveal which roles exist. */
 const TRUSTS_NOBODY = JSON.stringify({
   Version: "2012-10-17",
   Statement: { Effect: "Allow", Principal: { Service: "nobody.invalid" }, Action: "sts:AssumeRole" },
@@ -42,7 +42,10 @@ export function assumeRole(call: Call): ActionResult {
   };
 }
 
-/** By a clock that is ahead, a session would become valid later, and escape the revocations made until then. */
+/**
+ * Caps the issue time. With a fast clock, a session would be dated in the future and escape any revocation made before
+ * then.
+ */
 function timeOfIssue({ nowMs, agreedMs }: Call): number {
   if (agreedMs !== undefined) return Math.min(nowMs, agreedMs + LEAD_MS_MAX);
   throw new CoveyError("ServiceUnavailable", "this node has not compared its clock with the others yet");

@@ -1,4 +1,4 @@
-/** What users, groups, roles and managed policies have in common: how they are created, renamed, listed and deleted. */
+/** Create, rename, list and delete logic shared by users, groups, roles and managed policies. */
 import {
   newIamId,
   type Entity,
@@ -23,7 +23,7 @@ const ID_LENGTH = 21;
 
 export const NO_POLICIES = { inlinePolicies: [], policyIds: [] };
 
-/** Authorizes the call, and returns the members that every new entity has. */
+/** Authorizes the call and returns the fields common to all new entities. */
 export function newEntity<K extends Kind>(call: Call, kind: K): EntityBase & { readonly kind: K } {
   const { idPrefix, plural, countMax } = KINDS[kind];
   const name = call.parameters.required(`${kind}Name`);
@@ -39,7 +39,7 @@ export function newEntity<K extends Kind>(call: Call, kind: K): EntityBase & { r
   return entity;
 }
 
-/** Needs permission for both the old and the new ARN. */
+/** Renames or moves a user or group. Requires permission on both the old and the new ARN. */
 export function rename(call: Call, kind: "User" | "Group"): ActionResult {
   const entity = target(call, kind);
   const name = call.parameters.optional(`New${kind}Name`) ?? entity.name;

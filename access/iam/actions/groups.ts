@@ -1,4 +1,4 @@
-/** Groups. A membership is stored with the user. */
+/** Group actions. Memberships are stored on the user. */
 import type { Group, User } from "../../identities/entity.js";
 import { notFound, target, type Actions, type Call } from "../action.js";
 import { checkQuota } from "../iam-error.js";

@@ -1,4 +1,4 @@
-/** The policies of a user, group or role: inline ones, and attached managed ones. */
+/** Actions on the inline and attached managed policies of a user, group or role. */
 import type { ManagedPolicy, PolicyHolder } from "../../identities/entity.js";
 import { notFound, target, type Actions, type Call } from "../action.js";
 import { checkDocument, documentSize } from "../documents.js";
@@ -8,7 +8,7 @@ import { entityPage, page } from "../paging.js";
 type HolderKind = PolicyHolder["kind"];
 type InlinePolicy = PolicyHolder["inlinePolicies"][number];
 
-/** Of all inline policies together. */
+/** Limit on the combined size of an entity's inline policies. */
 const INLINE_SIZE_MAX = { User: 2_048, Group: 5_120, Role: 10_240 };
 const ATTACHED_MAX = 10;
 

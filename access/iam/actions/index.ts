@@ -1,4 +1,4 @@
-/** All actions that need a permission, by name. */
+/** All actions that require a permission, keyed by name. */
 import type { Action } from "../action.js";
 import { absentFeatureActions } from "./absent-features.js";
 import { assumeRole } from "./assume-role.js";

@@ -1,4 +1,3 @@
-/** Managed policies and their versions. */
 import type { Kind, ManagedPolicy, PolicyVersion } from "../../identities/entity.js";
 import { target, type Actions, type Call } from "../action.js";
 import { checkDocument, documentSize } from "../documents.js";

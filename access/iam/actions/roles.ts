@@ -1,4 +1,3 @@
-/** Roles and their trust policies. */
 import { bindPrincipals, withPrincipalArns } from "../../policies/principal-ids.js";
 import type { Role } from "../../identities/entity.js";
 import { target, type Actions, type Call } from "../action.js";

@@ -1,4 +1,3 @@
-/** Tags of users, roles and managed policies. */
 import type { Entity, Kind, Tag } from "../../identities/entity.js";
 import type { Need } from "../../need.js";
 import { target, type Actions, type Call } from "../action.js";
@@ -66,7 +65,7 @@ function keysOf(tags: readonly Tag[]): string[] {
   return tags.map(([key]) => key);
 }
 
-/** The tag keys of users and roles ignore case. */
+/** Tag keys are case-insensitive on users and roles. */
 function comparable(kind: Kind, key: string): string {
   return kind === "Policy" ? key : key.toLowerCase();
 }
