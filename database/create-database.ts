@@ -1,6 +1,7 @@
 /**
- * Builds the database over the partitions of the cluster. One database is one coordinator: it validates requests, sends
- * commands to the partitions they concern, and builds the answers. What the commands mean there is machine.ts.
+ * Builds the database on top of the cluster's partitions. The database acts as the coordinator: it validates requests,
+ * sends commands to the right partitions, and builds the responses. `machine.ts` executes the commands on the
+ * partitions.
  */
 import { Account } from "../access/identities/account.js";
 import { randomTableKey } from "../access/sealing/table-keyring.js";
@@ -32,11 +33,11 @@ import { checkAttributeTypes, checkTypes } from "./validation/type-check.js";
 
 export interface DatabaseDependencies {
   readonly partitions: Partitions;
-  /** The replicas among them that this node holds. */
+  /** The partition replicas on this node. */
   readonly local: LocalPartitions & CachedPartitions;
-  /** Shared with the machine of this node. */
+  /** Shared with this node's state machine. */
   readonly tables: TableCatalog;
-  /** The topology's epoch at the last unsafe recovery. Default 0: there was none. */
+  /** Returns the topology epoch of the last unsafe recovery. Defaults to 0, meaning there has been none. */
   readonly lastRecovery?: () => Epoch;
   /** Whether this node is the first replica of the partition that is not dead. Default: it is. */
   readonly isFirstReplica?: (partition: PartitionId) => boolean;
@@ -46,17 +47,17 @@ export interface DatabaseDependencies {
   readonly commandBytesMax?: number;
   /** Receives the failures of background jobs. */
   readonly logger: JobsOptions["logger"];
-  /** Default: nothing is counted. */
+  /** Records per-table metrics. By default nothing is recorded. */
   readonly meter?: TableMeter;
   readonly clock: Clock;
   readonly random: Random;
-  /** A random UUID in text, from the operating system's generator. */
+  /** Returns a random UUID string from the operating system's generator. */
   readonly newUuid: () => string;
-  /** Names this life of this node, for transactions: no other has the same. */
+  /** Identifies this node as a transaction coordinator. Unique across nodes and restarts. */
   readonly coordinator: TransactionsOptions["coordinator"];
-  /** Whether this node has a link to another one. Default: it has. */
+  /** Whether this node has a link to the given node. Defaults to true. */
   readonly isLinked?: (nodeId: NodeId) => boolean;
-  /** The users and roles that resource policies can name. Default: there are none. */
+  /** The users and roles that resource policies can refer to. Defaults to none. */
   readonly account?: Services["account"] | undefined;
   readonly config?: Partial<DatabaseConfig>;
 }
@@ -125,8 +126,8 @@ class Coordinator implements DatabaseWithJobs {
       return await this.#run(operation, input, context);
     } catch (error) {
       failure = error instanceof CoveyError ? error.code : "InternalServerError";
-      // Values are checked as they are read, but the service checks the JSON types of a whole request before anything
-      // else: a request that is refused may have to be refused for those instead.
+      // We check attribute values as we read them, but DynamoDB checks the JSON types of the whole request first. So if
+      // the request also has a type error, that error takes precedence.
       if (error instanceof CoveyError && error.code === "ValidationException") {
         checkAttributeTypes(operation.shape, input);
       }
@@ -136,7 +137,10 @@ class Coordinator implements DatabaseWithJobs {
     }
   }
 
-  /** Tables that do not exist are not counted: their names come from outside, and there may be any number. */
+  /**
+   * Records per-table request metrics. Skips tables that do not exist, because clients could send an unbounded number
+   * of names.
+   */
   #count(operation: Operation, input: unknown, startMs: number, failure: ErrorCode | undefined): void {
     const { tables, meter, clock } = this.#services;
     const durationMs = clock.monotonicMs() - startMs;
@@ -144,7 +148,7 @@ class Coordinator implements DatabaseWithJobs {
       const name = tableNameOf(nameOrArn);
       if (tables.byName(name) !== undefined) meter.answered(name, operation.name, durationMs, failure);
     };
-    // Nobody has checked them if the request was refused.
+    // The input may be invalid if the request was rejected.
     const members = (input ?? {}) as Readonly<Record<string, unknown>>;
     const { TableName: one } = members;
     if (typeof one === "string") countFor(one);
@@ -164,7 +168,7 @@ class Coordinator implements DatabaseWithJobs {
         checkArnScope(one, operation.name, this.#services);
     }
     const confirmation = context.authorize?.confirm?.();
-    // Each can take ten seconds on a node that is cut off, so they wait together.
+    // Wait for both concurrently, because each can take ten seconds on a node that is cut off.
     if (operation.describesCatalog === true) await Promise.all([confirmation, this.#freshness.current()]);
     else if (confirmation !== undefined) await confirmation;
     let services = this.#services;
@@ -188,7 +192,7 @@ class Coordinator implements DatabaseWithJobs {
   }
 }
 
-/** The names or ARNs of tables in a request without `TableName`. `members` may be invalid. */
+/** Returns the table names or ARNs in a request that has no `TableName`. `members` may be invalid. */
 function severalTablesOf(
   operation: Operation,
   members: Readonly<Record<string, unknown>>,

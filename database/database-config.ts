@@ -1,8 +1,8 @@
-/** What responses say about where the database is. */
+/** Deployment details that appear in responses. */
 import { DEFAULT_ARN_SCOPE, type ArnScope } from "../core/ids.js";
 
 export interface DatabaseConfig extends ArnScope {
-  /** What DescribeEndpoints returns: the address under which clients reach the cluster. */
+  /** The address at which clients reach the cluster, as returned by DescribeEndpoints. */
   readonly endpoint: string;
 }
 

@@ -1,29 +1,30 @@
 /**
- * The database as the edges use it: the name of an operation and its parsed JSON in, the JSON of its answer out.
+ * The interface that the HTTP and gRPC servers call. It takes an operation name and parsed JSON, and returns the JSON
+ * response.
  */
 import type { Authorize } from "../access/need.js";
 import type { WriteOptions } from "../replication/partitions.js";
 
-/** What the edge knows of a client's operation besides its input: who repeats it, and until when it is wanted. */
+/** Request metadata supplied by the server, such as the operation id for retries and the deadline. */
 export interface RequestContext extends WriteOptions {
-  /** Absent: no policies are enforced. */
+  /** If absent, no policies are enforced. */
   readonly authorize?: Authorize | undefined;
-  /** Keeps the transaction tokens of principals apart (A5). Of a fixed length, without spaces. */
+  /** Scopes transaction tokens to one principal (A5). Has a fixed length and contains no spaces. */
   readonly clientScope?: string | undefined;
-  /** Set by a batch for its statements: how many of them share the work budget. */
+  /** Number of statements that share the work budget. A batch sets this when it runs its statements. */
   readonly sharedBy?: number | undefined;
 }
 
 export interface Database {
-  /** The operations answered, by their DynamoDB names. */
+  /** DynamoDB names of the supported operations. */
   readonly operations: ReadonlySet<string>;
   /**
-   * Runs one operation. `input` is the request as DynamoDB JSON, parsed, not yet validated.
-   * Resolves to the answer's body: UTF-8 JSON. Throws CoveyError.
+   * Runs one operation. `input` is the parsed but unvalidated DynamoDB JSON request. Resolves to the response body as
+   * UTF-8 JSON. Throws CoveyError.
    */
   execute(operation: string, input: unknown, context: RequestContext): Promise<Uint8Array>;
   /** Starts the background jobs. */
   start(): void;
-  /** Resolves when nothing of this node's is under way in the background any more. */
+  /** Stops the background jobs and waits for them to finish. */
   stop(): Promise<void>;
 }

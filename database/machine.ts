@@ -1,6 +1,6 @@
 /**
- * The database's part of every replica: what a command means, and how a read is answered. Replication calls it with
- * bytes that some node's operations made, and applies what it answers; see replication/machine.ts.
+ * The database's state machine, which evaluates commands and serves reads on every replica. The replication layer
+ * passes in encoded commands and applies the results; see `replication/machine.ts`.
  */
 import { ByteWriter } from "../core/byte-writer.js";
 import type { Clock } from "../core/clock.js";
@@ -50,20 +50,20 @@ const NOTHING_WRITTEN: Written = {
   indexUnits: [],
   attributes: undefined,
 };
-/** T4. */
+/** The refusal for a write to an item that a transaction has locked (T4). */
 const HELD = refusal("TransactionConflictException", "Transaction is ongoing for the item");
 const NO_BYTES = new Uint8Array(0);
 const DONE = encodeWriteResult(NOTHING_WRITTEN);
 
 export interface MachineDependencies {
   readonly tables: TableLookup;
-  /** Only to spread expensive reads over turns of the event loop. */
+  /** Used only to spread expensive reads over several turns of the event loop. */
   readonly clock: Clock;
-  /** Of the partitions that this node proposes for. Without it nothing is refused for what waits. */
+  /** Outbox backlogs of the partitions that this node leads. If absent, a backlog never causes writes to be refused. */
   readonly outboxes?: OutboxPressure;
-  /** Bytes that one entry applies of a decided transaction (T17). Default: FINISH_BYTES_MAX. */
+  /** Maximum bytes of a committed transaction to apply per entry (T17). Default: FINISH_BYTES_MAX. */
   readonly finishBytesMax?: number;
-  /** For ARNs. */
+  /** Used to build ARNs. */
   readonly config?: Partial<DatabaseConfig>;
 }
 
@@ -88,7 +88,7 @@ class DatabaseMachine implements PartitionMachine {
     const command = decodeCommand(bytes);
     switch (command.kind) {
       case "sweep":
-        // Without keys it makes some replica the proposer, and writes nothing.
+        // An empty sweep writes nothing; it only forces a replica to become the leader.
         if (command.keys.length === 0) return always({ kind: "answer", result: DONE });
         return always({ kind: "write", effects: command.keys.map((key) => ({ key })), result: DONE });
       case "close":
@@ -158,12 +158,15 @@ class DatabaseMachine implements PartitionMachine {
   }
 }
 
-/** A command whose outcome depends on nothing. */
+/** Returns a command with a fixed outcome. */
 function always(evaluation: Evaluation): WriteCommand {
   return { keys: [], evaluate: () => evaluation };
 }
 
-/** Answers the ids of the tables that may have rows to be swept: those with items, and those that were closed before. */
+/**
+ * Closes the tables. The result lists those that may have rows to sweep, because they have items, indexes or streams,
+ * or were already closed.
+ */
 function closing(tableIds: readonly number[]): WriteCommand {
   const keys = tableIds.map(statisticsKey);
   return {

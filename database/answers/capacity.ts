@@ -1,6 +1,6 @@
 /**
- * Read and write capacity as the service counts it, and the ConsumedCapacity member of an answer. Covey charges nobody;
- * the figures are there for those who plan, and because applications log them.
+ * Computes read and write capacity the way DynamoDB does, and builds the ConsumedCapacity member of a response. Covey
+ * does not bill for capacity; it reports the numbers because they help with planning and applications log them.
  */
 import type { IndexUnits } from "../commands/write-result.js";
 import { attachmentsOf } from "../tables/attachments.js";
@@ -12,12 +12,15 @@ const WRITE_UNIT_BYTES = 1024;
 
 export type ReturnConsumedCapacity = "INDEXES" | "TOTAL" | "NONE" | undefined;
 
-/** Units of one write of an item (or index entry) of `bytes`; the least is 1. */
+/** Returns the write units for an item or index entry of size `bytes`, at least 1. */
 export function writeUnits(bytes: number): number {
   return Math.max(1, Math.ceil(bytes / WRITE_UNIT_BYTES));
 }
 
-/** Units to read `bytes` in one go. A point read of nothing costs as much as one of something small. */
+/**
+ * Returns the read units for reading `bytes` in one request. A point read that finds nothing costs the same as one that
+ * finds a small item.
+ */
 export function readUnits(
   bytes: number,
   options: { readonly strong: boolean; readonly least: number },
@@ -26,10 +29,10 @@ export function readUnits(
   return options.strong ? units : units / 2;
 }
 
-/** What a request consumed of one table. */
+/** The capacity that a request consumed on one table. */
 export interface Consumption {
   readonly table: TableDefinition;
-  /** Without the indexes. */
+  /** Units consumed by the table itself, excluding its indexes. */
   readonly tableUnits: number;
   readonly indexUnits?: readonly IndexUnits[] | undefined;
 }
@@ -45,7 +48,10 @@ export interface ConsumedCapacity extends Units {
   readonly GlobalSecondaryIndexes?: Readonly<Record<string, Units>>;
 }
 
-/** Counts what was consumed. `undefined` when the client did not ask for it. Indexes that cost nothing are left out. */
+/**
+ * Reports the total to `count` and returns the ConsumedCapacity member, or `undefined` if the client did not ask for
+ * it. Indexes that consumed nothing are omitted.
+ */
 export function consumedCapacity(
   asked: ReturnConsumedCapacity,
   consumption: Consumption,
@@ -68,7 +74,7 @@ export function consumedCapacity(
   };
 }
 
-/** Transactions report every figure twice: also as ReadCapacityUnits or WriteCapacityUnits. */
+/** Adds ReadCapacityUnits or WriteCapacityUnits next to each CapacityUnits, because transactions report both. */
 export function withKindOfUnits(capacity: ConsumedCapacity, kind: "Read" | "Write"): ConsumedCapacity {
   const twice = <T extends Units>(units: T): T => ({
     ...units,
@@ -85,7 +91,10 @@ export function withKindOfUnits(capacity: ConsumedCapacity, kind: "Read" | "Writ
   };
 }
 
-/** A global index may be known to the partition that was written and not yet to this node: it has no name here. */
+/**
+ * Keys the units by index name. Skips any global index that the written partition knows about but this node's catalog
+ * does not have yet.
+ */
 function namedUnits(
   indexes: readonly TableIndex[],
   indexUnits: readonly IndexUnits[],
@@ -97,14 +106,14 @@ function namedUnits(
   return named.length === 0 ? undefined : Object.fromEntries(named);
 }
 
-/** Adds up what several writes consumed of the same table. */
+/** Sums the index units of several writes to the same table. */
 export function mergeIndexUnits(lists: readonly (readonly IndexUnits[])[]): readonly IndexUnits[] {
   const sums = new Map<number, number>();
   for (const { indexId, units } of lists.flat()) sums.set(indexId, (sums.get(indexId) ?? 0) + units);
   return [...sums].map(([indexId, units]) => ({ indexId, units }));
 }
 
-/** Adds up what several requests report, by table. */
+/** Sums the consumed capacity of several requests per table. */
 export function mergeCapacities(
   capacities: readonly (ConsumedCapacity | undefined)[],
 ): readonly ConsumedCapacity[] {

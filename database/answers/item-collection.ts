@@ -1,9 +1,11 @@
-/** The ItemCollectionMetrics member of an answer: an estimate of how big the item's collection has become. */
+/** Builds the ItemCollectionMetrics member of a response, which estimates the size of the item's collection. */
 import type { Item } from "../../core/items/attribute-value.js";
 import type { KeySchema } from "../expressions/expressions.js";
 
 const BYTES_PER_GB = 1024 ** 3;
-/** The service answers a range of one gigabyte around its estimate; ours is exact, and so is the lower end. */
+/**
+ * DynamoDB returns a 1 GB range around its estimate. Covey knows the exact size and rounds it down for the lower bound.
+ */
 const RANGE_GB = 1;
 
 export type ReturnItemCollectionMetrics = "SIZE" | "NONE" | undefined;
@@ -13,7 +15,10 @@ export interface ItemCollectionMetrics {
   readonly SizeEstimateRangeGB: readonly [number, number];
 }
 
-/** `undefined` when it was not asked for, or the table has no local indexes and so no collections. */
+/**
+ * Returns the metrics, or `undefined` if the client did not ask for them or the table has no local indexes (and so no
+ * item collections).
+ */
 export function itemCollectionMetrics(
   asked: ReturnItemCollectionMetrics,
   collection: { readonly key: Item; readonly schema: KeySchema; readonly bytes: number | undefined },

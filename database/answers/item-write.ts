@@ -1,4 +1,4 @@
-/** The answer that PutItem, UpdateItem and DeleteItem have in common. */
+/** Builds the response shared by PutItem, UpdateItem and DeleteItem. */
 import type { Item } from "../../core/items/attribute-value.js";
 import type { Written } from "../commands/write-result.js";
 import type { TableDefinition } from "../tables/table-definition.js";
@@ -7,7 +7,7 @@ import { consumedCapacity, writeUnits, type ReturnConsumedCapacity } from "./cap
 import { itemCollectionMetrics, type ReturnItemCollectionMetrics } from "./item-collection.js";
 import { emptyAnswer, jsonText, splicedAnswer } from "./json-bytes.js";
 
-/** The members that ask for something besides the write itself. */
+/** Request members that ask for extra data in the response. */
 export interface WriteAnswerMembers {
   readonly ReturnConsumedCapacity?: ReturnConsumedCapacity;
   readonly ReturnItemCollectionMetrics?: ReturnItemCollectionMetrics;
@@ -36,7 +36,7 @@ export function itemWriteAnswer(
   ]);
 }
 
-/** What the write of the item itself cost: by the larger of what was there and what is there now. */
+/** Returns the write units for the item itself, based on the larger of its old and new sizes. */
 export function writtenUnits(written: Written): number {
   return writeUnits(Math.max(written.oldSize ?? 0, written.newSize ?? 0));
 }

@@ -1,5 +1,6 @@
 /**
- * JSON answers spliced from pieces: text for what is small, bytes for items, which are already JSON as they were stored.
+ * Builds JSON responses by concatenating pieces. Small values are passed as text; items are passed as bytes, because
+ * they are already stored as JSON.
  */
 
 const EMPTY_OBJECT = Buffer.from("{}", "latin1");
@@ -7,23 +8,26 @@ const OPENING_BRACKET = Buffer.from("[", "latin1");
 const COMMA = Buffer.from(",", "latin1");
 const CLOSING_BRACKET = Buffer.from("]", "latin1");
 
-/** An answer with nothing in it. */
+/** Returns the response `{}`. */
 export function emptyAnswer(): Uint8Array {
   return EMPTY_OBJECT;
 }
 
-/** An answer that is small, or rare. Members that are undefined are left out. */
+/** Serializes a small or infrequent response with `JSON.stringify`. Undefined members are omitted. */
 export function jsonAnswer(value: unknown): Uint8Array {
   return Buffer.from(JSON.stringify(value), "utf8");
 }
 
-/** One member of an answer: JSON text, JSON bytes, or pieces of JSON bytes in order; `undefined` leaves it out. */
+/**
+ * One member of a response. The value is JSON text, JSON bytes, or a sequence of JSON byte chunks; `undefined` omits
+ * the member.
+ */
 export type SplicedMember = readonly [
   name: string,
   json: string | Uint8Array | readonly Uint8Array[] | undefined,
 ];
 
-/** An answer with the members that are not undefined. */
+/** Joins the members into a JSON object, skipping undefined ones. */
 export function splicedAnswer(members: readonly SplicedMember[]): Uint8Array {
   const pieces: Uint8Array[] = [];
   let text = "{";
@@ -43,7 +47,7 @@ export function splicedAnswer(members: readonly SplicedMember[]): Uint8Array {
   return pieces.length === 1 ? pieces[0]! : Buffer.concat(pieces);
 }
 
-/** A list in pieces. Each of `elements` is the JSON of one element, or of several with commas between them. */
+/** Returns the chunks of a JSON array. Each entry of `elements` is one JSON value, or several separated by commas. */
 export function jsonList(elements: readonly Uint8Array[]): readonly Uint8Array[] {
   const pieces: Uint8Array[] = [OPENING_BRACKET];
   for (const element of elements) {
@@ -54,7 +58,7 @@ export function jsonList(elements: readonly Uint8Array[]): readonly Uint8Array[]
   return pieces;
 }
 
-/** JSON text of a value that may be absent. */
+/** Like `JSON.stringify`, but typed to return `undefined` for a missing value. */
 export function jsonText(value: unknown): string | undefined {
   return value === undefined ? undefined : JSON.stringify(value);
 }

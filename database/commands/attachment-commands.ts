@@ -14,7 +14,9 @@ import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import { decodePosition, encodePosition, POSITION_BYTES, type Position } from "../../core/position.js";
 import { WriteCode } from "./codes.js";
 
-/** The partition is to feed what its proposer's catalog says, which must have this revision of the attachments (X1). */
+/**
+ * Makes the partition adopt the indexes and streams in its leader's catalog, which must have reached `revision` (X1).
+ */
 export interface AdoptCommand {
   readonly kind: "adopt";
   readonly tableId: number;
@@ -22,18 +24,18 @@ export interface AdoptCommand {
 }
 
 /**
- * `page`: the next items of a backfill, whose progress the partition keeps. `lastPage`: there are none after them. `repair`:
- * any items, again.
+ * `page` is the next page of a backfill, and the partition records the progress. `lastPage` is the final page. `repair`
+ * rebuilds the rows of arbitrary items.
  */
 const PURPOSES = ["page", "lastPage", "repair"] as const;
 
 export interface FilledItem {
   readonly key: Uint8Array;
-  /** Of a row that somebody has found for this item: it is deleted if it is not the item's row now. */
+  /** Key of an index row that a repair found for this item. The row is deleted unless it is the item's current row. */
   readonly seen?: Uint8Array | undefined;
 }
 
-/** Makes the rows that items have in an attachment, as they are at that point in the log (X9). */
+/** Builds the index rows for the given items from their state at this point in the log (X9). */
 export interface FillCommand {
   readonly kind: "fill";
   readonly tableId: number;
@@ -43,11 +45,11 @@ export interface FillCommand {
 }
 
 export type FillResult =
-  /** The first `count` items are done; the others were too many for one entry. */
+  /** The first `count` items were processed; the rest did not fit in the entry. */
   | { readonly kind: "filled"; readonly count: number; readonly position: Position }
-  /** Too much waits in the partition's outbox. */
+  /** The partition's outbox is too full. */
   | { readonly kind: "paused" }
-  /** The partition does not feed this attachment. */
+  /** The partition has not adopted this index. */
   | { readonly kind: "notAdopted" };
 
 const NO_BYTES = new Uint8Array(0);
@@ -57,7 +59,7 @@ export function encodeAdopt({ tableId, revision }: AdoptCommand): Uint8Array {
   return new ByteWriter(16).byte(WriteCode.adopt).uint32(tableId).varint(revision).finish();
 }
 
-/** Reads what follows the code. */
+/** Decodes the fields after the command code. */
 export function readAdopt(reader: ByteReader): AdoptCommand {
   return { kind: "adopt", tableId: reader.uint32(), revision: reader.varint() };
 }
@@ -73,7 +75,7 @@ export function encodeFill({ tableId, attachmentId, purpose, items }: FillComman
   return writer.finish();
 }
 
-/** Reads what follows the code. */
+/** Decodes the fields after the command code. */
 export function readFill(reader: ByteReader): FillCommand {
   const tableId = reader.uint32();
   const attachmentId = reader.varint();

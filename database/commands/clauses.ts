@@ -1,7 +1,7 @@
 /**
- * The expressions of a request on their way to the replica that evaluates them: as text with its names and values, or as
- * the legacy parameter that stands in for one. They were validated where the request came in, and are bound again
- * where they are evaluated; parsing is cached by text on both sides.
+ * Wire format for sending a request's expressions to the replica that evaluates them. Each is sent as text with its
+ * names and values, or as the equivalent legacy parameter. The coordinator has already validated them, and the replica
+ * binds them again. Both sides cache parse results by text.
  *
  *     flags (1), then for each flag set: text or JSON as length-prefixed UTF-8
  */
@@ -24,7 +24,7 @@ import {
   type BoundUpdate,
 } from "../expressions/expressions.js";
 
-/** `ConditionExpression` or `FilterExpression`, or what came before them. */
+/** A `ConditionExpression`, a `FilterExpression`, or the legacy equivalent. */
 export type ConditionClause =
   | { readonly kind: "expression"; readonly text: string }
   | { readonly kind: "expected"; readonly expected: unknown; readonly operator: unknown }
@@ -88,7 +88,7 @@ export function readClauses(reader: ByteReader): Clauses {
   };
 }
 
-/** Clauses that can be evaluated. */
+/** Clauses with their names and values resolved, ready to evaluate. */
 export interface BoundClauses {
   readonly condition?: BoundCondition | undefined;
   readonly update?: BoundUpdate | undefined;
@@ -97,7 +97,7 @@ export interface BoundClauses {
 
 const NOTHING_BOUND: BoundClauses = Object.freeze({});
 
-/** Binds clauses that another node has validated. `kind` is what an expression text in `condition` is. */
+/** Binds clauses that the coordinator has already validated. `kind` says how to parse the text in `condition`. */
 export function bindTrusted(
   clauses: Clauses,
   kind: "ConditionExpression" | "FilterExpression",

@@ -11,9 +11,9 @@ export interface ExpireCommand {
   readonly kind: "expire";
   /** The item's storage key. */
   readonly key: Uint8Array;
-  /** The number of the table's expiry index. */
+  /** Id of the table's expiry index. */
   readonly attachmentId: number;
-  /** When the item expires, in seconds since the epoch, as the index has it. */
+  /** Expiry time recorded in the index, in seconds since the epoch. */
   readonly second: number;
 }
 
@@ -26,7 +26,7 @@ export function encodeExpire({ key, attachmentId, second }: ExpireCommand): Uint
     .finish();
 }
 
-/** Reads what follows the code. */
+/** Decodes the fields after the command code. */
 export function readExpire(reader: ByteReader): ExpireCommand {
   return {
     kind: "expire",

@@ -14,24 +14,24 @@ import { decodePosition, encodePosition, POSITION_BYTES, type Position } from ".
 import { WriteCode } from "./codes.js";
 
 export interface FedChange {
-  /** Of the entry of the source that made the change. */
+  /** Position of the source's log entry that made the change. */
   readonly position: Position;
-  /** Of the index row. */
+  /** Key of the index row. */
   readonly key: Uint8Array;
-  /** Absent: delete the row. */
+  /** The new row, or undefined to delete it. */
   readonly value: Uint8Array | undefined;
 }
 
 export interface FeedCommand {
   readonly kind: "feed";
   readonly source: PartitionId;
-  /** The source has nothing more for this target up to here. */
+  /** With this command, the target has all of its changes from the source up to this position. */
   readonly upTo: Position;
-  /** Oldest first. Those after `upTo` belong to one entry, which the next command continues. */
+  /** Oldest first. Changes after `upTo` belong to a single entry that continues in the next command. */
   readonly changes: readonly FedChange[];
 }
 
-/** Everything up to these positions has arrived: late copies of it are ignored (X12). */
+/** Marks all changes up to these positions as delivered, so that late duplicates are ignored (X12). */
 export interface FenceCommand {
   readonly kind: "fence";
   readonly positions: readonly { readonly source: PartitionId; readonly position: Position }[];
@@ -55,7 +55,7 @@ export function encodeFeed({ source, upTo, changes }: FeedCommand): Uint8Array {
   return writer.finish();
 }
 
-/** Reads what follows the code. */
+/** Decodes the fields after the command code. */
 export function readFeed(reader: ByteReader): FeedCommand {
   const source = reader.varint();
   const upTo = decodePosition(reader.raw(POSITION_BYTES));
@@ -74,7 +74,7 @@ export function encodeFenceCommand({ positions }: FenceCommand): Uint8Array {
   return writer.finish();
 }
 
-/** Reads what follows the code. */
+/** Decodes the fields after the command code. */
 export function readFenceCommand(reader: ByteReader): FenceCommand {
   const positions = Array.from({ length: reader.varint() }, () => ({
     source: reader.varint(),

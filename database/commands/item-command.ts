@@ -17,17 +17,20 @@ import { readClauses, writeClauses, type Clauses } from "./clauses.js";
 import { WriteCode } from "./codes.js";
 
 const RETURNS = ["NONE", "ALL_OLD", "UPDATED_OLD", "ALL_NEW", "UPDATED_NEW"] as const;
-/** What `ReturnValues` asks for. */
+/** The values of `ReturnValues`. */
 export type Returns = (typeof RETURNS)[number];
 
 interface ItemCommand {
   /** The item's storage key. */
   readonly key: Uint8Array;
   readonly returns: Returns;
-  /** ReturnValuesOnConditionCheckFailure: ALL_OLD. */
+  /** True if ReturnValuesOnConditionCheckFailure is ALL_OLD. */
   readonly failsWithItem: boolean;
   readonly clauses: Clauses;
-  /** How many writes of a batch or transaction share one work budget: 2 to 127. Absent: it has its own. */
+  /**
+   * Number of writes in the batch or transaction that share one work budget (2 to 127). Absent if this write has its
+   * own budget.
+   */
   readonly sharedBy?: number;
 }
 
@@ -64,7 +67,7 @@ export function encodeItemCommand(command: ItemWriteCommand, lookup?: LookupKey)
   return bytes;
 }
 
-/** Byte arrays of the command alias `bytes`. Throws MalformedRecordError on bytes that `encodeItemCommand` cannot make. */
+/** Decodes an item command; its byte arrays alias `bytes`. Throws MalformedRecordError if the input is invalid. */
 export function decodeItemCommand(bytes: Uint8Array): ItemWriteCommand {
   const reader = new ByteReader(bytes);
   const code = reader.byte();
@@ -113,7 +116,7 @@ function itemWriter(command: ItemWriteCommand, capacity: number): ByteWriter {
   return writer;
 }
 
-/** The command as one of `count` writes that share their request's work budget. */
+/** Marks the command as one of `count` writes that share their request's work budget. */
 export function sharingBudget(command: ItemWriteCommand, count = 1): ItemWriteCommand {
   return count > 1 ? { ...command, sharedBy: count } : command;
 }

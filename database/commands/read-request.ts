@@ -22,11 +22,13 @@ import { encodeTransactionRead, readTransactionRead, type TransactionRead } from
 
 export interface GetRequest {
   readonly kind: "get";
-  /** Item keys of one table, at least one. The result has their items in order, and ends early at READ_BYTES_MAX. */
+  /**
+   * One or more item keys from the same table. The result lists their items in order and stops early at READ_BYTES_MAX.
+   */
   readonly keys: readonly Uint8Array[];
-  /** Only the projection counts. */
+  /** Only the projection is used. */
   readonly clauses: Clauses;
-  /** The answer says whether a transaction holds any of the items (T14). Default false. */
+  /** If true, the result reports whether a transaction has locked any of the items (T14). Default false. */
   readonly asksForLocks?: boolean;
 }
 
@@ -36,15 +38,15 @@ export interface PageRequest {
   readonly gte: Uint8Array;
   readonly lt: Uint8Array;
   readonly reverse: boolean;
-  /** Rows to evaluate at most, before the filter; 0 for no limit. */
+  /** Maximum rows to evaluate, counted before filtering; 0 means no limit. */
   readonly limit: number;
-  /** Evaluation stops with the row that reaches this many bytes. */
+  /** Evaluation stops after the row that reaches this many bytes. */
   readonly bytesMax: number;
-  /** Evaluation stops with the row whose filter reaches this much work. Default: the budget of a request. */
+  /** Evaluation stops once the filter has used this much work. Defaults to a full request's budget. */
   readonly workMax?: number;
-  /** Count rows, return none. */
+  /** Count the rows without returning them. */
   readonly countOnly: boolean;
-  /** The rows are local index entries: read the whole items from the table and evaluate those. */
+  /** The rows are local index entries, and their full items must be fetched from the table and evaluated instead. */
   readonly fetchItems: boolean;
   /** Filter (`condition`) and projection. */
   readonly clauses: Clauses;
@@ -139,7 +141,7 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
   }
 }
 
-/** Byte arrays alias `bytes`. Throws MalformedRecordError on bytes that `encodeReadRequest` cannot make. */
+/** Decodes a read request; its byte arrays alias `bytes`. Throws MalformedRecordError if the input is invalid. */
 export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
   const reader = new ByteReader(bytes);
   const code = reader.byte() as ReadCode;

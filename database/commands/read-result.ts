@@ -1,10 +1,10 @@
 /**
- * What a replica answers to a read. Items travel as JSON that the answer to the client is spliced from; the items of a
- * page are joined by commas already.
+ * Wire format of read results. Items are sent as JSON that can be copied straight into the client's response; a page's
+ * items are already joined by commas.
  *
- *     get         (size + 1, JSON) or 0, for each of the first keys; nothing if a transaction holds one of the items
- *     page        flags, count, scanned count, evaluated bytes, fetched bytes, work, last key, items
- *     statistics  (count, bytes) of the table, each local index, and each global index asked for
+ *     get         (size + 1, JSON) or 0 per key, possibly ending early; empty if a transaction has locked an item
+ *     page        count, scanned count, evaluated bytes, fetched bytes, work, last key, items
+ *     statistics  (count, bytes) for the table, each local index, and each requested global index
  *     keys        key count, keys
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
@@ -26,7 +26,10 @@ export function encodeFoundItems(items: readonly (FoundItem | undefined)[]): Uin
   return writer.finish();
 }
 
-/** The items of the first keys, as many as fit in a result. None: a transaction holds one of the items (T14). */
+/**
+ * Returns the items for as many keys as fit in the result. An empty array means that a transaction has locked one of
+ * the items (T14).
+ */
 export function decodeFoundItems(bytes: Uint8Array): (FoundItem | undefined)[] {
   const reader = new ByteReader(bytes);
   const items: (FoundItem | undefined)[] = [];
@@ -42,11 +45,11 @@ export interface Page {
   readonly count: number;
   /** Rows evaluated. */
   readonly scannedCount: number;
-  /** Bytes of the rows evaluated, by DynamoDB's count. */
+  /** Total DynamoDB size of the rows evaluated. */
   readonly bytes: number;
   /** Bytes of the items that were fetched from the table for index entries. */
   readonly fetchedBytes: number;
-  /** What the filter spent, in the units of a WorkBudget. Absent: nothing. */
+  /** Work spent by the filter, in WorkBudget units. Absent means 0. */
   readonly work?: number;
   /** The storage key of the last row evaluated, when a limit ended the page; `undefined` at the end of the range. */
   readonly lastKey: Uint8Array | undefined;
@@ -73,7 +76,7 @@ export function encodePage(page: Page): Uint8Array {
   return writer.finish();
 }
 
-/** The items come back in one piece; none at all when the page has none. */
+/** Decodes a page. `items` holds a single comma-joined chunk, or is empty if the page has no items. */
 export function decodePage(bytes: Uint8Array): Page {
   const reader = new ByteReader(bytes);
   const count = reader.varint();

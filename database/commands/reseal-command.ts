@@ -10,16 +10,16 @@ import { WriteCode } from "./codes.js";
 export interface ResealCommand {
   readonly kind: "reseal";
   readonly tableId: number;
-  /** The proposer must seal with this key or a later one. */
+  /** The leader must seal with this key or a newer one. */
   readonly keyId: number;
   readonly keys: readonly Uint8Array[];
 }
 
 export interface ResealResult {
-  /** The first `count` rows are done; the others were too large for one entry. */
+  /** The first `count` rows were processed; the rest did not fit in the entry. */
   readonly count: number;
   readonly resealed: number;
-  /** Rows that were altered on disk. They stay as they are. */
+  /** Number of rows that were altered on disk and cannot be decrypted. They are left unchanged. */
   readonly unreadable: number;
 }
 
@@ -33,7 +33,7 @@ export function encodeReseal({ tableId, keyId, keys }: ResealCommand): Uint8Arra
   return writer.finish();
 }
 
-/** Reads what follows the code. */
+/** Decodes the fields after the command code. */
 export function readReseal(reader: ByteReader): ResealCommand {
   return {
     kind: "reseal",

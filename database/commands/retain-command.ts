@@ -13,11 +13,11 @@ export interface RetainCommand {
   readonly kind: "retain";
   readonly tableId: number;
   readonly streamId: number;
-  /** The first record that stays. */
+  /** The first record to keep. */
   readonly upTo: StreamPoint;
-  /** No record before `upTo` is of a later time than this, in milliseconds since the epoch. */
+  /** Upper bound on the timestamps of the records before `upTo`, in milliseconds since the epoch. */
   readonly newestMs: number;
-  /** The stream is disabled, and about to be forgotten. */
+  /** True if the stream is disabled and about to be removed from the catalog. */
   readonly isWhole: boolean;
 }
 
@@ -32,7 +32,7 @@ export function encodeRetain(command: RetainCommand): Uint8Array {
     .finish();
 }
 
-/** Reads what follows the code. */
+/** Decodes the fields after the command code. */
 export function readRetain(reader: ByteReader): RetainCommand {
   return {
     kind: "retain",

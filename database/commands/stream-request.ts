@@ -20,22 +20,22 @@ interface StreamRequest {
 export interface StreamPageRequest extends StreamRequest {
   readonly kind: "streamPage";
   readonly from: StreamPoint;
-  /** Records at most. */
+  /** Maximum number of records. */
   readonly limit: number;
-  /** The page ends before the record with which it would have more bytes than this, but has at least one. */
+  /** Maximum size of the page. The first record is returned even if it is larger. */
   readonly bytesMax: number;
 }
 
 export interface StreamTimeRequest extends StreamRequest {
   readonly kind: "streamTime";
-  /** In milliseconds since the epoch; `undefined`: behind the last record. */
+  /** Milliseconds since the epoch, or `undefined` for the point after the last record. */
   readonly timeMs: number | undefined;
 }
 
 export interface StreamPageRecord {
   readonly point: StreamPoint;
   readonly head: Uint8Array;
-  /** Only of an item that there is, in streams that show it. */
+  /** Present only if the item still exists after the change and the stream includes new images. */
   readonly newImage: Uint8Array | undefined;
 }
 
@@ -56,7 +56,7 @@ export interface StreamPlace {
 
 const PAGE = 0;
 const TIME = 1;
-/** No record is as late. */
+/** A time later than any record's. */
 const TIME_END = 2 ** 48 - 1;
 const NO_BYTES = new Uint8Array(0);
 
@@ -68,7 +68,7 @@ export function encodeStreamRequest(request: StreamPageRequest | StreamTimeReque
   return writer.raw(encodePoint(request.from)).varint(request.limit).varint(request.bytesMax).finish();
 }
 
-/** Reads what follows the code. */
+/** Decodes the fields after the request code. */
 export function readStreamRequest(reader: ByteReader): StreamPageRequest | StreamTimeRequest {
   const isPage = reader.byte() === PAGE;
   const tableId = reader.uint32();
@@ -104,7 +104,7 @@ export function encodeStreamPage({ isFed, trimmedTo, isAtEnd, records }: StreamP
   return writer.finish();
 }
 
-/** Byte arrays alias `bytes`. */
+/** Decodes a stream page; its byte arrays alias `bytes`. */
 export function decodeStreamPage(bytes: Uint8Array): StreamPage {
   const reader = new ByteReader(bytes);
   const isFed = reader.byte() === 1;

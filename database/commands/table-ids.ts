@@ -1,4 +1,4 @@
-/** Ids of tables at the end of a command or result: 4 bytes each, until the bytes end. */
+/** Appends table ids, 4 bytes each. There is no count, so they must come last in the command or result. */
 import type { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 
 export function writeTableIds(writer: ByteWriter, tableIds: readonly number[]): ByteWriter {

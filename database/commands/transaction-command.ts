@@ -30,11 +30,11 @@ import { WriteCode } from "./codes.js";
 import { decodeItemCommand, encodeItemCommand, type ItemWriteCommand } from "./item-command.js";
 import { readTableIds, writeTableIds } from "./table-ids.js";
 
-/** What a transaction does with one item. A check is a deletion that does not happen: only its condition counts. */
+/** A transaction's action on one item. A condition check is encoded as a delete that is evaluated but never applied. */
 export interface TransactionAction {
   readonly isCheck: boolean;
   readonly write: ItemWriteCommand;
-  /** For `encodeItemCommand`; it is not sent. */
+  /** Passed to `encodeItemCommand`; not sent over the wire. */
   readonly lookup?: LookupKey | undefined;
 }
 
@@ -64,16 +64,16 @@ export interface DecideCommand extends ForToken {
   readonly hash: Uint8Array;
   readonly attempt: Attempt;
   readonly places: readonly Place[];
-  /** Of the items that were prepared here. */
+  /** Keys of the items prepared in this partition. */
   readonly keys: readonly Uint8Array[];
 }
 
 export interface FinishCommand extends ForToken {
   readonly step: "finish";
   readonly attempt: Attempt;
-  /** Of the prepare that was decided; 0: none was. */
+  /** Log index of the prepare that was committed, or 0 if none was. */
   readonly index: LogIndex;
-  /** Of the items that were prepared here; none if they are only to be set free. */
+  /** Keys of the items prepared in this partition. Empty if the items only need unlocking. */
   readonly keys: readonly Uint8Array[];
 }
 
@@ -92,11 +92,11 @@ export interface RefuseCommand extends ForToken {
 export interface ClaimCommand extends ForToken {
   readonly step: "claim";
   readonly hash: Uint8Array;
-  /** The tables of the request. */
+  /** The tables that the request uses. */
   readonly tableIds: readonly number[];
 }
 
-/** A row as it was read. */
+/** A row and the value it had when it was read. */
 export interface TransactionRow {
   readonly key: Uint8Array;
   readonly value: Uint8Array;
@@ -151,7 +151,7 @@ export function encodeTransaction(command: TransactionCommand): Uint8Array {
   }
 }
 
-/** Reads what follows the code. */
+/** Decodes the fields after the command code. */
 export function readTransaction(reader: ByteReader): TransactionCommand {
   const step = STEPS[reader.byte()]!;
   const common = { kind: "transaction", token: reader.string() } as const;

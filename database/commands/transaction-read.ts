@@ -14,11 +14,11 @@ import type { FoundItem } from "./read-result.js";
 
 export interface LookRequest {
   readonly kind: "look";
-  /** The result has their items in order, and ends early at READ_BYTES_MAX. */
+  /** The result lists the items for these keys in order and stops early at READ_BYTES_MAX. */
   readonly keys: readonly Uint8Array[];
-  /** Only the projection counts. */
+  /** Only the projection is used. */
   readonly clauses: Clauses;
-  /** False: their sizes, locks and versions are enough. */
+  /** If false, only sizes, locks and versions are returned. */
   readonly showsItems: boolean;
 }
 
@@ -29,10 +29,13 @@ export interface RecordRequest {
 
 export type TransactionRead = LookRequest | RecordRequest;
 
-/** An item as one strong read has found it. */
+/** An item's state as observed by one strong read. */
 export interface SeenItem {
   readonly lock: Lock | undefined;
-  /** Changes with every change of the item. Of one that is not there: the index of the last deletion in table and partition. */
+  /**
+   * Changes whenever the item changes. For a missing item, it is the log index of the table's last deletion in this
+   * partition.
+   */
   readonly version: LogIndex;
   readonly item: FoundItem | undefined;
 }
@@ -48,7 +51,7 @@ export function encodeTransactionRead(request: TransactionRead): Uint8Array {
   return writer.finish();
 }
 
-/** Reads what follows the code. */
+/** Decodes the fields after the request code. */
 export function readTransactionRead(reader: ByteReader): TransactionRead {
   const kind = reader.byte();
   if (kind !== Kind.look) return { kind: kind === Kind.record ? "record" : "claim", token: reader.string() };
@@ -62,7 +65,7 @@ export function readTransactionRead(reader: ByteReader): TransactionRead {
   };
 }
 
-/** `lock` is the content of the lock's row. */
+/** A `SeenItem` whose lock is still in its stored encoding. */
 export type SeenRow = Omit<SeenItem, "lock"> & { readonly lock: Uint8Array | undefined };
 
 const NO_BYTES = new Uint8Array(0);

@@ -1,12 +1,12 @@
 /**
- * What a partition replies to the commands about transactions.
+ * Wire format of the results of transaction commands.
  *
- *     evaluated   1, whether all actions may happen, index of the entry, results of the actions
- *     committed   2, hash, attempt if there was one, places
- *     inProgress  3, attempt
- *     refused     4, reasons
- *     fenced      6, fence
- *     and one byte for what needs no more words
+ *     evaluated   0, whether all actions are allowed, index of the entry, results of the actions
+ *     committed   1, hash, attempt if there was one, places
+ *     inProgress  2, attempt
+ *     refused     3, reasons
+ *     fenced      5, fence
+ *     all other results are a single byte
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import type { LogIndex } from "../../core/ids.js";
@@ -25,19 +25,22 @@ import {
 import { decodeWriteResult, encodeWriteResult } from "./write-result.js";
 
 export type TransactionResult =
-  /** Of `transact` and `prepare`. What each action did or will do, or why it may not: see write-result.ts. */
+  /**
+   * Result of `transact` and `prepare`. Holds each action's outcome, or the reason it was rejected; see
+   * `write-result.ts`.
+   */
   | {
       readonly kind: "evaluated";
       readonly isGranted: boolean;
-      /** Of the entry; 0 when nothing was logged. */
+      /** Log index of the entry, or 0 if nothing was logged. */
       readonly index: LogIndex;
       readonly results: readonly Uint8Array[];
     }
   /** This transaction was committed. */
   | ({ readonly kind: "committed" } & Pick<CommittedRecord, "hash" | "attempt" | "places">)
-  /** Another attempt with the same token is under way. */
+  /** Another attempt with the same token is in progress. */
   | { readonly kind: "inProgress"; readonly attempt: Attempt }
-  /** The operation was refused before, for these reasons (T12). */
+  /** The operation was already refused, with these reasons (T12). */
   | { readonly kind: "refused"; readonly reasons: Uint8Array }
   /** The attempt will never be committed. */
   | { readonly kind: "canceled" }
@@ -45,7 +48,7 @@ export type TransactionResult =
   | { readonly kind: "fenced"; readonly fence: Fence }
   /** The token belongs to another request (T13). */
   | { readonly kind: "mismatch" }
-  /** A part of the transaction was applied; the same command applies the next part (T17). */
+  /** Part of the transaction was applied; resend the command to apply the next part (T17). */
   | { readonly kind: "unfinished" }
   /** There is nothing left to do. */
   | { readonly kind: "finished" };
@@ -84,7 +87,7 @@ export function encodeTransactionResult(result: TransactionResult): Uint8Array {
   }
 }
 
-/** Byte arrays alias `bytes`. */
+/** Decodes a result; its byte arrays alias `bytes`. */
 export function decodeTransactionResult(bytes: Uint8Array): TransactionResult {
   const reader = new ByteReader(bytes);
   const kind = KINDS[reader.byte()];
@@ -111,12 +114,12 @@ export function decodeTransactionResult(bytes: Uint8Array): TransactionResult {
   }
 }
 
-/** The results of a request's actions, in its order, as one byte string. */
+/** Encodes the results of a request's actions, in request order, as one byte string. */
 export function encodeReasons(results: readonly Uint8Array[]): Uint8Array {
   return writeList(new ByteWriter(256), results).finish();
 }
 
-/** The same reasons without the items that they may show. */
+/** Strips the items from `conditionFailed` results. */
 export function withoutItems(results: readonly Uint8Array[]): readonly Uint8Array[] {
   return results.map((result) => {
     if (result.length === 0 || decodeWriteResult(result).kind !== "conditionFailed") return result;

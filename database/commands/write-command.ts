@@ -91,7 +91,7 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
   }
 }
 
-/** Byte arrays of the command alias `bytes`. Throws MalformedRecordError on bytes that `encodeCommand` cannot make. */
+/** Decodes a command; its byte arrays alias `bytes`. Throws MalformedRecordError if the input is invalid. */
 export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
   const reader = new ByteReader(bytes);
   const code = reader.byte() as WriteCode;

@@ -1,6 +1,5 @@
 /**
- * What the proposer answers to a write, in bytes: they are part of the replicated entry, so that a retry gets the same
- * answer.
+ * Wire format of write results. The result is stored in the replicated log entry, so a retry gets the same result.
  *
  *     written          0, old size + 1 or 0, new size + 1 or 0, collection bytes + 1 or 0,
  *                      index count, (index id, units) …, attributes JSON (empty: none)
@@ -11,7 +10,7 @@ import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-wr
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
 import { decodeItem } from "../../core/items/item-codec.js";
 
-/** Write units that one local or global index cost. */
+/** Write units consumed by one local or global index. */
 export interface IndexUnits {
   readonly indexId: number;
   readonly units: number;
@@ -19,14 +18,14 @@ export interface IndexUnits {
 
 export interface Written {
   readonly kind: "written";
-  /** DynamoDB size of the item before; `undefined` when there was none. */
+  /** DynamoDB size of the item before the write, or `undefined` if it did not exist. */
   readonly oldSize: number | undefined;
   readonly newSize: number | undefined;
-  /** Bytes of the item's collection afterwards; only for tables with local indexes. */
+  /** Size of the item's collection after the write. Set only for tables with local indexes. */
   readonly collectionBytes: number | undefined;
-  /** Only the indexes that the write changed. */
+  /** Lists only the indexes that the write changed. */
   readonly indexUnits: readonly IndexUnits[];
-  /** What `ReturnValues` asked for, as JSON; `undefined` when there is nothing to show. */
+  /** JSON of the attributes requested by `ReturnValues`, or `undefined` if there are none. */
   readonly attributes: Uint8Array | undefined;
 }
 
@@ -100,7 +99,7 @@ export function decodeWriteResult(bytes: Uint8Array): WriteResult {
   }
 }
 
-/** The result of a write that happened. Throws CoveyError for every other one. */
+/** Decodes the result of a successful write. Throws CoveyError if the write failed. */
 export function expectWritten(bytes: Uint8Array): Written {
   const result = decodeWriteResult(bytes);
   switch (result.kind) {

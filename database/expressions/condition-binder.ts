@@ -1,7 +1,7 @@
 /**
- * Binds a parsed condition to one request: resolves its aliases and checks what depends on the values they stand for.
- * The service checks predicate by predicate, and in each of them in this order: undefined aliases, the number of
- * operands, operands that must differ, operand types.
+ * Binds a parsed condition to one request by resolving its aliases and running the checks that depend on their values.
+ * DynamoDB checks one predicate at a time, in this order: undefined aliases, operand count, operand distinctness,
+ * operand types.
  */
 import type { AttributeType, AttributeValue } from "../../core/items/attribute-value.js";
 import { typeOf } from "../../core/items/attribute-value.js";
@@ -31,7 +31,7 @@ const OPERAND_COUNTS: Readonly<Record<string, number>> = {
 };
 const TYPE_NAMES: ReadonlySet<string> = new Set(["S", "SS", "N", "NS", "B", "BS", "BOOL", "NULL", "L", "M"]);
 
-/** Throws ValidationException. */
+/** Resolves a condition's aliases and validates its operands. Throws ValidationException. */
 export function bindCondition(expression: ConditionExpression, substitutions: Substitutions): BoundCondition {
   const binder = new ConditionBinder(expression.kind, substitutions);
   const root = binder.bind(expression.root);
@@ -224,7 +224,7 @@ class ConditionBinder {
   }
 }
 
-/** Stands in for a function with the wrong number of operands, which is refused before anything is evaluated. */
+/** Placeholder for a function call with the wrong number of operands. The request is rejected before evaluation. */
 const NEVER_EVALUATED: Condition = { kind: "in", operand: { kind: "path", path: [] }, candidates: [] };
 
 function knownType(operand: BoundOperand): AttributeType | undefined {

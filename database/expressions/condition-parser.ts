@@ -1,18 +1,19 @@
 /**
- * The grammar of conditions, filters and key conditions. Keywords are read in any case.
+ * The grammar of conditions, filters and key conditions. Keywords are case-insensitive.
  *
  *     condition  =  condition OR condition | condition AND condition | NOT condition | predicate | "(" condition ")"
  *     predicate  =  operand comparator operand | operand BETWEEN operand AND operand
  *                |  operand IN "(" operand { "," operand } ")" | function "(" … ")"
  *
- * AND binds closer than OR, NOT closer than AND. A parenthesis may open a condition or an operand; which one is known
- * only behind it, so both are read by one rule, and what must be a condition is checked where it is used.
+ * NOT binds tighter than AND, and AND tighter than OR. A parenthesis can open either a condition or an operand, and the
+ * parser cannot know which until it closes. So one rule parses both, and the caller checks that it got a condition
+ * where it needs one.
  */
 import { Parser } from "./parser.js";
 import type { ConditionExpression, ConditionKind, ConditionNode, OperandNode } from "./syntax.js";
 import { COMPARATORS, type Comparator } from "./tokens.js";
 
-/** Candidates of one IN. */
+/** Maximum number of candidates in an IN list. */
 const IN_OPERANDS_MAX = 100;
 const KEYWORDS = new Set(["AND", "OR", "NOT", "BETWEEN", "IN"]);
 const OR_POWER = 1;
@@ -20,18 +21,18 @@ const AND_POWER = 2;
 
 export type Node = ConditionNode | OperandNode;
 
-/** What AND, OR and NOT need of the grammar around them: PartiQL has other predicates. */
+/** The hooks needed to parse AND, OR and NOT. PartiQL supplies its own, because its predicates differ. */
 export interface PredicateGrammar {
   isKeyword(word: string): boolean;
   advance(): unknown;
   countOperator(): void;
-  /** Reads a predicate, or what is in parentheses, or an operand that no comparator follows. */
+  /** Parses a predicate, a parenthesized group, or a bare operand. */
   predicate(): Node;
-  /** The node, which must be a condition. Throws ValidationException. */
+  /** Returns `node` as a condition. Throws ValidationException if it is not one. */
   condition(node: Node): ConditionNode;
 }
 
-/** Throws ValidationException. */
+/** Parses a condition, filter or key condition expression. Throws ValidationException. */
 export function parseConditionText(text: string, kind: ConditionKind): ConditionExpression {
   const parser = new Parser(kind, text, KEYWORDS);
   const grammar: PredicateGrammar = {
@@ -46,7 +47,7 @@ export function parseConditionText(text: string, kind: ConditionKind): Condition
   return { kind, root };
 }
 
-/** Reads predicates joined by operators that bind at least as closely as `power` says. */
+/** Parses predicates joined by operators whose precedence is at least `power`. */
 export function parseJoined(grammar: PredicateGrammar, power = OR_POWER): Node {
   let left = parseNegation(grammar);
   for (;;) {
@@ -74,7 +75,7 @@ function parseNegation(grammar: PredicateGrammar): Node {
   return node;
 }
 
-/** Reads a predicate, or what is in parentheses, or an operand that no comparator follows. */
+/** Parses a predicate, a parenthesized group, or a bare operand. */
 function parsePredicate(parser: Parser, grammar: PredicateGrammar): Node {
   const left: Node = parser.isSymbol("(")
     ? parser.continuePath(parser.group(() => parseJoined(grammar)))
@@ -130,7 +131,7 @@ function checkUses(parser: Parser, operands: readonly OperandNode[]): void {
   }
 }
 
-/** A path or value is no condition, which the service notices at the token behind it. */
+/** Rejects a bare path or value used as a condition. Like DynamoDB, it reports the error at the following token. */
 function requireCondition(parser: Parser, node: Node): ConditionNode {
   if (node.kind === "path" || node.kind === "value") throw parser.syntaxError();
   if (node.kind === "call" && node.name === "size") parser.noteMisuse(node.name);

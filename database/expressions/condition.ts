@@ -1,6 +1,6 @@
 /**
- * Conditions bound to one request's names and values, and their evaluation. The same bound conditions come out of
- * expressions and of the legacy parameters, so there is one evaluator.
+ * Bound conditions and their evaluation. Expressions and legacy parameters bind to the same form, so they share one
+ * evaluator.
  */
 import type { AttributeType, AttributeValue, Item } from "../../core/items/attribute-value.js";
 import { typeOf } from "../../core/items/attribute-value.js";
@@ -28,15 +28,15 @@ export type Condition = Joined<Predicate>;
 
 export interface BoundCondition {
   readonly kind: ConditionKind;
-  /** `undefined`: always true, as an empty legacy parameter is. */
+  /** `undefined` means always true, which is how an empty legacy parameter behaves. */
   readonly root: Condition | undefined;
-  /** Every path that the condition reads, in the order of the text. */
+  /** Every path that the condition reads, in source order. */
   readonly paths: readonly Path[];
 }
 
 const NO_ATTRIBUTES: Item = Object.freeze({});
 
-/** True when the item, or its absence, satisfies the condition. Throws WorkExceededError. */
+/** Returns true if the item, which may be missing, satisfies the condition. Throws WorkExceededError. */
 export function evaluateCondition(
   condition: BoundCondition,
   item: Item | undefined,
@@ -85,7 +85,7 @@ function holds(condition: Condition, item: Item, work: WorkBudget): boolean {
   }
 }
 
-/** The value of an operand; `undefined` when there is none, which no comparison but `<>` accepts. */
+/** Returns an operand's value, or `undefined` if it has none. */
 function read(operand: BoundOperand, item: Item, work: WorkBudget): AttributeValue | undefined {
   work.spend(operand.kind === "path" ? Cost.value * operand.path.length : Cost.value);
   switch (operand.kind) {
@@ -101,7 +101,7 @@ function read(operand: BoundOperand, item: Item, work: WorkBudget): AttributeVal
   }
 }
 
-/** What is not there equals nothing, itself included, and has no order. */
+/** A missing value is unordered and is not equal to anything, even another missing value. */
 function compare(
   comparator: Comparator,
   left: AttributeValue | undefined,
@@ -126,7 +126,10 @@ function compare(
   }
 }
 
-/** UTF-16 units of a string, bytes of a binary, elements of the rest; numbers, booleans and null have no size. */
+/**
+ * Counts UTF-16 units for a string, bytes for a binary, and elements for a collection. Numbers, booleans and null have
+ * no size.
+ */
 function sizeOf(value: AttributeValue, work: WorkBudget): number | undefined {
   if (value.S !== undefined) return value.S.length;
   if (value.B !== undefined) return base64Size(value.B);
@@ -155,7 +158,7 @@ function beginsWith(
   return Buffer.from(value.B.slice(0, prefix.B.length), "base64").subarray(0, start.length).equals(start);
 }
 
-/** A substring, a part of a binary, a member of a set, or an element of a list. */
+/** Tests for a substring, a byte sequence, a set member or a list element, depending on the value's type. */
 function contains(
   value: AttributeValue | undefined,
   part: AttributeValue | undefined,
@@ -178,7 +181,7 @@ function contains(
   return members.some((member) => sameText(member, wanted, work));
 }
 
-/** One character for each byte. */
+/** Decodes base64 to a string with one character per byte. */
 function byteString(base64: string): string {
   return Buffer.from(base64, "base64").toString("latin1");
 }

@@ -1,4 +1,7 @@
-/** What operations use of this folder. A request's expressions are parsed, bound to its substitutions, then applied. */
+/**
+ * The public interface of this folder. A request's expressions are parsed, bound to its substitutions, and then
+ * applied.
+ */
 export { parseCondition, parseKeyCondition, parseProjection, parseUpdate } from "./parse-cache.js";
 export { Substitutions } from "./substitutions.js";
 export type { Path } from "./path.js";

@@ -1,6 +1,6 @@
 /**
- * From a key condition to what a query looks for: one partition key, and at most one range of sort keys. Which
- * attributes are keys is known only with the table, so there are two steps: the terms, then their meaning for a schema.
+ * Converts a key condition into a query's partition key and optional sort key range. Only the table knows which
+ * attributes are keys, so this takes two steps: extract the terms, then match them against a key schema.
  */
 import type { AttributeValue, KeyType } from "../../core/items/attribute-value.js";
 import { validationError } from "../../core/errors.js";
@@ -21,30 +21,36 @@ export type SortCondition =
   | { readonly operator: "=" | "<" | "<=" | ">" | ">=" | "begins_with"; readonly value: AttributeValue }
   | { readonly operator: "between"; readonly low: AttributeValue; readonly high: AttributeValue };
 
-/** Tables and local indexes have one partition attribute and at most one sort attribute, global indexes up to four of each. */
+/**
+ * Tables and local indexes have one partition attribute and at most one sort attribute. Global indexes can have up to
+ * four of each.
+ */
 export interface CompositeKeySchema {
   readonly partition: readonly KeyAttribute[];
   readonly sort: readonly KeyAttribute[];
 }
 
 export interface KeyCondition {
-  /** One for each partition attribute. */
+  /** One value per partition attribute. */
   readonly partition: readonly AttributeValue[];
-  /** For the first sort attributes, in their order; all but the last are equalities. */
+  /** Conditions on the leading sort attributes, in order. All but the last are equalities. */
   readonly sort: readonly SortCondition[];
 }
 
-/** One condition on one attribute. `undefined`: one that no index can serve, which only the legacy parameter can say. */
+/**
+ * Conditions keyed by attribute name. `undefined` marks an operator that no index can serve, which only the legacy
+ * parameter can express.
+ */
 export type KeyTerms = ReadonlyMap<string, SortCondition | undefined>;
 
 const INVALID = "Invalid condition in KeyConditionExpression: ";
 const INVALID_OPERATOR = "Invalid operator used in KeyConditionExpression: ";
-/** The comparators with their sides exchanged. */
+/** Maps each comparator to its equivalent with the operands swapped. */
 export const TURNED = { "=": "=", "<": ">", "<=": ">=", ">": "<", ">=": "<=" } as const;
 
 /**
- * The conditions of a bound key condition expression, by attribute. Throws ValidationException for what can be no key
- * condition of any table.
+ * Splits a bound key condition into one term per attribute. Throws ValidationException if it cannot be a valid key
+ * condition for any table.
  */
 export function keyTermsOf(condition: BoundCondition): KeyTerms {
   const terms = new Map<string, SortCondition>();
@@ -53,12 +59,12 @@ export function keyTermsOf(condition: BoundCondition): KeyTerms {
   return terms;
 }
 
-/** Throws ValidationException. */
+/** Throws ValidationException if there are no terms. */
 export function refuseNoTerms(terms: KeyTerms): void {
   if (terms.size === 0) throw validationError("Conditions can be of length 1 or 2 only");
 }
 
-/** What the terms mean for a table or index. Throws ValidationException when they do not fit its keys. */
+/** Matches the terms against the key schema of a table or index. Throws ValidationException if they do not fit. */
 export function keyConditionOf(terms: KeyTerms, schema: CompositeKeySchema): KeyCondition {
   const attributes = schema.partition.length + schema.sort.length;
   if (terms.size > attributes) {
@@ -77,7 +83,7 @@ export function keyConditionOf(terms: KeyTerms, schema: CompositeKeySchema): Key
   return { partition: [partitionTerm.value], sort: [sortTerm] };
 }
 
-/** For keys of several attributes, which the service has other words for. */
+/** Handles multi-attribute keys, for which DynamoDB uses different error messages. */
 function compositeConditionOf(terms: KeyTerms, schema: CompositeKeySchema): KeyCondition {
   const partition = schema.partition.map((attribute) => termOn(terms, attribute));
   const sort = schema.sort.map((attribute) => termOn(terms, attribute));
@@ -139,7 +145,7 @@ function collect(condition: Condition, terms: Map<string, SortCondition>): void 
     case "or":
       throw validationError(`${INVALID_OPERATOR}OR`);
     case "not":
-      // attribute_not_exists is bound as the negation of what it is not.
+      // attribute_not_exists is bound as NOT attribute_exists.
       throw validationError(
         `${INVALID_OPERATOR}${condition.condition.kind === "exists" ? "attribute_not_exists" : "NOT"}`,
       );
@@ -194,7 +200,7 @@ function requireFirst(operator: string, operand: BoundOperand): void {
   throw validationError(`${INVALID}${operator} operator must have the key attribute as its first operand`);
 }
 
-/** The one attribute that the operands of a condition name. */
+/** Returns the single attribute name among a condition's operands. */
 function nameAmong(operands: readonly BoundOperand[]): string {
   let name: string | undefined;
   for (const operand of operands) {
@@ -212,7 +218,7 @@ function nameAmong(operands: readonly BoundOperand[]): string {
   return name;
 }
 
-/** What is not the attribute itself is a value, once `nameAmong` has passed. */
+/** Returns an operand's value. After `nameAmong` succeeds, every operand except the key attribute is a value. */
 function literal(operand: BoundOperand): AttributeValue {
   if (operand.kind !== "value") throw new Error(`expected a value in a key condition, not a ${operand.kind}`);
   return operand.value;

@@ -1,6 +1,6 @@
 /**
- * Parsed expressions by kind and text. A program uses few texts and sends each of them over and over; parsing one
- * costs far more than finding it. Bounded: the one used longest ago goes first.
+ * LRU caches of parsed expressions, keyed by kind and text. Applications send the same few expressions repeatedly, and
+ * a lookup is much cheaper than a parse.
  */
 import { BoundedMap } from "../../core/bounded-map.js";
 import { parseConditionText } from "./condition-parser.js";
@@ -8,14 +8,14 @@ import { parseProjectionText } from "./projection-parser.js";
 import type { ConditionExpression, ConditionKind, ProjectionExpression, UpdateExpression } from "./syntax.js";
 import { parseUpdateText } from "./update-parser.js";
 
-/** Texts are at most 4 KB, and their trees a small multiple of that. */
+/** An expression is at most 4 KB, and its tree is a small multiple of that. */
 const CAPACITY = 1000;
 
-/** Least recently used; a Map keeps the order in which keys were set. */
+/** An LRU cache that relies on Map's insertion order. */
 export class ParseCache<T> {
   readonly #parse: (text: string) => T;
   readonly #trees: BoundedMap<string, T>;
-  /** The text asked for last: programs repeat themselves, and this one is found without touching the map. */
+  /** The most recently requested text. Repeats are common, and this lets them skip the map. */
   #lastText: string | undefined;
   #lastTree: T | undefined;
 
@@ -28,7 +28,7 @@ export class ParseCache<T> {
     return this.#trees.size;
   }
 
-  /** The tree of `text`, shared with everybody who asks for it. Throws what the parser throws, and keeps nothing then. */
+  /** Returns the tree for `text`, which is shared between callers. Parser errors propagate and are not cached. */
   get(text: string): T {
     if (text === this.#lastText) return this.#lastTree as T;
     const tree = this.#trees.get(text) ?? this.#parse(text);
@@ -47,7 +47,7 @@ const conditions: Readonly<Record<ConditionKind, ParseCache<ConditionExpression>
 const updates = new ParseCache<UpdateExpression>(parseUpdateText);
 const projections = new ParseCache<ProjectionExpression>(parseProjectionText);
 
-/** Each throws ValidationException `Invalid <kind>: …`. */
+/** This and the parse functions below throw ValidationException with the message `Invalid <kind>: …`. */
 export function parseCondition(
   text: string,
   kind: "ConditionExpression" | "FilterExpression",

@@ -1,6 +1,6 @@
 /**
- * What the three grammars share: walking the tokens, paths, operands, and what may be wrong with those. The grammars
- * themselves are in condition-parser.ts, update-parser.ts and projection-parser.ts.
+ * Code shared by the three expression grammars: token handling, and parsing and validation of paths and operands. The
+ * grammars are in `condition-parser.ts`, `update-parser.ts` and `projection-parser.ts`.
  *
  *     path     =  name  { "." name | "[" integer "]" }
  *     name     =  NAME | "#alias"
@@ -13,13 +13,13 @@ import { isReservedWord } from "./reserved-words.js";
 import type { CallNode, ExpressionKind, OperandNode, PathElement, PathNode, ValueNode } from "./syntax.js";
 import { tokenize, type Token } from "./tokens.js";
 
-/** UTF-8 bytes of the text as it was sent. */
+/** Maximum size of the expression text as sent, in UTF-8 bytes. */
 export const EXPRESSION_BYTES_MAX = 4096;
-/** Comparators, keywords between conditions, arithmetic and functions. */
+/** Maximum number of comparators, logical keywords, arithmetic operators and function calls. */
 export const OPERATORS_MAX = 300;
 /**
- * Parentheses inside parentheses. Each pair that is not redundant takes an operator, so that no valid expression comes
- * near this; it only keeps an invalid one from exhausting the stack.
+ * Maximum depth of nested parentheses. Every non-redundant pair needs an operator, so no valid expression reaches this
+ * limit. It only stops an invalid one from overflowing the stack.
  */
 const NESTING_MAX = OPERATORS_MAX + 50;
 const LIST_INDEX_MAX = 2 ** 31 - 1;
@@ -34,10 +34,10 @@ const CONDITION_FUNCTIONS = new Set([
 ]);
 const UPDATE_FUNCTIONS = new Set(["if_not_exists", "list_append"]);
 
-/** What a parser can find wrong without names and values. */
+/** Categories of error that the parser can detect without the request's names and values. */
 type Sort = "operators" | "parentheses" | "function" | "misuse" | "reserved" | "section" | "other";
 
-/** The service's order of importance, which differs between conditions and updates. */
+/** DynamoDB's error precedence, which differs between conditions and updates. */
 const CONDITION_SORTS: readonly Sort[] = [
   "operators",
   "parentheses",
@@ -61,15 +61,15 @@ export class Parser {
   readonly problems: Problems<Sort>;
   readonly #text: string;
   readonly #tokens: readonly Token[];
-  /** Words of the grammar, in upper case: they are no attribute names. */
+  /** The grammar's keywords, in upper case. They cannot be used as attribute names. */
   readonly #keywords: ReadonlySet<string>;
   #at = 0;
   #operators = 0;
   #nesting = 0;
-  /** What stood in the parentheses that were closed last. */
+  /** The contents of the most recently closed parentheses. */
   #grouped: unknown;
 
-  /** Throws ValidationException for an empty or oversized text. */
+  /** Throws ValidationException if the text is empty or too long. */
   constructor(kind: ExpressionKind, text: string, keywords: ReadonlySet<string>) {
     const size = Buffer.byteLength(text, "utf8");
     if (text.trim() === "") throw invalidExpression(kind, "The expression can not be empty;");
@@ -86,12 +86,12 @@ export class Parser {
     this.#keywords = keywords;
   }
 
-  /** The token to be read next. */
+  /** The next unread token. */
   get token(): Token {
     return this.#tokens[this.#at]!;
   }
 
-  /** Reads the next token. */
+  /** Consumes and returns the next token. */
   advance(): Token {
     const token = this.token;
     if (token.kind !== "end") this.#at++;
@@ -106,7 +106,7 @@ export class Parser {
     return this.token.kind === "name" && this.token.text.toUpperCase() === word;
   }
 
-  /** Reads the symbol if it comes next. */
+  /** Consumes the next token if it is this symbol, and returns whether it did. */
   takeSymbol(text: string): boolean {
     const found = this.isSymbol(text);
     if (found) this.advance();
@@ -117,13 +117,13 @@ export class Parser {
     if (!this.takeSymbol(text)) throw this.syntaxError();
   }
 
-  /** Refuses what stands behind a complete expression, then throws the problem that counts, if any. */
+  /** Rejects trailing tokens, then throws the highest-priority recorded error, if any. */
   finish(): void {
     if (this.token.kind !== "end") throw this.syntaxError();
     this.problems.throwIfAny();
   }
 
-  /** The service shows the token it cannot take between its neighbours. */
+  /** Builds a syntax error that quotes the offending token and its neighbors, as DynamoDB does. */
   syntaxError(): CoveyError {
     const token = this.token;
     const before = this.#tokens[this.#at - 1];
@@ -144,7 +144,7 @@ export class Parser {
     }
   }
 
-  /** Reads `( inner )`, which is redundant when inner is itself nothing but a group. */
+  /** Parses `( inner )`. The parentheses are redundant if `inner` is itself just a parenthesized group. */
   group<T>(inner: () => T): T {
     this.expectSymbol("(");
     if (++this.#nesting > NESTING_MAX) {
@@ -178,7 +178,7 @@ export class Parser {
     return this.#path([this.#name()]);
   }
 
-  /** A path may go on behind parentheses. */
+  /** Parses the rest of a path that continues after a closing parenthesis, as in `(a).b`. */
   continuePath<T extends { readonly kind: string }>(node: T): T | PathNode {
     if (node.kind !== "path" || !(this.isSymbol(".") || this.isSymbol("["))) return node;
     return this.#path([...(node as unknown as PathNode).elements]);
@@ -245,7 +245,7 @@ export class Parser {
     }
   }
 
-  /** Only these two have results that another function can use. */
+  /** Only `size` and `if_not_exists` can be nested inside another function. */
   #checkNested(name: string): void {
     if (name !== "size" && name !== "if_not_exists") this.noteMisuse(name);
   }

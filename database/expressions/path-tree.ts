@@ -1,6 +1,6 @@
 /**
- * Paths that do not overlap, as a tree: so that an item is walked once however many paths lead into it. A node is either
- * the end of a path, with what is to be done there, or has children, all of them names or all of them list indexes.
+ * A tree of non-overlapping paths, which lets us traverse an item once for any number of paths. A node either ends a
+ * path and holds its action, or has children that are all names or all list indexes.
  */
 import {
   attributeOf,
@@ -15,7 +15,7 @@ import type { ExpressionKind } from "./syntax.js";
 
 export interface PathTree<T> {
   readonly children: Map<string | number, PathTree<T>>;
-  /** Set where a path ends. */
+  /** Set only on a node that ends a path. */
   leaf?: T;
 }
 
@@ -23,7 +23,7 @@ export function pathTree<T>(): PathTree<T> {
   return { children: new Map() };
 }
 
-/** Adds a path that overlaps none in the tree. */
+/** Adds a path, which must not overlap any path already in the tree. */
 export function addPath<T>(tree: PathTree<T>, path: Path, leaf: T): void {
   let node = tree;
   for (const element of path) {
@@ -37,7 +37,10 @@ export function addPath<T>(tree: PathTree<T>, path: Path, leaf: T): void {
   node.leaf = leaf;
 }
 
-/** The parts of an item that the paths lead to, in their places; lists close up. Empty when there are none. */
+/**
+ * Returns the parts of an item that the paths select, keeping their nesting and compacting lists. The result is empty
+ * if nothing matches.
+ */
 export function select(tree: PathTree<unknown>, item: Item): Item {
   const selected: MutableItem = {};
   for (const [name, child] of tree.children) {
@@ -66,7 +69,7 @@ function selectValue(node: PathTree<unknown>, value: AttributeValue): AttributeV
   return part.length === 0 ? undefined : { L: part };
 }
 
-/** The children of a node under list indexes, in the order of the list. */
+/** Returns a node's list-index children in ascending order. */
 export function sortedByIndex<T>(node: PathTree<T>): [number, PathTree<T>][] {
   const indexed = [...node.children].filter(
     (child): child is [number, PathTree<T>] => typeof child[0] === "number",
@@ -75,8 +78,8 @@ export function sortedByIndex<T>(node: PathTree<T>): [number, PathTree<T>][] {
 }
 
 /**
- * Throws ValidationException when one path leads to, or through, the end of another, or when two disagree on whether
- * something is a map or a list.
+ * Throws ValidationException if one path equals or is a prefix of another, or if two paths disagree on whether a value
+ * is a map or a list.
  */
 export function refuseOverlaps(kind: ExpressionKind, paths: readonly Path[]): void {
   const problems = new Problems(kind, ["overlap", "conflict"]);

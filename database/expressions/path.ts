@@ -1,6 +1,6 @@
 /**
- * Document paths with their aliases resolved: names lead into maps, numbers into lists. The first element names an
- * attribute of the item.
+ * A document path with its aliases resolved. Strings are map keys and numbers are list indexes. The first element is a
+ * top-level attribute name.
  */
 import { attributeOf, type AttributeValue, type Item } from "../../core/items/attribute-value.js";
 import type { ExpressionKind, PathNode } from "./syntax.js";
@@ -8,7 +8,7 @@ import type { Substitutions } from "./substitutions.js";
 
 export type Path = readonly (string | number)[];
 
-/** Throws ValidationException for an alias that is not defined. */
+/** Resolves a path's aliases. Throws ValidationException if one is undefined. */
 export function bindPath(node: PathNode, substitutions: Substitutions, kind: ExpressionKind): Path {
   if (!node.hasAlias) return node.elements as Path;
   return node.elements.map((element) =>
@@ -16,7 +16,7 @@ export function bindPath(node: PathNode, substitutions: Substitutions, kind: Exp
   );
 }
 
-/** The value at the path, or `undefined` when the item has none there. */
+/** Returns the value at the path, or `undefined` if there is none. */
 export function valueAt(item: Item, path: Path): AttributeValue | undefined {
   let value = attributeOf(item, path[0] as string);
   for (let i = 1; i < path.length && value !== undefined; i++) value = childOf(value, path[i]!);
@@ -27,7 +27,7 @@ export function samePath(a: Path, b: Path): boolean {
   return a.length === b.length && a.every((element, index) => element === b[index]);
 }
 
-/** As the service writes paths in messages: `[a, [0], b]`. */
+/** Formats a path the way DynamoDB's error messages do, such as `[a, [0], b]`. */
 export function formatPath(path: Path): string {
   return `[${path.map((element) => (typeof element === "number" ? `[${element}]` : element)).join(", ")}]`;
 }

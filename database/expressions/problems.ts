@@ -1,6 +1,7 @@
 /**
- * What is wrong with an expression beyond its syntax. The service reports one problem, and not the first in the text but
- * the first of the most important sort; so problems are noted as they are met, and the best one is thrown at the end.
+ * Collects an expression's semantic errors. DynamoDB reports only one: the first error of the highest-priority
+ * category, which may not be the first in the text. So errors are recorded as they are found, and the winner is thrown
+ * at the end.
  */
 import { validationError } from "../../core/errors.js";
 import type { CoveyError } from "../../core/errors.js";
@@ -12,14 +13,14 @@ export class Problems<Sort extends string> {
   #rank: number;
   #message = "";
 
-  /** `sorts`: the most important first. */
+  /** `sorts` lists the error categories, highest priority first. */
   constructor(kind: ExpressionKind, sorts: readonly Sort[]) {
     this.#kind = kind;
     this.#sorts = sorts;
     this.#rank = sorts.length;
   }
 
-  /** Notes a problem; of several of one sort the first counts. */
+  /** Records an error. Within a category, the first one wins. */
   note(sort: Sort, message: string): void {
     const rank = this.#sorts.indexOf(sort);
     if (rank >= this.#rank) return;
@@ -27,7 +28,7 @@ export class Problems<Sort extends string> {
     this.#message = message;
   }
 
-  /** Throws the problem that counts, if there is one. */
+  /** Throws the highest-priority error, if any. */
   throwIfAny(): void {
     if (this.#rank < this.#sorts.length) throw invalidExpression(this.#kind, this.#message);
   }

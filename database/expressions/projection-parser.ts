@@ -4,7 +4,7 @@ import type { PathNode, ProjectionExpression } from "./syntax.js";
 
 const NO_KEYWORDS: ReadonlySet<string> = new Set();
 
-/** Throws ValidationException. */
+/** Parses a projection expression. Throws ValidationException. */
 export function parseProjectionText(text: string): ProjectionExpression {
   const parser = new Parser("ProjectionExpression", text, NO_KEYWORDS);
   const paths: PathNode[] = [];

@@ -1,4 +1,4 @@
-/** Projections: which parts of an item an answer shows. */
+/** A projection selects the parts of an item to include in a response. */
 import type { Item } from "../../core/items/attribute-value.js";
 import { bindPath, type Path } from "./path.js";
 import { addPath, pathTree, refuseOverlaps, select, type PathTree } from "./path-tree.js";
@@ -10,7 +10,7 @@ export interface BoundProjection {
   readonly tree: PathTree<true>;
 }
 
-/** Throws ValidationException. */
+/** Resolves a projection's aliases and checks for overlapping paths. Throws ValidationException. */
 export function bindProjection(
   expression: ProjectionExpression,
   substitutions: Substitutions,
@@ -20,14 +20,14 @@ export function bindProjection(
   return projectionOf(paths);
 }
 
-/** A projection of paths that do not overlap. */
+/** Builds a projection from paths that must not overlap. */
 export function projectionOf(paths: readonly Path[]): BoundProjection {
   const tree = pathTree<true>();
   for (const path of paths) addPath(tree, path, true);
   return { paths, tree };
 }
 
-/** The projected parts of the item, in a new item; empty when it has none of them. */
+/** Returns a new item with only the projected parts. It is empty if none of them exist. */
 export function project(projection: BoundProjection, item: Item): Item {
   return select(projection.tree, item);
 }

@@ -1,7 +1,7 @@
 /**
- * The 573 words that an expression may not use as an attribute name, in any case; they need a `#` alias.
+ * The 573 reserved words, matched case-insensitively. An expression needs a `#` alias to use one as an attribute name.
  *
- * Source: the service's developer guide, "Reserved words".
+ * Source: the DynamoDB developer guide, "Reserved words".
  */
 export const RESERVED_WORDS: ReadonlySet<string> = new Set(
   `

@@ -1,6 +1,6 @@
 /**
- * `ExpressionAttributeNames` and `ExpressionAttributeValues` of one request: what aliases stand for, and which of them
- * have been used. Each alias may serve several expressions of the request; one that serves none is refused at the end.
+ * Holds a request's `ExpressionAttributeNames` and `ExpressionAttributeValues`, and tracks which aliases are used.
+ * Several expressions can share an alias; an alias that none of them uses is rejected at the end.
  */
 import { requireString } from "../../core/items/attribute-shape.js";
 import type { AttributeValue } from "../../core/items/attribute-value.js";
@@ -16,9 +16,9 @@ import { utf8Size, valueSize } from "../../core/items/item-size.js";
 import { invalidExpression } from "./problems.js";
 import type { ExpressionKind } from "./syntax.js";
 
-/** Of a `#name` or `:value`, with the sign. */
+/** Maximum length of a `#name` or `:value` alias, including the prefix. */
 const ALIAS_BYTES_MAX = 255;
-/** Of all aliases and what they stand for. */
+/** Maximum total size of all aliases and the names and values they map to. */
 const SUBSTITUTION_BYTES_MAX = 2 * 1024 * 1024;
 const NAME_ALIAS = /^#\w+$/;
 const VALUE_ALIAS = /^:\w+$/;
@@ -29,15 +29,15 @@ type Values = Readonly<Record<string, AttributeValue>>;
 export class Substitutions {
   readonly names: Names | undefined;
   readonly values: Values | undefined;
-  /** Another node has checked everything that can be checked without an item. */
+  /** True if another node has already run every check that does not need the item. */
   readonly isTrusted: boolean;
   readonly #usedNames = new Set<string>();
   readonly #usedValues = new Set<string>();
 
   /**
-   * `names` and `values` are the members of the request, as parsed JSON; values are brought into canonical form in place.
-   * Throws SerializationException or ValidationException. `trusted` is for the maps of a Substitutions, sent by another
-   * node: nothing in them is looked at.
+   * `names` and `values` are the request's members as parsed JSON; the values are canonicalized in place. Throws
+   * SerializationException or ValidationException. Set `trusted` to skip validation for maps that another node has
+   * already validated.
    */
   constructor(names?: unknown, values?: unknown, { trusted = false }: { trusted?: boolean } = {}) {
     this.isTrusted = trusted;
@@ -54,7 +54,7 @@ export class Substitutions {
     return new Substitutions(names, values, { trusted: true });
   }
 
-  /** The attribute name that `alias` stands for. Throws ValidationException when it is not defined. */
+  /** Returns the attribute name for `alias`. Throws ValidationException if it is undefined. */
   name(alias: string, kind: ExpressionKind): string {
     if (this.names === undefined || !Object.hasOwn(this.names, alias)) {
       throw invalidExpression(
@@ -66,14 +66,17 @@ export class Substitutions {
     return this.names[alias]!;
   }
 
-  /** The value that `alias` stands for. Throws ValidationException when it is not defined. */
+  /** Returns the value for `alias`. Throws ValidationException if it is undefined. */
   value(alias: string, kind: ExpressionKind): AttributeValue {
     const value = this.find(alias);
     if (value === undefined) throw undefinedValue(alias, kind);
     return value;
   }
 
-  /** As `value`, for callers to whom something else may be more important than an undefined one. */
+  /**
+   * Like `value`, but returns undefined instead of throwing, for callers that may have a higher-priority error to
+   * report.
+   */
   find(alias: string): AttributeValue | undefined {
     if (this.values === undefined || !Object.hasOwn(this.values, alias)) return undefined;
     if (!this.isTrusted) this.#usedValues.add(alias);

@@ -1,17 +1,17 @@
 /**
- * Parsed expressions. They know nothing of one request's names and values, only of their aliases, so that one tree
- * serves every request with the same text. Trees are shared: nobody changes them.
+ * Syntax trees of parsed expressions. They contain aliases rather than a request's names and values, so one tree serves
+ * every request with the same text. Trees are shared and must not be modified.
  */
 import type { Comparator } from "./tokens.js";
 
 export type ConditionKind = "ConditionExpression" | "FilterExpression" | "KeyConditionExpression";
 export type ExpressionKind = ConditionKind | "UpdateExpression" | "ProjectionExpression";
 
-/** A name written out, a list index, or an alias such as `#name`. The first element is never an index. */
+/** A literal name, a list index, or an alias such as `#name`. A path never starts with an index. */
 export type PathElement = string | number | Alias;
 
 export interface Alias {
-  /** With its `#`. */
+  /** Includes the leading `#`. */
   readonly alias: string;
 }
 
@@ -23,11 +23,11 @@ export interface PathNode {
 
 export interface ValueNode {
   readonly kind: "value";
-  /** With its `:`. */
+  /** Includes the leading `:`. */
   readonly alias: string;
 }
 
-/** The parser lets through only functions that the kind of expression knows. */
+/** A function call. The parser accepts only functions that are valid for the kind of expression. */
 export interface CallNode {
   readonly kind: "call";
   readonly name: string;
@@ -36,7 +36,7 @@ export interface CallNode {
 
 export type OperandNode = PathNode | ValueNode | CallNode;
 
-/** What the operators of a condition say of their operands, parsed or bound. */
+/** A comparison, BETWEEN or IN. Used with both parsed and bound operands. */
 export type Comparison<Operand> =
   | {
       readonly kind: "comparison";
@@ -75,7 +75,7 @@ export interface ConditionExpression {
 
 export interface UpdateExpression {
   readonly kind: "UpdateExpression";
-  /** In the order of the text. */
+  /** In source order. */
   readonly actions: readonly ActionNode[];
 }
 

@@ -1,9 +1,9 @@
 /**
- * The words of an expression. Every character that begins no word is a token of its own, which no rule of the grammar
- * takes: the parser then refuses it in its place, with the service's message.
+ * Splits an expression into tokens. An unrecognized character becomes an `unknown` token that no grammar rule accepts,
+ * so the parser rejects it at that position with DynamoDB's error message.
  */
 const KINDS = ["name", "nameAlias", "valueAlias", "integer", "symbol", "unknown"] as const;
-/** A group for each kind, in their order. White space is in none. */
+/** One capture group per token kind, in `KINDS` order. Whitespace is not matched. */
 const WORDS = /([A-Za-z]\w*)|(#\w+)|(:\w+)|(\d+)|(<>|[<>]=|[()[\],.=<>+-])|([^ \t-\r])/gu;
 
 export interface TokenOf<Kind> {
@@ -19,13 +19,16 @@ export type Token = TokenOf<(typeof KINDS)[number]>;
 export const COMPARATORS = ["=", "<>", "<", "<=", ">", ">="] as const;
 export type Comparator = (typeof COMPARATORS)[number];
 
-/** How the service calls the end of an expression. */
+/** DynamoDB's name for the end of the input in error messages. */
 const END_TEXT = "<EOF>";
 
-/** The tokens of `text` in order; the last one is the end. */
+/** Returns the tokens of `text`, followed by an `end` token. */
 export const tokenize = tokenizer(KINDS, WORDS);
 
-/** Makes a function like `tokenize`. `words` has a group for each of `kinds`, in their order; what is in none is skipped. */
+/**
+ * Creates a function like `tokenize`. `words` has one capture group per entry of `kinds`, in order. Text that no group
+ * captures is skipped.
+ */
 export function tokenizer<Kind extends string>(
   kinds: readonly Kind[],
   words: RegExp,

@@ -1,6 +1,7 @@
 /**
- * Binds a parsed update to one request: resolves its aliases and checks what depends on what they stand for. In the
- * service's order: undefined names, undefined values, overlapping paths, what ADD and DELETE are given, functions.
+ * Binds a parsed update to one request by resolving its aliases and running the checks that depend on their values.
+ * Errors are reported in DynamoDB's order: undefined names, undefined values, overlapping paths, ADD and DELETE
+ * operands, functions.
  */
 import { typeOf, type AttributeType, type AttributeValue } from "../../core/items/attribute-value.js";
 import { bindPath, type Path } from "./path.js";
@@ -21,7 +22,7 @@ const KIND = "UpdateExpression";
 const SORTS = ["operand", "function"] as const;
 const FUNCTION_OPERANDS = 2;
 
-/** The types that ADD and DELETE take, and what the service calls the others. */
+/** The set types that ADD and DELETE accept, followed by DynamoDB's names for the other types. */
 const SET_TYPES: readonly AttributeType[] = ["SS", "NS", "BS"];
 const LONG_TYPE_NAMES: Readonly<Partial<Record<AttributeType, string>>> = {
   S: "STRING",
@@ -33,7 +34,7 @@ const LONG_TYPE_NAMES: Readonly<Partial<Record<AttributeType, string>>> = {
   M: "MAP",
 };
 
-/** Throws ValidationException. */
+/** Resolves an update's aliases and validates its actions. Throws ValidationException. */
 export function bindUpdate(expression: UpdateExpression, substitutions: Substitutions): BoundUpdate {
   return new UpdateBinder(substitutions).bind(expression.actions);
 }
@@ -41,7 +42,7 @@ export function bindUpdate(expression: UpdateExpression, substitutions: Substitu
 class UpdateBinder {
   readonly #substitutions: Substitutions;
   readonly #problems = new Problems(KIND, SORTS);
-  /** The first value alias that is not defined: all names are looked up before it is reported. */
+  /** The first undefined value alias. It is reported only after all names have been resolved. */
   #undefinedAlias: string | undefined;
 
   constructor(substitutions: Substitutions) {
@@ -120,7 +121,7 @@ class UpdateBinder {
     return bindPath(node, this.#substitutions, KIND);
   }
 
-  /** The value an alias stands for; something harmless when it is not defined, which is reported later. */
+  /** Returns the value for an alias. If it is undefined, returns a placeholder and reports the error later. */
   #literal(node: ValueNode): AttributeValue {
     const value = this.#substitutions.find(node.alias);
     if (value !== undefined) return value;

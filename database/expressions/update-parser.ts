@@ -1,5 +1,5 @@
 /**
- * The grammar of update expressions. Keywords are read in any case; each section may stand once, in any order.
+ * The grammar of update expressions. Keywords are case-insensitive. Each section may appear once, in any order.
  *
  *     update   =  section { section }
  *     section  =  SET path "=" value { "," … } | REMOVE path { "," … }
@@ -14,7 +14,7 @@ type Section = "SET" | "REMOVE" | "ADD" | "DELETE";
 const SECTIONS: readonly Section[] = ["SET", "REMOVE", "ADD", "DELETE"];
 const KEYWORDS: ReadonlySet<string> = new Set(SECTIONS);
 
-/** Throws ValidationException. */
+/** Parses an update expression. Throws ValidationException. */
 export function parseUpdateText(text: string): UpdateExpression {
   const parser = new Parser("UpdateExpression", text, KEYWORDS);
   const actions: ActionNode[] = [];

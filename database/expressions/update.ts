@@ -1,8 +1,8 @@
 /**
- * Updates bound to one request's names and values, and their effect on an item. First every action's value is worked out
- * on the old item, so that all of them see the same one; then the changes are made in a copy that shares all it can. List
- * indexes mean positions in the old list: elements are replaced in place, then the removed ones go, then those set
- * beyond the end follow, in the order of their indexes.
+ * Bound updates and how they are applied to an item. Every action is first evaluated against the old item, and the
+ * changes are then applied to a copy that shares unchanged values. List indexes refer to the old list: elements are
+ * replaced in place, then removed elements are dropped, and finally elements set past the end are appended in index
+ * order.
  */
 import {
   attributeOf,
@@ -47,21 +47,21 @@ export type UpdateAction =
 export interface BoundUpdate {
   /** No two paths overlap. */
   readonly actions: readonly UpdateAction[];
-  /** The targets of the actions, in their order. */
+  /** The target path of each action, in order. */
   readonly paths: readonly Path[];
-  /** What the service says of an attribute whose type an `add` or `delete` does not fit. */
+  /** DynamoDB's error message for an `add` or `delete` on an attribute of the wrong type. */
   readonly mismatch: string;
 }
 
 export interface Updated {
-  /** `undefined`: there was no item, and an update that only takes away does not make one. */
+  /** `undefined` if the item did not exist and the update only removes data, which does not create an item. */
   readonly item: Item | undefined;
-  /** The answers to ReturnValues UPDATED_OLD and UPDATED_NEW; `undefined` when there is nothing to show. */
+  /** The attributes for ReturnValues UPDATED_OLD and UPDATED_NEW, or `undefined` if there are none. */
   updatedOld(): Item | undefined;
   updatedNew(): Item | undefined;
 }
 
-/** What becomes of the value at one path. */
+/** The effect of an update on the value at one path. */
 type Change =
   | { readonly kind: "put"; readonly value: AttributeValue }
   | { readonly kind: "drop" }
@@ -69,12 +69,16 @@ type Change =
 
 const DROP: Change = { kind: "drop" };
 const KEEP: Change = { kind: "keep" };
-/** The first actions of an update are measured only if they can copy from the item: most updates have no more, and the caller measures the item. */
+/**
+ * Among this many leading actions, only those that can copy from the item are size-checked. Most updates have no more
+ * actions than this, and the caller checks the final item's size anyway.
+ */
 const UNMEASURED_ACTIONS = 8;
 
 /**
- * The item after the update. `item` is not changed, but shares values with the result. `key` begins an item that does not
- * exist yet, and is what the update's operands can read of it. Throws ValidationException for operands and paths that do not fit the item.
+ * Applies an update. `item` is not modified but shares values with the result. If there is no item, the update starts
+ * from `key`, so operands can read only the key attributes. Throws ValidationException if an operand or path does not
+ * fit the item.
  */
 export function applyUpdate(
   update: BoundUpdate,
@@ -101,7 +105,7 @@ function changedItem(
   const isFlat = update.paths.every((path) => path.length === 1);
   if (item === undefined) {
     if (changes.length > 0 && changes.every((change) => change.kind !== "put")) return undefined;
-    // There is nothing to take away from, so not even the path of what should go needs to make sense.
+    // A new item has nothing to remove, so removals are skipped without validating their paths.
     return changedMap(
       treeOf(update.paths, changes, (change) => change.kind === "put"),
       key,
@@ -115,7 +119,10 @@ function changedItem(
   return made;
 }
 
-/** Gives up when the new values alone are too large: each of hundreds of actions can copy the whole item. */
+/**
+ * Evaluates the actions. Throws as soon as the new values alone exceed the item size limit, because each of hundreds of
+ * actions could copy the whole item.
+ */
 function changesOf({ actions, mismatch }: BoundUpdate, old: Item, work: WorkBudget): Change[] {
   let bytes = 0;
   return actions.map((action, i) => {
@@ -200,7 +207,7 @@ function valueOf(node: UpdateValue, old: Item, work: WorkBudget): AttributeValue
   }
 }
 
-/** Numbers add up, sets unite, lists (of the legacy parameter only) grow at the end. */
+/** Implements ADD: sums numbers, merges sets, and appends to lists (legacy parameter only). */
 function sum(existing: AttributeValue, added: AttributeValue, mismatch: string): AttributeValue {
   if (typeOf(existing) !== typeOf(added)) throw validationError(mismatch);
   if (added.N !== undefined) return { N: addNumbers(existing.N!, added.N) };
@@ -210,7 +217,7 @@ function sum(existing: AttributeValue, added: AttributeValue, mismatch: string):
   return { L: [...existing.L!, ...added.L!] };
 }
 
-/** A set that loses its last member goes. */
+/** Implements DELETE. A set that becomes empty is removed. */
 function difference(existing: AttributeValue, removed: AttributeValue, mismatch: string): Change {
   if (typeOf(existing) !== typeOf(removed)) throw validationError(mismatch);
   const members = existing.SS ?? existing.NS ?? existing.BS!;
@@ -248,7 +255,7 @@ function changedMap(node: PathTree<Change>, map: Item): Item {
   return dropped === undefined ? copy : without(copy, dropped);
 }
 
-/** Built anew, since an object that lost a property is slow from then on. */
+/** Builds a new object, because deleting a property makes an object permanently slow. */
 function without(map: Item, dropped: ReadonlySet<string>): Item {
   const rest: MutableItem = {};
   for (const name in map) if (!dropped.has(name)) setAttribute(rest, name, map[name]!);

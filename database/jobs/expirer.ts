@@ -17,11 +17,14 @@ import { addressOfExpiryKey, rangeOfExpiries } from "../records/attachment-key.j
 import { keyAfter, type KeyRange } from "../records/record-key.js";
 import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
 
-/** Commands that are under way at once, over all partitions; but each may always have one. */
+/** Maximum commands in flight across all partitions. Each partition is always allowed at least one. */
 const ITEM_CONCURRENCY = 64;
-/** Shorter than for clients: so long a partition without a majority keeps its share of the commands. */
+/**
+ * Shorter than the client timeout, because a partition without a majority ties up its share of the concurrency limit
+ * for this long.
+ */
 const COMMAND_TIMEOUT_MS = 2_000;
-/** Older times are taken for mistakes, as in DynamoDB: five years, in seconds. */
+/** Five years, in seconds. As in DynamoDB, expiry times further in the past are assumed to be mistakes and ignored. */
 const AGE_MAX = 5 * 365 * 24 * 60 * 60;
 /** Refusals that are not failures: the item was changed, its table was deleted, or a transaction holds it. */
 const EXPECTED_REFUSALS: ReadonlySet<ErrorCode> = new Set([
@@ -30,7 +33,7 @@ const EXPECTED_REFUSALS: ReadonlySet<ErrorCode> = new Set([
   "TransactionConflictException",
 ]);
 
-/** What is due in one partition of one table. */
+/** The expiry index rows that are due for one table in one partition. */
 interface Due {
   readonly replica: LocalPartition;
   readonly attachmentId: number;
@@ -54,7 +57,7 @@ export class Expirer implements Job {
     this.#context = context;
   }
 
-  /** Items that this node has deleted because they had expired. */
+  /** Number of expired items that this node has deleted. */
   get expiredItems(): number {
     return this.#expiredItems;
   }
@@ -65,7 +68,7 @@ export class Expirer implements Job {
     return Array.from(local.localPartitions(), ({ partition }) => partitionTask(partition));
   }
 
-  /** Expires a few items of each table at a time, until nothing is left or the partition takes nothing. */
+  /** Expires a small batch from each table in turn, until none are left or the partition is unavailable. */
   async run({ partition }: Task, attempt: Attempt): Promise<void> {
     const waiting = this.#dueIn(partition);
     this.#activePartitions++;
@@ -104,7 +107,7 @@ export class Expirer implements Job {
     return { ...due, range: { gte: keyAfter(keys.at(-1)!), lt: due.range.lt } };
   }
 
-  /** One partition after another: reads that begin together would hold up those of clients. */
+  /** Reads from one partition at a time, because a burst of scans would delay client reads. */
   #read({
     replica,
     range,

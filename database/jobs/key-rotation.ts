@@ -1,4 +1,6 @@
-/** What operators do with the keys of tables: rotate them, reseal rows (E5), and wrap them with a new secret (K2). */
+/**
+ * Operator commands for table encryption keys: rotate a key, reseal rows (E5), and rewrap keys with a new secret (K2).
+ */
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import { sealerOf, type ClusterSecrets, type WrappedKeys } from "../../access/secret/cluster-secrets.js";
 import { compareBytes } from "../../core/bytes.js";
@@ -14,44 +16,46 @@ import type { TableDefinition } from "../tables/table-definition.js";
 import type { Attempt, JobContext } from "./runner/job.js";
 import type { TaskRunner } from "./runner/task-runner.js";
 
-/** All are part of the table's record. */
+/** Limited because every key is stored in the table's record. */
 const KEYS_MAX = 256;
 const SPREAD_POLL_MS = 100;
 const SPREAD_POLLS_MAX = 100;
-/** The rows of a page are read at once, and each may have 400 KB. */
+/** A page's rows are read together, and each can be up to 400 KB. */
 const KEYS_PER_PAGE = 32;
-/** In the order of their keys. */
+/** In storage key order. */
 const RESEALED_KINDS = [RecordKind.item, RecordKind.localIndex, RecordKind.globalIndex];
 
 export interface KeyRotationOptions extends Pick<JobContext, "tables" | "partitions" | "clock"> {
   readonly secrets: ClusterSecrets | undefined;
-  /** 32 random bytes. */
+  /** Returns 32 random bytes. */
   readonly newKey: () => Uint8Array;
-  /** Names the members, reachable or not, that are not known to have this version of the system group. */
+  /**
+   * Returns the names of the members, reachable or not, that are not known to have this version of the system group.
+   */
   readonly membersBehind: (version: number) => readonly string[];
 }
 
 export interface KeyState {
-  /** Of the key that seals. */
+  /** Id of the key that seals new rows. */
   readonly keyId: number;
-  /** How many other keys the table keeps. */
+  /** Number of other keys that the table still has. */
   readonly otherKeys: number;
 }
 
 export interface ResealCursor {
   readonly partition: PartitionId;
-  /** The key of the last row that is done. */
+  /** Key of the last row processed. */
   readonly after?: Uint8Array | undefined;
 }
 
 export interface ResealStep extends KeyState {
   readonly resealed: number;
   readonly unreadable: number;
-  /** Undefined: the table is done. */
+  /** Undefined once the whole table is done. */
   readonly next: ResealCursor | undefined;
 }
 
-/** All methods throw CoveyError, and may be repeated. */
+/** Manages the tables' encryption keys. All methods are safe to retry and can throw CoveyError. */
 export class KeyRotation implements WrappedKeys {
   readonly #options: KeyRotationOptions;
   readonly #runner: TaskRunner;
@@ -61,7 +65,7 @@ export class KeyRotation implements WrappedKeys {
     this.#runner = runner;
   }
 
-  /** Deleting a table needs no keys. */
+  /** Skips tables that are being deleted, because deletion needs no keys. */
   wrappedKeys(): Uint8Array[] {
     const tables = this.#options.tables.all().filter(({ deletedAtMs }) => deletedAtMs === undefined);
     return tables.flatMap(({ keyring }) => keyring?.wrappedKeys() ?? []);
@@ -71,12 +75,18 @@ export class KeyRotation implements WrappedKeys {
     return await this.#runner.run("rewrap keys", () => this.#rewrap());
   }
 
-  /** Adds a key, which seals once every member has it: then no unsafe recovery can lose the key and keep its rows (E7). */
+  /**
+   * Adds a key and starts using it once every member has it, so that an unsafe recovery cannot lose the key but keep
+   * rows sealed with it (E7).
+   */
   async rotate(name: string): Promise<KeyState> {
     return await this.#runner.run(`rotate key of table ${name}`, (attempt) => this.#rotate(name, attempt));
   }
 
-  /** Reseals items and index rows for about `durationMs`, one page at least. Without a cursor it starts at the beginning. */
+  /**
+   * Reseals items and index rows for about `durationMs`, and at least one page. Starts at the beginning if there is no
+   * cursor.
+   */
   async reseal(name: string, from: ResealCursor | undefined, durationMs: number): Promise<ResealStep> {
     return await this.#runner.run(`reseal table ${name}`, () => this.#reseal(name, from, durationMs));
   }
@@ -103,7 +113,7 @@ export class KeyRotation implements WrappedKeys {
     await tables.refresh();
     const table = this.#sealedTable(name);
     await tables.changeKeys(table, (keyring, revision) => {
-      // An earlier rotation has not finished.
+      // Resume an unfinished rotation instead of adding another key.
       if (keyring.ids.at(-1)! > keyring.currentId) return keyring;
       if (keyring.ids.length < KEYS_MAX) return keyring.withKey(revision, newKey());
       throw new CoveyError("LimitExceededException", `a table can have at most ${KEYS_MAX} keys`);
@@ -144,7 +154,7 @@ export class KeyRotation implements WrappedKeys {
     return { ...step, next: undefined };
   }
 
-  /** Only rows of the table, whatever the cursor says. */
+  /** Returns the next page of keys. It stays within the table even if the cursor points elsewhere. */
   async #nextKeys(tableId: number, { partition, after }: ResealCursor): Promise<readonly Uint8Array[]> {
     const isPast = (key: Uint8Array): boolean => after !== undefined && compareBytes(after, key) >= 0;
     for (const kind of RESEALED_KINDS) {

@@ -1,7 +1,7 @@
 /**
- * Closes every partition for deleted tables. All partitions are asked at once, since their log entries are small and share
- * syncs of the disk. One entry closes a partition for many tables: while it is under way, the tables that come wait for the
- * next one together, so a hundred tables deleted at once cost little more than one.
+ * Closes deleted tables in every partition. All partitions are contacted concurrently, since the log entries are small
+ * and share disk syncs. While a partition's entry is in flight, further tables are batched into the next one, so
+ * deleting a hundred tables together costs little more than deleting one.
  */
 import { ByteReader } from "../../core/byte-writer.js";
 import type { Partitions } from "../../replication/partitions.js";
@@ -16,9 +16,9 @@ interface Closing {
 
 export class TableCloser {
   readonly #partitions: Partitions;
-  /** By partition, the closing that still takes tables in. */
+  /** The batch that is still accepting tables, keyed by partition. */
   readonly #open = new Map<number, Closing>();
-  /** By partition, the end of the newest closing. */
+  /** Promise of the most recent batch, keyed by partition. */
   readonly #last = new Map<number, Promise<unknown>>();
 
   constructor(partitions: Partitions) {
@@ -26,8 +26,8 @@ export class TableCloser {
   }
 
   /**
-   * Resolves, once every partition refuses writes to the table, to the partitions that may have rows of it. Rejects as
-   * a write does.
+   * Closes a table in every partition, then resolves to the partitions that may still have its rows. Rejects if a write
+   * fails.
    */
   async close(tableId: number): Promise<number[]> {
     const partitions = Array.from({ length: this.#partitions.partitionCount }, (_, partition) => partition);

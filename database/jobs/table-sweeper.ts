@@ -14,7 +14,7 @@ import { tableTask, type Job, type JobContext, type TableTask } from "./runner/j
 import { TableCloser } from "./table-closer.js";
 
 const PARTITION_CONCURRENCY = 8;
-/** A sweep is taken over from the node that began it after this long. */
+/** Time after the deletion at which other nodes take over the sweep. */
 const TAKE_OVER_MS = 30_000;
 
 export class TableSweeper implements Job<TableTask> {

@@ -1,9 +1,9 @@
 /**
- * Frees the items of coordinators that are slow or gone: a prepare is settled and finished if it is still there after a
- * second, or if its coordinator cannot be reached (T8).
+ * Releases the locks of slow or dead coordinators. A prepare is settled and finished if it is still pending after a
+ * second, or if its coordinator is unreachable (T8).
  *
- * The partition's proposer does this. The other replicas do it a little later, because the coordinator may have been the
- * proposer, too, and a partition gets a new one only when it gets a request.
+ * The partition's leader does this first. The other replicas follow a little later, because the dead coordinator may
+ * also have been the leader, and a partition only gets a new leader when it receives a request.
  */
 import type { NodeId } from "../../core/ids.js";
 import { decodeLock, type Lock } from "../records/transaction-record.js";

@@ -1,6 +1,6 @@
 /**
- * Deletes the decisions, refusals and claims that no client may ask for any more (T10), in the partitions that this node
- * proposes for.
+ * Deletes decisions, refusals and claims that are too old for any client to need (T10), in the partitions that this
+ * node leads.
  */
 import { batchesOf } from "../../core/batches.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
@@ -18,13 +18,13 @@ import {
 import { Participants } from "../transactions/participants.js";
 import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
 
-/** Clients may use a token again for ten minutes, and a request may be under way for a while. */
+/** Clients may reuse a token for ten minutes; the rest is a margin for requests in flight. */
 const TOKEN_MS = 15 * 60_000;
-/** A row may hold all new items of a transaction. */
+/** Kept small, because one row can hold all of a transaction's new items. */
 const ROWS_PER_READ = 16;
-/** Each entry is one round of the log, and the sweep must keep up with many clients. */
+/** Each entry costs a replication round, so batches must be large enough to keep up with many clients. */
 const ROWS_PER_ENTRY = 256;
-/** Each asks up to 99 partitions. */
+/** Decisions checked concurrently. Each check contacts up to 99 partitions. */
 const DECISION_CONCURRENCY = 64;
 
 export class TransactionSweeper implements Job {
@@ -62,7 +62,10 @@ export class TransactionSweeper implements Job {
         await this.#forget(partition, rows);
   }
 
-  /** Deletes the decisions among these records, each after all its parts have finished (T10). Throws CoveyError. */
+  /**
+   * Deletes the decisions among these records, each only after all its partitions have finished (T10). Throws
+   * CoveyError.
+   */
   async forgetDecisions(
     partition: PartitionId,
     rows: readonly TransactionRow[],
@@ -86,7 +89,7 @@ export class TransactionSweeper implements Job {
     await this.#forget(partition, finished);
   }
 
-  /** The wanted rows of a range, in batches for one entry each. */
+  /** Yields the matching rows of a range, in batches sized for one log entry. */
   async *#scan(
     replica: LocalPartition,
     { gte, lt }: KeyRange,

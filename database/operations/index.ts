@@ -1,4 +1,4 @@
-/** Every operation that Covey answers. */
+/** All operations that Covey supports. */
 import { batchExecuteStatement } from "./statements/batch-execute-statement.js";
 import { batchGetItem } from "./items/batch-get-item.js";
 import { batchWriteItem } from "./items/batch-write-item.js";
@@ -81,8 +81,8 @@ export function operationNamed(name: string | undefined): Operation | undefined 
 }
 
 /**
- * The effect of a request, or undefined for an unknown operation. `input` is its parsed JSON, valid or not. Without it,
- * a request that may be a write counts as one.
+ * Returns the effect of a request, or undefined for an unknown operation. `input` is the parsed JSON and need not be
+ * valid. If it is missing, a request that might write counts as a write.
  */
 export function effectOf(name: string | undefined, input: unknown): Effect | undefined {
   const effect = operationNamed(name)?.effect;

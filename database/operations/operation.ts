@@ -1,4 +1,4 @@
-/** What every operation is, and what it works with. */
+/** The interface of an operation, and the services it can use. */
 import type { Account } from "../../access/identities/account.js";
 import type { Need } from "../../access/need.js";
 import type { Clock } from "../../core/clock.js";
@@ -15,7 +15,7 @@ import type { Transactions } from "../transactions/transactions.js";
 import type { StructureShape } from "../validation/shape.js";
 import type { OperationTraits, RawInput } from "./traits.js";
 
-/** What operations use of the catalog. */
+/** The part of the catalog that operations use. */
 export type Tables = Pick<
   TableCatalog,
   | "generation"
@@ -31,11 +31,11 @@ export type Tables = Pick<
 >;
 
 export interface OperationNeed extends Need {
-  /** This node does not know the resource. Another one may have made it a moment ago. */
+  /** True if this node does not know the resource. It may have just been created through another node. */
   readonly isMissing?: boolean;
 }
 
-/** The parts that operations share. */
+/** Services shared by all operations. */
 export interface Services {
   readonly partitions: Partitions;
   readonly localReads: LocalReads;
@@ -46,32 +46,34 @@ export interface Services {
   readonly transactions: Pick<Transactions, "write" | "items">;
   readonly meter: TableMeter;
   readonly clock: Clock;
-  /** For steps that parse or walk whole items, of which one request may have many. */
+  /** Time slice for steps that parse or traverse whole items, since one request may have many of them. */
   readonly slice: TimeSlice;
-  /** A random UUID in text. */
+  /** Returns a random UUID string. */
   readonly newUuid: () => string;
-  /** This node's copy of the users and roles. `tables.refresh` updates it, too. */
+  /** Returns this node's copy of the users and roles, which `tables.refresh` also updates. */
   readonly account: () => Account;
   readonly config: DatabaseConfig;
 }
 
 /**
- * One DynamoDB operation. Requests are checked in the service's order: types and constraints by `shape`, then by `run`
- * values and expressions, the table, the item. `Request` says in TypeScript what `shape` says as data.
+ * One DynamoDB operation. Requests are validated in DynamoDB's order: `shape` checks types and constraints, then `run`
+ * checks values and expressions, the table, and finally the item. `Request` is the TypeScript type that corresponds to
+ * `shape`.
  */
 export interface Operation<Request = unknown> extends OperationTraits {
   readonly shape: StructureShape;
   /** The response comes from the catalog, so the catalog is refreshed first (F5). Default false. */
   readonly describesCatalog?: boolean;
-  /** Sees the parsed JSON body before its shape is checked. */
+  /** Validates the parsed JSON body before the shape check. */
   readonly checkFirst?: (input: unknown) => void;
-  /** The tables that a request is about, when it has no `TableName` or `RequestItems`. `input` may be invalid. */
+  /** Returns the tables named by a request that has no `TableName` or `RequestItems`. `input` may be invalid. */
   readonly tablesIn?: (input: RawInput) => readonly string[];
   /**
-   * Everything that the caller must be allowed before `run` begins (P2). Called only if policies are enforced, once the shape
-   * is valid. It may throw CoveyError for an invalid request, but never one that depends on a table.
+   * Returns the permissions that the caller must have before `run` starts (P2). Called only if policies are enforced,
+   * and after the shape check. It may throw CoveyError for an invalid request, but the error must not depend on any
+   * table.
    */
   needs(request: Request, services: Services): readonly OperationNeed[];
-  /** Resolves to the JSON of the answer in UTF-8. Throws CoveyError. */
+  /** Resolves to the response as UTF-8 JSON. Throws CoveyError. */
   run(request: Request, context: RequestContext, services: Services): Promise<Uint8Array>;
 }

@@ -1,4 +1,4 @@
-/** The ARNs of tables and streams in requests, with DynamoDB's errors for invalid ones. */
+/** Parses table and stream ARNs in requests, and throws DynamoDB's errors for invalid ones. */
 import { tableNameOf } from "../validation/table-name.js";
 import { tableArn } from "../tables/table-description.js";
 import { CoveyError, validationError } from "../../core/errors.js";
@@ -8,7 +8,10 @@ import type { Operation, Services } from "./operation.js";
 const TABLE_ARN = /^arn:aws[a-z-]*:dynamodb:[a-z0-9-]+:\d{12}:table\/([a-zA-Z0-9_.-]{3,255})$/;
 const STREAM_ARN = /^arn:[^:]+:dynamodb:[^:]+:[^:]+:table\/([a-zA-Z0-9_.-]{3,255})\/stream\/([^/]+)$/;
 
-/** The ARN, and the name of its table. Throws ValidationException, or AccessDeniedException for another account's. */
+/**
+ * Returns the ARN and its table name. Throws ValidationException if it is invalid, or AccessDeniedException if it
+ * belongs to another account.
+ */
 export function tableNameOfArn(
   arn: string | undefined,
   operation: Operation["name"],
@@ -27,13 +30,13 @@ export function tableNameOfArn(
 }
 
 /**
- * Refuses the ARN of a table elsewhere, so that it does not reach this cluster's table of the same name. Throws
- * AccessDeniedException for another account, and ValidationException for another region or partition.
+ * Rejects the ARN of a table outside this cluster, so that it cannot resolve to a local table with the same name.
+ * Throws AccessDeniedException for another account, and ValidationException for another region or AWS partition.
  */
 export function checkArnScope(nameOrArn: string, operation: Operation["name"], { config }: Services): void {
   if (!nameOrArn.startsWith("arn:")) return;
   const name = tableNameOf(nameOrArn);
-  // The operation itself refuses an ARN that names no table.
+  // The operation itself rejects an ARN that does not name a table.
   if (name === nameOrArn || nameOrArn.startsWith(tableArn(config, ""))) return;
   if (nameOrArn.split(":")[4] === config.accountId)
     throw validationError(
@@ -45,7 +48,7 @@ export function checkArnScope(nameOrArn: string, operation: Operation["name"], {
   );
 }
 
-/** The table. Throws ResourceNotFoundException. */
+/** Returns the table's catalog entry. Throws ResourceNotFoundException. */
 export function tableOfArn(name: string, arn: string, services: Services): CatalogEntry {
   const entry = services.tables.byName(name);
   if (entry !== undefined) return entry;
@@ -55,7 +58,7 @@ export function tableOfArn(name: string, arn: string, services: Services): Catal
   );
 }
 
-/** Throws ValidationException unless it is the ARN of a stream. */
+/** Splits a stream ARN into table name and label. Throws ValidationException if it is invalid. */
 export function partsOfStreamArn(arn: string | undefined): {
   readonly tableName: string;
   readonly label: string;

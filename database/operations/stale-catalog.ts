@@ -1,4 +1,7 @@
-/** A node's copy of the catalog may be old, so a refusal that may depend on it is not final until the copy is refreshed (F3). */
+/**
+ * A node's catalog may be stale, so an error that may depend on it is not final until the catalog has been refreshed
+ * (F3).
+ */
 import { CoveyError, refusalOfRetry, type ErrorCode } from "../../core/errors.js";
 import type { RequestContext } from "../database.js";
 import type { Tables } from "./operation.js";
@@ -7,9 +10,9 @@ import type { CancellationReason } from "./transactions/cancellation.js";
 const CATALOG_ERRORS: ReadonlySet<ErrorCode> = new Set([
   "ResourceNotFoundException",
   "TableNotFoundException",
-  // Key schemas and indexes decide what is valid.
+  // Validation depends on key schemas and indexes.
   "ValidationException",
-  // Commands contain the table's id, so a retry differs from an attempt that used another table of the same name.
+  // Commands contain the table id, so a retry will not match an attempt that used another table with the same name.
   "IdempotentParameterMismatchException",
 ]);
 const CATALOG_REASONS: ReadonlySet<string> = new Set(["ResourceNotFound", "ValidationError"]);

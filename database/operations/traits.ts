@@ -1,7 +1,7 @@
-/** What the servers need to know about an operation without running it. Every operation declares all of it. */
+/** Properties of an operation that the servers need without running it. Every operation declares all of them. */
 
 /**
- * - `read` changes nothing, so it can still be refused after it has run.
+ * - `read` changes nothing, so it can still be rejected after it has run.
  * - `write` changes items. Its operation id makes a retry safe (R11).
  * - `definition` changes a table or its settings. It is audited (W4), and retries are not deduplicated.
  */
@@ -13,11 +13,13 @@ export type RawInput = Readonly<Record<string, unknown>>;
 export interface OperationTraits {
   /** The operation's DynamoDB name. */
   readonly name: string;
-  /** The AWS API that has the operation. */
+  /** The AWS API that the operation belongs to. */
   readonly api: "DynamoDB" | "DynamoDBStreams";
-  /** A function if it depends on the request. It may return `read` only if the request cannot change anything. */
+  /**
+   * A function if the effect depends on the request. It may return `read` only if the request cannot change anything.
+   */
   readonly effect: Effect | ((input: RawInput) => "read" | "write");
-  /** Bytes of memory to reserve for the result while the request runs. 0 if it holds one item at most. */
+  /** Bytes to reserve for the result while the request runs, or 0 if the result has at most one item. */
   readonly resultBytesMax: (input: RawInput) => number;
   /** False if a successful HTTP response is empty. */
   readonly hasResponseBody: boolean;
@@ -26,7 +28,7 @@ export interface OperationTraits {
 const MEBIBYTE = 1024 * 1024;
 const ITEM_BYTES = 400 * 1024;
 
-/** A page holds up to 1 MiB of items, and as much again while its response is built. */
+/** A page holds up to 1 MiB of items, and building its response takes another 1 MiB. */
 export const PAGE_RESULT_BYTES = 2 * MEBIBYTE;
 
 /** Bytes to reserve for `count` items, up to the size of the largest batch response. */
@@ -34,7 +36,7 @@ export function itemsResultBytes(count: number): number {
   return Math.min(count * ITEM_BYTES, 16 * MEBIBYTE);
 }
 
-/** The elements of a member that should be a list of objects. Empty if it is no list. */
+/** Returns the elements of an unvalidated list member, or an empty array if it is not a list. */
 export function rawList(member: unknown): readonly (RawInput | null)[] {
   return Array.isArray(member) ? (member as (RawInput | null)[]) : [];
 }

@@ -1,6 +1,7 @@
 /**
- * From the trees of a statement to the expressions of the other operations, as text with names and values. All names are
- * aliases, so that reserved words and dots need no care, and statements that differ only in names share a cached text.
+ * Converts a statement's syntax trees to expression text, names and values for the other operations. Every name becomes
+ * an alias, so reserved words and dots need no escaping, and statements that differ only in names share a parse cache
+ * entry.
  */
 import type { Comparison, ActionNode, ConditionNode, OperandNode, PathNode } from "../expressions/syntax.js";
 import type { StatementValues } from "./statement-values.js";
@@ -10,7 +11,7 @@ export interface Substituted {
   readonly ExpressionAttributeValues?: StatementValues;
 }
 
-/** How closely operators bind. */
+/** Operator precedence. */
 const Power = { or: 1, and: 2, not: 3 } as const;
 const SECTIONS = { set: "SET", remove: "REMOVE", add: "ADD", delete: "DELETE" } as const;
 
@@ -23,7 +24,7 @@ export class ExpressionWriter {
     this.#given = values;
   }
 
-  /** What the texts written so far use. */
+  /** The names and values used by the expressions written so far. */
   get substituted(): Substituted {
     const names = [...this.#aliases].map(([name, alias]) => [alias, name] as const);
     return {
@@ -50,7 +51,7 @@ export class ExpressionWriter {
     return text;
   }
 
-  /** `power`: of the operator around the condition. */
+  /** `power` is the precedence of the enclosing operator. */
   condition(node: ConditionNode, power = 0): string {
     switch (node.kind) {
       case "and":
@@ -68,7 +69,7 @@ export class ExpressionWriter {
     }
   }
 
-  /** An update expression has each section once. */
+  /** Groups the actions by section, because each section may appear only once. */
   update(actions: readonly ActionNode[]): string {
     return Object.entries(SECTIONS)
       .map(([kind, section]) => [section, actions.filter((action) => action.kind === kind)] as const)

@@ -1,9 +1,9 @@
 /**
- * Which rows a WHERE clause can be true for, as ranges of storage keys: a SELECT reads no others. Without an equality (or IN)
- * on the partition key there are no ranges, and the statement scans, as in DynamoDB.
+ * Computes the storage key ranges that can match a WHERE clause, so that a SELECT reads only those. As in DynamoDB, a
+ * statement without an equality or IN on the partition key falls back to a scan.
  *
- * For each partition key that is named, every condition selects ranges of sort keys: AND intersects them, OR unites them,
- * and what is not about keys selects all. As in DynamoDB, branches that overlap are refused.
+ * For each partition key in the clause, every condition selects ranges of sort keys. AND intersects the ranges, OR
+ * merges them, and a non-key condition selects everything. As in DynamoDB, overlapping branches are rejected.
  */
 import type { AttributeValue } from "../../core/items/attribute-value.js";
 import { compareBytes } from "../../core/bytes.js";
@@ -17,9 +17,9 @@ import { queryRange, schemaOf, type QueryRange } from "../tables/query-range.js"
 import type { TableDefinition, TableIndex } from "../tables/table-definition.js";
 import { mistypedKey } from "./named-item.js";
 
-/** Reads that one statement may take, as in DynamoDB. */
+/** Maximum range reads per statement, as in DynamoDB. */
 const RANGES_MAX = 50;
-/** Comparisons with the sort key, counted once for each partition key. Enough for 50 whole keys joined by OR. */
+/** Maximum sort key comparisons, counted once per partition key. Enough for 50 full keys joined by OR. */
 const SORT_TERMS_MAX = RANGES_MAX * RANGES_MAX;
 
 interface KeySchema {
@@ -28,17 +28,18 @@ interface KeySchema {
 }
 
 export interface KeyRanges {
-  /** The partition keys that are named, in order. */
+  /** The partition keys in the clause, sorted. */
   readonly partitionKeys: readonly AttributeValue[];
-  /** For each partition key that is named, in their order: its ranges of sort keys, in order. None overlap. */
+  /** The sorted, non-overlapping sort key ranges for each entry of `partitionKeys`. */
   readonly partitions: readonly (readonly QueryRange[])[];
-  /** For each of the conditions: it is true for all rows of the ranges, and need not be evaluated again. */
+  /** For each condition, whether the ranges already guarantee it, so that it need not be evaluated as a filter. */
   readonly isCovered: readonly boolean[];
 }
 
 /**
- * Of rows for which all `conditions` hold. `undefined`: no equality names the partition key. Throws ValidationException for
- * a key of several attributes, values that no key has, too many ranges, and branches that overlap.
+ * Returns the key ranges that can satisfy all `conditions`, or `undefined` if there is no equality on the partition
+ * key. Throws ValidationException for multi-attribute keys, invalid key values, too many ranges, or overlapping
+ * branches.
  */
 export function keyRangesOf(
   table: TableDefinition,
@@ -47,7 +48,8 @@ export function keyRangesOf(
 ): KeyRanges | undefined {
   const schema = keySchemaOf(table, index);
   const { partition, sort } = schema;
-  // With two conditions on the sort key, DynamoDB does not check the partition key's type: another type matches nothing.
+  // With two conditions on the sort key, DynamoDB skips the partition key's type check, and a wrong type just matches
+  // nothing.
   const onSortKey = conditions.filter((one) => sort !== undefined && sortConditionOf(one, sort.name));
   const isMistyped = (one: Condition): boolean | undefined =>
     equalities(one, partition.name)?.every((value) => value[partition.type] === undefined);
@@ -62,7 +64,7 @@ export function keyRangesOf(
   const partitionKeys = [...values]
     .map((text) => valueOf(partition, text))
     .sort((a, b) => compareValues(a, b)!);
-  // DynamoDB looks for overlaps only if each branch has at most one condition on the sort key, and that is a range.
+  // DynamoDB checks for overlaps only if each branch has at most one sort key condition, and that condition is a range.
   const allowsOverlaps = sort !== undefined && conditionsPerBranch(all, sort.name) > 1;
   let rangeCount = 0;
   const partitions = partitionKeys.map((key) => {
@@ -87,7 +89,10 @@ function keySchemaOf(table: TableDefinition, index: TableIndex | undefined): Key
   return { partition: partition[0]!, sort: sort[0] };
 }
 
-/** The most conditions on the attribute in one branch of OR. Infinity if one is negated or is not a range. */
+/**
+ * Returns the largest number of conditions on the attribute in any OR branch, or Infinity if one is negated or is not a
+ * range.
+ */
 function conditionsPerBranch(condition: Condition, name: string): number {
   switch (condition.kind) {
     case "and":
@@ -122,7 +127,10 @@ function sortTermCount(condition: Condition, attribute: KeyAttribute | undefined
   );
 }
 
-/** The texts of the values of a key attribute for which the condition can hold; `undefined`: it does not say. */
+/**
+ * Returns the raw values that the condition allows for a key attribute, or `undefined` if it does not restrict the
+ * attribute.
+ */
 function namedValues(condition: Condition, attribute: KeyAttribute): Set<string> | undefined {
   switch (condition.kind) {
     case "and": {
@@ -145,7 +153,7 @@ function namedValues(condition: Condition, attribute: KeyAttribute): Set<string>
   }
 }
 
-/** The values that `=` or IN compares the attribute with; `undefined`: the condition says something else. */
+/** Returns the values that `=` or IN compares the attribute with, or `undefined` for any other condition. */
 function equalities(condition: Condition, name: string): readonly AttributeValue[] | undefined {
   if (condition.kind === "in") {
     const values = condition.candidates.flatMap((one) => (one.kind === "value" ? [one.value] : []));
@@ -157,7 +165,7 @@ function equalities(condition: Condition, name: string): readonly AttributeValue
   return term?.operator === "=" ? [term.value] : undefined;
 }
 
-/** Whether ranges say all that the condition says. */
+/** Whether key ranges fully express the condition. */
 function isAboutKeys(condition: Condition, schema: KeySchema): boolean {
   if (condition.kind === "and" || condition.kind === "or") {
     return isAboutKeys(condition.left, schema) && isAboutKeys(condition.right, schema);
@@ -170,7 +178,7 @@ function isAboutKeys(condition: Condition, schema: KeySchema): boolean {
   );
 }
 
-/** What the condition says of the attribute, if a range can say it. */
+/** Returns the condition as a range on the attribute, or `undefined` if it is not one. */
 function sortConditionOf(condition: Condition, name: string): SortCondition | undefined {
   switch (condition.kind) {
     case "comparison": {
@@ -204,13 +212,13 @@ function isAttribute(operand: BoundOperand, name: string): boolean {
   return operand.kind === "path" && operand.path.length === 1 && operand.path[0] === name;
 }
 
-/** What a condition selects among the rows of one partition key. */
+/** The rows that a condition selects within one partition key. */
 interface Selection {
-  /** In order. */
+  /** Sorted by key. */
   readonly ranges: readonly KeyRange[];
-  /** Two branches of OR, or two values of IN, select the same key. */
+  /** True if two OR branches or two IN values select the same key. */
   readonly overlaps: boolean;
-  /** False for a mere filter, whose branches do not count as overlapping. */
+  /** False for a non-key filter, whose branches never count as overlapping. */
   readonly usesKeys: boolean;
 }
 
@@ -228,7 +236,7 @@ class Collection {
     this.#schema = schema;
     this.#key = key;
     const range = queryRange(table, index, { partition: [key], sort: [] });
-    // Without sort keys there is one item at most: a page that has it is the last one.
+    // Without a sort key there is at most one item, so end the range right after it to avoid an extra page.
     const isOneItem = index === undefined && schema.sort === undefined;
     this.all = isOneItem ? { ...range, lt: keyAfter(range.gte) } : range;
   }
@@ -272,7 +280,7 @@ function nonEmpty(ranges: readonly KeyRange[]): readonly KeyRange[] {
   return ranges.filter(({ gte, lt }) => compareBytes(gte, lt) < 0);
 }
 
-/** Each list is in order and without overlaps. */
+/** Both lists must be sorted and non-overlapping. */
 function intersection(a: readonly KeyRange[], b: readonly KeyRange[]): readonly KeyRange[] {
   const later = (x: Uint8Array, y: Uint8Array): Uint8Array => (compareBytes(x, y) < 0 ? y : x);
   const common: KeyRange[] = [];
@@ -284,7 +292,7 @@ function intersection(a: readonly KeyRange[], b: readonly KeyRange[]): readonly 
   return nonEmpty(common);
 }
 
-/** Ranges that overlap become one. */
+/** Sorts the ranges and merges those that overlap. */
 function union(ranges: readonly KeyRange[]): readonly KeyRange[] {
   const merged: KeyRange[] = [];
   for (const range of [...nonEmpty(ranges)].sort((a, b) => compareBytes(a.gte, b.gte))) {

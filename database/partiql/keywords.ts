@@ -1,4 +1,7 @@
-/** Keywords of SQL and PartiQL that need double quotes after a dot in a path, beside those of Covey's grammar. */
+/**
+ * SQL and PartiQL keywords that must be double-quoted after a dot in a path, in addition to those of Covey's own
+ * grammar.
+ */
 export const KEYWORDS: ReadonlySet<string> = new Set(
   `ACTION ADD ALL ANY AS ASC AT AVG BAG BEGIN BLOB BOOL BOOLEAN BY CASE CAST CHAR CHECK CLOSE COLUMN COMMIT CONNECTION
   COUNT CREATE CROSS CURRENT CURSOR DATE DECIMAL DEFAULT DELETE DESC DISTINCT DOMAIN DOUBLE DROP ELSE END EXCEPT EXISTS

@@ -1,4 +1,4 @@
-/** The one item that a WHERE clause names: by an equality on every key attribute of its table. */
+/** Finds the single item that a WHERE clause identifies with an equality on every key attribute. */
 import {
   setAttribute,
   type AttributeValue,
@@ -14,11 +14,14 @@ import type { StatementValues } from "./statement-values.js";
 
 export interface NamedItem {
   readonly key: Item;
-  /** The other conditions of the clause: all must hold. */
+  /** The clause's remaining conditions, all of which must hold. */
   readonly rest: readonly ConditionNode[];
 }
 
-/** `undefined`: some key attribute has no equality. Throws ValidationException for values that its keys cannot have. */
+/**
+ * Returns the item's key and the remaining conditions, or `undefined` if a key attribute has no equality. Throws
+ * ValidationException if a key value has the wrong type.
+ */
 export function namedItem(
   { key: { partition, sort } }: TableDefinition,
   where: ConditionNode | undefined,
@@ -38,7 +41,7 @@ export function namedItem(
   return { key, rest };
 }
 
-/** A write has one item, so its key attributes have one value. Throws ValidationException. */
+/** Throws ValidationException if a key attribute has a second equality, because a write targets exactly one item. */
 export function refuseRepeatedKeys(
   { key: { partition, sort } }: TableDefinition,
   rest: readonly ConditionNode[],
@@ -58,13 +61,13 @@ export function mistypedKey({ name }: KeyAttribute): CoveyError {
   );
 }
 
-/** The conditions that are joined by AND, in a new list. */
+/** Flattens a tree of ANDs into a new list of conditions. */
 export function conjunctsOf(node: ConditionNode | undefined): ConditionNode[] {
   if (node === undefined) return [];
   return node.kind === "and" ? [...conjunctsOf(node.left), ...conjunctsOf(node.right)] : [node];
 }
 
-/** The opposite of `conjunctsOf`. */
+/** The inverse of `conjunctsOf`. */
 export function joinedByAnd(nodes: readonly ConditionNode[]): ConditionNode | undefined {
   if (nodes.length === 0) return undefined;
   return nodes.reduce((left, right) => ({ kind: "and", left, right }));

@@ -1,5 +1,5 @@
 /**
- * The grammar of statements, as far as DynamoDB has it. Keywords are read in any case.
+ * The subset of the PartiQL grammar that DynamoDB supports. Keywords are case-insensitive.
  *
  *     SELECT ( * | path, … ) FROM table [ . index ] [ WHERE condition ] [ ORDER BY path [ ASC | DESC ], … ]
  *     INSERT INTO table VALUE value
@@ -27,14 +27,17 @@ import type {
 import { StatementReader } from "./statement-reader.js";
 import { parseWhere } from "./where-parser.js";
 
-/** Texts are at most 8 KB. Programs that write values into them find nothing here, and must not fill the memory. */
+/**
+ * Kept small because a statement can be 8 KB, and applications that inline their values fill the cache without ever
+ * hitting it.
+ */
 const CACHED_STATEMENTS = 200;
 
 const NO_TABLE = "Expected identifier for simple path";
 
 const statements = new ParseCache<ParsedStatement>(parse, CACHED_STATEMENTS);
 
-/** Throws ValidationException that says why the statement is wrong. */
+/** Parses a statement, with caching. Throws ValidationException if it is invalid. */
 export function parseStatement(text: string): ParsedStatement {
   return statements.get(text);
 }
@@ -81,7 +84,7 @@ function parsePaths(reader: StatementReader): readonly PathNode[] {
   return paths;
 }
 
-/** A table, then an index if there is one. */
+/** Parses a table name and an optional index name. */
 function parseSource(reader: StatementReader, noTable?: string): readonly string[] {
   const names: string[] = [];
   do names.push(reader.name(names.length === 0 ? noTable : "Invalid path dot component"));
@@ -126,7 +129,7 @@ function parseUpdate(reader: StatementReader): UpdateStatement {
   return { kind: "update", table, actions, where, returns: parseReturning(reader) };
 }
 
-/** PartiQL's other order of the same clauses. */
+/** Parses PartiQL's alternative update syntax, which starts with FROM. */
 function parseUpdateFrom(reader: StatementReader): UpdateStatement {
   const table = parseTable(reader);
   const where = parseOptionalWhere(reader);
@@ -156,7 +159,7 @@ function parseExists(reader: StatementReader): ExistsStatement {
   return { kind: "exists", table, index, where };
 }
 
-/** Only tables are written to. */
+/** Parses the target of a write, which cannot be an index. */
 function parseTable(reader: StatementReader): string {
   const [table, index] = parseSource(reader, NO_TABLE);
   if (index === undefined) return table!;

@@ -1,6 +1,6 @@
 /**
- * What SET assigns. PartiQL writes additions to a set, and removals from it, as assignments of the set to itself; here they
- * become the ADD and DELETE of update expressions.
+ * Parses SET assignments. PartiQL adds or removes set members by assigning `SET_ADD` or `SET_DELETE` of a set back to
+ * itself; these become the ADD and DELETE actions of an update expression.
  *
  *     assignment  =  path "=" ( operand [ ( "+" | "-" ) operand ] | SET_ADD "(" path "," value ")" | SET_DELETE … )
  *     operand     =  path | value | ( LIST_APPEND | IF_NOT_EXISTS ) "(" operand, … ")"
@@ -11,7 +11,7 @@ import type { StatementReader } from "./statement-reader.js";
 
 const FUNCTIONS: ReadonlySet<string> = new Set(["list_append", "if_not_exists"]);
 
-/** Throws ValidationException. */
+/** Parses one assignment. Throws ValidationException. */
 export function parseSetAction(reader: StatementReader): ActionNode {
   const path = reader.path();
   reader.expectSymbol("=");

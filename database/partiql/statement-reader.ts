@@ -1,6 +1,6 @@
 /**
- * Walks the tokens of a PartiQL statement, and reads what its grammars share: names, paths and values. Some errors say
- * where they are, as `line:column:length`, all counted from 1.
+ * Steps through the tokens of a PartiQL statement and parses the elements common to all clauses: names, paths and
+ * values. Some errors include a location, as 1-based `line:column:length`.
  *
  *     path   =  name { "." name | "[" integer "]" | "[" string "]" }
  *     value  =  string | number | TRUE | FALSE | NULL | "?" | "[" value, … "]" | "{" string ":" value, … "}"
@@ -17,7 +17,10 @@ import { tokenizer, type TokenOf } from "../expressions/tokens.js";
 import type { ValueTemplate } from "./statement.js";
 
 const KINDS = ["name", "quotedName", "string", "number", "parameter", "symbol", "unknown"] as const;
-/** One group for each kind. Comments are in none, like white space; quotes and comments without an end are unknown. */
+/**
+ * One capture group per token kind. Comments and whitespace are skipped; unterminated quotes and comments become
+ * `unknown` tokens.
+ */
 const WORDS = new RegExp(
   [
     /--[^\n]*|\/\*[^]*?\*\//u,
@@ -37,7 +40,7 @@ const tokenize = tokenizer(KINDS, WORDS);
 
 type Token = TokenOf<(typeof KINDS)[number]>;
 
-/** Words that are never names, unless in double quotes. */
+/** Words that can be used as names only in double quotes. */
 const RESERVED: ReadonlySet<string> = new Set([
   ...["SELECT", "FROM", "WHERE", "ORDER", "SET", "REMOVE", "RETURNING"],
   ...["AND", "OR", "NOT", "IN", "BETWEEN", "LIKE", "IS", "MISSING", "NULL", "TRUE", "FALSE"],
@@ -46,7 +49,7 @@ const OPERATOR = /^(AND|OR|IN|IS|LIKE|BETWEEN|<>|[<>!]?=|[<>])$/i;
 const LIST_INDEX = /^\d{1,9}$/;
 
 export class StatementReader {
-  /** Those read so far. */
+  /** The values parsed so far. */
   readonly values: ValueTemplate[] = [];
   parameterCount = 0;
   readonly #text: string;
@@ -62,12 +65,12 @@ export class StatementReader {
     if (this.#tokens.some(isUnreadable)) throw this.syntaxError("");
   }
 
-  /** The token to be read next. */
+  /** The next unread token. */
   get token(): Token {
     return this.#tokens[this.#at]!;
   }
 
-  /** Reads the next token. */
+  /** Consumes and returns the next token. */
   advance(): Token {
     const token = this.token;
     if (token.kind !== "end") this.#at++;
@@ -108,7 +111,7 @@ export class StatementReader {
     return validationError(`Statement wasn't well formed, can't be processed: ${what}`);
   }
 
-  /** Why no operand or table name can start with the next token. */
+  /** Returns the error text for a token that cannot start an operand or table name. */
   #unexpected(): string {
     const { kind, text } = this.token;
     if (kind === "end" && OPERATOR.test(this.#tokens[this.#at - 1]?.text ?? ""))
@@ -124,7 +127,7 @@ export class StatementReader {
     return validationError(`${message} at ${line}:${column}:${Math.max(1, end - start)}`);
   }
 
-  /** Throws ValidationException for one too many. */
+  /** Counts an operator. Throws ValidationException if there are too many. */
   countOperator(): void {
     if (++this.#operators <= OPERATORS_MAX) return;
     throw validationError(`The expression contains too many operators; operator count: ${this.#operators}`);
@@ -157,13 +160,13 @@ export class StatementReader {
     return kind === "string" || kind === "number" || kind === "parameter";
   }
 
-  /** `level`: 1 for the value of an attribute, 0 for an item. */
+  /** `level` is the nesting depth: 1 for an attribute value, 0 for a whole item. */
   value(level = 1): ValueNode {
     this.values.push(this.#template(level));
     return { kind: "value", alias: `:${this.values.length - 1}` };
   }
 
-  /** Reads elements with commas between them, and what closes them. There may be none. */
+  /** Parses a possibly empty comma-separated list and its closing symbol. */
   listUntil<T>(closing: string, read: () => T): T[] {
     const elements: T[] = [];
     if (this.takeSymbol(closing)) return elements;
@@ -257,7 +260,7 @@ export class StatementReader {
   }
 }
 
-/** A quote inside quotes is written twice. */
+/** Strips the outer quotes and unescapes doubled quotes. */
 function unquoted(text: string): string {
   const quote = text[0]!;
   return text.slice(1, -1).replaceAll(quote + quote, quote);

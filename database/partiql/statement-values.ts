@@ -1,4 +1,4 @@
-/** The values of a statement, with its parameters in their places. */
+/** Builds a statement's values by substituting its parameters. */
 import {
   setAttribute,
   type AttributeValue,
@@ -10,12 +10,15 @@ import { normalizeNumber, NumberRangeError } from "../../core/items/decimal.js";
 import { Substitutions } from "../expressions/expressions.js";
 import type { ParsedStatement, ValueTemplate } from "./statement.js";
 
-/** By the names that the statement's trees have for them: `:0`, `:1`. Valid and in canonical form, but for a new item. */
+/**
+ * Values keyed by their aliases in the syntax tree (`:0`, `:1`, …). They are validated and canonical, except for an
+ * INSERT's item.
+ */
 export type StatementValues = Readonly<Record<string, AttributeValue>>;
 
 /**
- * `parameters` are in canonical form. Throws ValidationException when there are more or fewer than the statement has question
- * marks, and for values that no item can have.
+ * Builds the statement's values from `parameters`, which must be canonical. Throws ValidationException if the number of
+ * parameters does not match the question marks, or if a value is invalid.
  */
 export function valuesOf(
   { statement, values, parameterCount }: ParsedStatement,
@@ -33,11 +36,13 @@ export function valuesOf(
     for (const attribute of attributes) checkNumbers(attribute, "root");
   }
   const made = Object.fromEntries(values.map((template, i) => [`:${i}`, valueOf(template, parameters)]));
-  // A new item is not a value in an item, and may nest one level deeper: it is checked as a whole.
+  // An inserted item is validated later as a whole, because it may nest one level deeper than an attribute value.
   return statement.kind === "insert" ? made : new Substitutions(undefined, made).values!;
 }
 
-/** Throws ValidationException that says where in its attribute a number literal is out of range. */
+/**
+ * Throws ValidationException if a number literal is out of range. The message includes its path within the attribute.
+ */
 function checkNumbers(template: ValueTemplate, path: string): void {
   if (template.kind === "list")
     template.elements.forEach((element, i) => checkNumbers(element, `${path}[${i}]`));
@@ -55,7 +60,7 @@ function checkNumbers(template: ValueTemplate, path: string): void {
 function valueOf(template: ValueTemplate, parameters: readonly AttributeValue[]): AttributeValue {
   switch (template.kind) {
     case "scalar":
-      // Values are brought into canonical form in place, and the statement is shared.
+      // Copy the value, because it is canonicalized in place and the parsed statement is shared.
       return { ...template.value };
     case "parameter":
       return parameters[template.index]!;

@@ -1,16 +1,16 @@
 /**
- * Parsed statements. Their conditions, paths and updates are the trees of database/expressions, so that everything behind
- * the parser is shared. Values stand in a list, and the trees name them by their place in it: `:0`, `:1`. One tree serves
- * every request with the same text, whatever its parameters are; nobody changes it.
+ * Syntax trees of parsed statements. Conditions, paths and updates use the node types of `database/expressions`, so
+ * everything after parsing is shared. Values are kept in a list and referenced by position (`:0`, `:1`, …). One tree
+ * serves every request with the same text, regardless of its parameters, and must not be modified.
  */
 import type { AttributeValue } from "../../core/items/attribute-value.js";
 import type { Returns } from "../commands/item-command.js";
 import type { ActionNode, ConditionNode, PathNode, ValueNode } from "../expressions/syntax.js";
 
-/** A value as the text has it, before its parameters are known. */
+/** A value as written in the statement, before parameters are substituted. */
 export type ValueTemplate =
   | { readonly kind: "scalar"; readonly value: AttributeValue }
-  /** The `index`th question mark of the text. */
+  /** A question mark; `index` counts them from 0. */
   | { readonly kind: "parameter"; readonly index: number }
   | { readonly kind: "list"; readonly elements: readonly ValueTemplate[] }
   | { readonly kind: "map"; readonly entries: readonly (readonly [name: string, value: ValueTemplate])[] }
@@ -23,7 +23,7 @@ export interface OrderTerm {
 
 export interface SelectStatement {
   readonly kind: "select";
-  /** Absent: all attributes. */
+  /** Undefined selects all attributes. */
   readonly paths: readonly PathNode[] | undefined;
   readonly table: string;
   readonly index: string | undefined;
@@ -52,7 +52,7 @@ export interface DeleteStatement {
   readonly returns: Returns;
 }
 
-/** `EXISTS(SELECT …)`: a condition on an item that a transaction does not write. */
+/** `EXISTS(SELECT …)`, a transaction's condition check on an item that it does not write. */
 export interface ExistsStatement {
   readonly kind: "exists";
   readonly table: string;

@@ -1,6 +1,6 @@
 /**
- * The grammar of WHERE. It produces the same trees as the conditions of the other operations, so `x IS MISSING` becomes
- * `attribute_not_exists(x)`. Keywords and functions are read in any case.
+ * The grammar of WHERE clauses. It produces the same trees as condition expressions; for example, `x IS MISSING`
+ * becomes `attribute_not_exists(x)`. Keywords and function names are case-insensitive.
  *
  *     predicate  =  operand comparator operand | operand [ NOT ] BETWEEN operand AND operand
  *                |  operand [ NOT ] IN ( "[" operand, … "]" | "(" operand, … ")" ) | path IS [ NOT ] type
@@ -22,7 +22,7 @@ const FUNCTIONS: ReadonlySet<string> = new Set([
   "size",
 ]);
 
-/** What follows IS, and the type that it means. MISSING is none. */
+/** Maps the type names allowed after IS to attribute types. MISSING is handled separately. */
 const TYPES: Readonly<Record<string, string>> = {
   NULL: "NULL",
   BOOL: "BOOL",
@@ -35,10 +35,10 @@ const TYPES: Readonly<Record<string, string>> = {
   TUPLE: "M",
 };
 
-/** Keeps a hostile text from exhausting the stack. */
+/** Stops a malicious statement from overflowing the stack. */
 const PARENTHESES_MAX = 300;
 
-/** Throws ValidationException. */
+/** Parses the condition of a WHERE clause. Throws ValidationException. */
 export function parseWhere(reader: StatementReader): ConditionNode {
   return new WhereParser(reader).parse();
 }
@@ -162,7 +162,7 @@ class WhereParser implements PredicateGrammar {
     return reader.token.kind === "name" && reader.isSymbol("(", 1) ? this.#call() : reader.path();
   }
 
-  /** An operand that stands behind an operator. */
+  /** Parses the operand after an operator. */
   #right(): OperandNode {
     return this.#comparable(this.#reader.isSymbol("(") ? this.#group() : this.#operand());
   }

@@ -1,8 +1,8 @@
 /**
- * Writing statements as the actions of TransactWriteItems, which are also the requests of PutItem, UpdateItem and DeleteItem:
- * a statement means the same whether it runs alone, in a batch or in a transaction.
+ * Converts write statements to TransactWriteItems actions, which are also valid PutItem, UpdateItem and DeleteItem
+ * requests. So a statement behaves the same alone, in a batch or in a transaction.
  *
- * INSERT needs the item to be absent, UPDATE needs it to be there, and DELETE is content with either.
+ * INSERT requires that the item does not exist, UPDATE requires that it does, and DELETE accepts either.
  */
 import { attributeOf, type AttributeValue, type Item } from "../../core/items/attribute-value.js";
 import { validationError } from "../../core/errors.js";
@@ -21,7 +21,7 @@ interface Action extends Substituted {
   readonly ReturnValuesOnConditionCheckFailure?: string;
 }
 
-/** Exactly one member, as in `TransactItems`. A failed condition of a Put means that the item exists already. */
+/** Has exactly one member, as in `TransactItems`. A failed Put condition means that the item already exists. */
 export type WriteAction =
   | { readonly Put: Action & { readonly Item: Item } }
   | { readonly Update: Action & { readonly Key: Item; readonly UpdateExpression: string } }
@@ -29,13 +29,16 @@ export type WriteAction =
   | { readonly ConditionCheck: Action & { readonly Key: Item; readonly ConditionExpression: string } };
 
 export interface ActionOptions {
-  /** In canonical form. */
+  /** Must be in canonical form. */
   readonly parameters: readonly AttributeValue[];
-  /** ReturnValuesOnConditionCheckFailure */
+  /** The request's ReturnValuesOnConditionCheckFailure. */
   readonly onFailure?: string | undefined;
 }
 
-/** Throws ValidationException for a statement that names no single item of `table`, or values that do not fit it. */
+/**
+ * Converts a statement to a write action. Throws ValidationException if it does not identify a single item of `table`,
+ * or if its values do not fit the table.
+ */
 export function writeActionOf<Kind extends WriteStatement | ExistsStatement>(
   parsed: ParsedStatement<Kind>,
   table: TableDefinition,
@@ -85,7 +88,7 @@ export function writeActionOf<Kind extends WriteStatement | ExistsStatement>(
   }
 }
 
-/** Of a condition that stands behind an AND. */
+/** Precedence for a condition that is appended after AND. */
 const AND_POWER = 3;
 
 function newItem(table: TableDefinition, value: AttributeValue): Item {
@@ -115,7 +118,7 @@ function writtenItem(
   return named;
 }
 
-/** The ADD of update expressions also takes numbers, which SET_ADD does not. */
+/** SET_ADD accepts only sets, whereas ADD in an update expression also accepts numbers. */
 function refuseOtherTypesThanSets(actions: readonly ActionNode[], values: StatementValues): void {
   for (const action of actions) {
     if (action.kind !== "add" && action.kind !== "delete") continue;

@@ -1,17 +1,17 @@
 /**
- * Where the rows of a table's attachments are inside a partition's column family.
+ * Key layout of a table's derived data in a partition's column family. `id` is the id of the index or stream.
  *
- *     global index      kind table(4) attachment(2) token(4) partition-key sort-key … item's partition-key sort-key
- *     expiry            kind table(4) attachment(2) second(5) item's token(4) partition-key sort-key
- *     stream record     kind table(4) attachment(2) position(10) number(2) part(1)
- *     outbox            kind position(10) key of the global index's row
- *     index statistics  kind "statistics/" table(4) attachment(2)
- *     fill progress     kind "fill/" table(4) attachment(2)
- *     trimmed           kind "trim/" table(4) attachment(2)
+ *     global index      kind table(4) id(2) token(4) partition-key sort-key … item's partition-key sort-key
+ *     expiry            kind table(4) id(2) second(5) item's token(4) partition-key sort-key
+ *     stream record     kind table(4) id(2) position(10) number(2) part(1)
+ *     outbox            kind position(10) key of the global index row
+ *     index statistics  kind "statistics/" table(4) id(2)
+ *     backfill progress kind "fill/" table(4) id(2)
+ *     trimmed           kind "trim/" table(4) id(2)
  *     fed               kind "fed/" source partition(4)
  *
- * A global index's row is in the partition of its own token, which its partition key gives; everything else is in the
- * partition of the item that it is about.
+ * A global index row is placed by the token of its own partition key. All other rows are stored in the same partition
+ * as their item.
  */
 import { RecordKind } from "../../core/record-kind.js";
 import { encodePosition, POSITION_BYTES, type Position } from "../../core/position.js";
@@ -31,10 +31,10 @@ import { decodePoint, POINT_BYTES, STREAM_END, type StreamPoint } from "./stream
 const FILL_NAME = Buffer.from("fill/", "latin1");
 const TRIM_NAME = Buffer.from("trim/", "latin1");
 const FED_NAME = Buffer.from("fed/", "latin1");
-/** Kind and table. */
+/** Offset after the kind and table id. */
 const ITEM_TAIL_AT = 5;
 const INDEX_AT = 5;
-/** Kind, table and attachment. */
+/** Offset after the kind, table id, and index or stream id. */
 const TOKEN_AT = 7;
 const SECOND_AT = 7;
 const POINT_AT = 7;
@@ -45,14 +45,17 @@ export interface GlobalIndexAddress {
   readonly tableId: number;
   readonly indexId: number;
   readonly token: number;
-  /** All partition attributes; see `compositePartitionKey`. */
+  /** All partition attributes combined; see `compositePartitionKey`. */
   readonly partitionKey: Uint8Array;
   readonly sortKeys: readonly Uint8Array[];
-  /** Of the item. */
+  /** The item's primary key. */
   readonly item: Pick<ItemAddress, "partitionKey" | "sortKey">;
 }
 
-/** The bytes that an index's token is made of: one attribute as in a table, several each behind its length. */
+/**
+ * Returns the bytes that are hashed to get an index row's token. A single attribute is used as is, like in a table;
+ * multiple attributes are each length-prefixed.
+ */
 export function compositePartitionKey(keys: readonly Uint8Array[]): Uint8Array {
   if (keys.length === 1) return keys[0]!;
   const writer = new KeyWriter();
@@ -66,7 +69,7 @@ export function partsOfPartitionKey(key: Uint8Array, count: number): readonly Ui
   return Array.from({ length: count }, () => reader.lengthPrefixed());
 }
 
-/** What all rows of one partition key begin with, or those that also have the first of the sort keys. */
+/** Returns the key prefix of the rows with the given partition key and leading sort keys. */
 export function globalIndexPrefix(address: Omit<GlobalIndexAddress, "item">): KeyWriter {
   const writer = attachmentWriter(RecordKind.globalIndex, address.tableId, address.indexId)
     .uint32(address.token)
@@ -75,7 +78,7 @@ export function globalIndexPrefix(address: Omit<GlobalIndexAddress, "item">): Ke
   return writer;
 }
 
-/** What stands before the token in the rows of a global index. */
+/** Returns the key prefix of a global index's rows, up to the token. */
 export function globalIndexRows(tableId: number, indexId: number): Uint8Array {
   return attachmentWriter(RecordKind.globalIndex, tableId, indexId).key();
 }
@@ -97,17 +100,17 @@ export function addressOfGlobalIndexKey(key: Uint8Array, sortCount: number): Glo
   };
 }
 
-/** Of a global index's row: which partition it belongs to. */
+/** Returns a global index row's token, which determines its partition. */
 export function tokenOfGlobalIndexKey(key: Uint8Array): number {
   return new KeyReader(key.subarray(TOKEN_AT)).uint32();
 }
 
-/** Of a global index's row: which index of its table it belongs to. */
+/** Returns the id of the index that a global index row belongs to. */
 export function indexOfGlobalIndexKey(key: Uint8Array): number {
   return (key[INDEX_AT]! << 8) | key[INDEX_AT + 1]!;
 }
 
-/** All rows of an attachment in a partition; not those of a stream or an index that wait in an outbox. */
+/** Returns the key range of an index's or stream's rows in a partition, excluding rows in the outbox. */
 export function rangeOfAttachment(
   kind: typeof RecordKind.globalIndex | typeof RecordKind.expiry | typeof RecordKind.stream,
   tableId: number,
@@ -117,8 +120,8 @@ export function rangeOfAttachment(
 }
 
 /**
- * Every row of a table that its deletion deletes, but for those that wait in outboxes: they are fed, and ignored. What
- * closes the table stays.
+ * Returns the key ranges to delete when a table is dropped. They exclude the record that marks the table closed, and
+ * outbox rows, which are still fed and then ignored by their targets.
  */
 export function rangesOfTable(tableId: number, hasAttachments: boolean): readonly KeyRange[] {
   const items = [RecordKind.item, RecordKind.localIndex].map((kind) => rangeOfKind(kind, tableId));
@@ -136,7 +139,7 @@ export function rangesOfTable(tableId: number, hasAttachments: boolean): readonl
   ];
 }
 
-/** `second`: since the epoch, from 0 to 2^40 - 1. */
+/** Returns an expiry index key. `second` is in seconds since the epoch, from 0 to 2^40 - 1. */
 export function expiryKey(attachmentId: number, second: number, itemKey: Uint8Array): Uint8Array {
   const { tableId } = addressOfItemKey(itemKey);
   return expirySecondPrefix(attachmentWriter(RecordKind.expiry, tableId, attachmentId), second)
@@ -144,7 +147,7 @@ export function expiryKey(attachmentId: number, second: number, itemKey: Uint8Ar
     .key();
 }
 
-/** The rows of items that expire from `first` to `last`, both included. */
+/** Returns the key range for items that expire from `first` to `last`, inclusive. */
 export function rangeOfExpiries(
   tableId: number,
   attachmentId: number,
@@ -171,7 +174,7 @@ export function addressOfExpiryKey(key: Uint8Array): {
   return { second, itemKey };
 }
 
-/** A record has a part 0 and, when it shows the new image, a part 1. */
+/** Returns the key of a stream record's row. Every record has a part 0, and a part 1 if it includes the new image. */
 export function streamKey(
   tableId: number,
   attachmentId: number,
@@ -186,7 +189,7 @@ export function streamKey(
     .key();
 }
 
-/** The rows of a stream's records from `from` to before `to`. */
+/** Returns the key range of a stream's records from `from` (inclusive) to `to` (exclusive). */
 export function rangeOfStream(
   tableId: number,
   attachmentId: number,
@@ -199,12 +202,12 @@ export function rangeOfStream(
   };
 }
 
-/** Of a row of a stream: its record, and which part of it the row is. */
+/** Returns the point of a stream row's record, and the row's part number. */
 export function partOfStreamKey(key: Uint8Array): { readonly point: StreamPoint; readonly part: number } {
   return { point: decodePoint(key.subarray(POINT_AT)), part: key[POINT_AT + POINT_BYTES]! };
 }
 
-/** Holds the point before which the records of a stream have been deleted in this partition. */
+/** Returns the key of the row that records how far a stream has been trimmed in this partition. */
 export function trimKey(tableId: number, attachmentId: number): Uint8Array {
   return new KeyWriter().byte(RecordKind.meta).raw(TRIM_NAME).uint32(tableId).uint16(attachmentId).key();
 }
@@ -215,12 +218,12 @@ export function outboxKey(position: Position, rowKey: Uint8Array): Uint8Array {
   return outboxPrefix(position).raw(rowKey).key();
 }
 
-/** What the outbox rows of one entry begin with. */
+/** Returns the key prefix of one log entry's outbox rows. */
 export function outboxPrefix(position: Position): KeyWriter {
   return new KeyWriter().byte(RecordKind.outbox).raw(encodePosition(position));
 }
 
-/** The key of the index row that an outbox row is about. */
+/** Extracts the index row's key from an outbox key. */
 export function rowKeyOfOutboxKey(key: Uint8Array): Uint8Array {
   return key.subarray(OUTBOX_ROW_AT);
 }
@@ -229,17 +232,17 @@ export function positionBytesOfOutboxKey(key: Uint8Array): Uint8Array {
   return key.subarray(1, OUTBOX_ROW_AT);
 }
 
-/** Holds the figures of a global index in this partition. */
+/** Returns the key of a global index's statistics in this partition. */
 export function indexStatisticsKey(tableId: number, attachmentId: number): Uint8Array {
   return new KeyWriter().raw(statisticsKey(tableId)).uint16(attachmentId).key();
 }
 
-/** Holds how far an attachment has been filled from the items of this partition. */
+/** Returns the key of an index's backfill progress in this partition. */
 export function fillKey(tableId: number, attachmentId: number): Uint8Array {
   return new KeyWriter().byte(RecordKind.meta).raw(FILL_NAME).uint32(tableId).uint16(attachmentId).key();
 }
 
-/** Holds the position up to which this partition has applied what `source` feeds it. */
+/** Returns the key of the row that records how far this partition has applied the changes from `source`. */
 export function fedKey(source: number): Uint8Array {
   return new KeyWriter().byte(RecordKind.meta).raw(FED_NAME).uint32(source).key();
 }

@@ -1,8 +1,8 @@
-/** What the row cache needs to know about the keys in record-key.ts and attachment-key.ts. */
+/** Describes the key layouts of `record-key.ts` and `attachment-key.ts` to the row cache. */
 import { RecordKind } from "../../core/record-kind.js";
 import type { KeyLayout } from "../../core/items/key-layout.js";
 
-/** Where the partition key begins, behind kind, table, index and token. */
+/** Offset of the partition key, after the kind, table, index and token. */
 const PARTITION_KEY_AT: Readonly<Record<number, number>> = {
   [RecordKind.item]: 9,
   [RecordKind.localIndex]: 10,
@@ -10,7 +10,10 @@ const PARTITION_KEY_AT: Readonly<Record<number, number>> = {
 };
 const LENGTH_BYTES = 2;
 
-/** A collection is what one Query can read. `meta` has the statistics, which every write reads. */
+/**
+ * A collection is the set of rows that one Query can read. `meta` rows are cached because every write reads the
+ * statistics.
+ */
 export const CACHED_KEYS: KeyLayout = {
   kinds: [RecordKind.item, RecordKind.localIndex, RecordKind.globalIndex, RecordKind.meta],
 

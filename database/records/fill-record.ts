@@ -1,8 +1,8 @@
 /**
- * How far an attachment has been filled from the items of a partition.
+ * Backfill progress of an index in one partition.
  *
- *     under way  0, key of the last item filled
- *     complete   1, position of the last fill
+ *     in progress  0, key of the last item backfilled
+ *     complete     1, position of the last `fill` entry
  */
 import { decodePosition, encodePosition, type Position } from "../../core/position.js";
 
@@ -10,9 +10,9 @@ const UNDER_WAY = 0;
 const COMPLETE = 1;
 
 export interface FillProgress {
-  /** Of the last item filled; undefined: none was, or all were. */
+  /** Key of the last item backfilled. Undefined if the backfill has not started or is complete. */
   readonly lastKey?: Uint8Array;
-  /** Of the last fill, once there are no more items to fill. */
+  /** Position of the last `fill` entry, set once the backfill is complete. */
   readonly completeAt?: Position;
 }
 

@@ -1,20 +1,20 @@
 /**
- * Where the database keeps its records inside a partition's column family.
+ * Key layout of the database's records in a partition's column family.
  *
  *     item             kind  table(4)           token(4) partition-key sort-key
  *     local index      kind  table(4) index(1)  token(4) partition-key index-sort-key sort-key
  *     item collection  kind  table(4) 0         token(4) partition-key
  *     statistics       kind  "statistics/" table(4)
  *
- * The token leads the key, so that ranges of tokens can be scanned in parallel. The partition key carries its length,
- * since only equality is ever asked of it; sort keys keep their order, the last one as it is, the one before it
- * terminated. Kinds are in core/record-kind.ts.
+ * The token comes before the key values so that token ranges can be scanned in parallel. The partition key is
+ * length-prefixed, since it is only compared for equality. Sort keys preserve order: the last one is stored as is, and
+ * the one before it has a terminator. The kinds are defined in `core/record-kind.ts`.
  */
 import { RecordKind } from "../../core/record-kind.js";
 import { KeyReader, KeyWriter } from "../../core/items/key-encoding.js";
 import { prefixEnd } from "../../core/bytes.js";
 
-/** The place in a local index that holds the sizes of item collections; indexes are numbered from 1. */
+/** Reserved local index id for item collection sizes. Real indexes are numbered from 1. */
 const COLLECTION_INDEX = 0;
 const INDEX_AT = 5;
 const STATISTICS_NAME = Buffer.from("statistics/", "latin1");
@@ -22,11 +22,11 @@ const STATISTICS_NAME = Buffer.from("statistics/", "latin1");
 /** The rows of a table, or of one of its indexes. */
 export interface RowSource {
   readonly tableId: number;
-  /** Absent: the table itself. */
+  /** Absent for the table itself. */
   readonly indexId?: number | undefined;
 }
 
-/** The rows of a source with one partition key, as `storedPartitionKey` gives it. */
+/** The rows of a table or index that share one partition key, in the form returned by `storedPartitionKey`. */
 export interface Collection extends RowSource {
   readonly token: number;
   readonly partitionKey: Uint8Array;
@@ -52,7 +52,7 @@ export function addressOfItemKey(key: Uint8Array): ItemAddress {
   };
 }
 
-/** The table that an item key belongs to, without reading the rest. */
+/** Returns the table id of an item key without decoding the rest. */
 export function tableIdOfItemKey(key: Uint8Array): number {
   return ((key[1]! << 24) | (key[2]! << 16) | (key[3]! << 8) | key[4]!) >>> 0;
 }
@@ -82,7 +82,7 @@ export function addressOfLocalIndexKey(key: Uint8Array): LocalIndexAddress {
   };
 }
 
-/** The record that holds the bytes of all items and local index entries with one partition key. */
+/** Returns the key of the record that holds the total size of one partition key's items and local index entries. */
 export function collectionKey(address: Collection): Uint8Array {
   return collectionWriter(address, COLLECTION_INDEX).key();
 }
@@ -91,28 +91,30 @@ export function isCollectionKey(key: Uint8Array): boolean {
   return key[0] === RecordKind.localIndex && key[INDEX_AT] === COLLECTION_INDEX;
 }
 
-/** The record that holds a table's figures in this partition; see table-statistics-record.ts. */
+/** Returns the key of a table's statistics in this partition; see `table-statistics-record.ts`. */
 export function statisticsKey(tableId: number): Uint8Array {
   return new KeyWriter().byte(RecordKind.meta).raw(STATISTICS_NAME).uint32(tableId).key();
 }
 
-/** What all rows of a collection begin with. */
+/** Returns the key prefix of a collection's rows. */
 export function collectionPrefix(collection: Collection): Uint8Array {
   return collectionWriter(collection, collection.indexId).key();
 }
 
-/** Keys from `gte` (included) to `lt` (excluded). */
+/** Keys from `gte` (inclusive) to `lt` (exclusive). */
 export interface KeyRange {
   readonly gte: Uint8Array;
   readonly lt: Uint8Array;
 }
 
-/** Everything that begins with `prefix`. */
+/** Returns the range of all keys that start with `prefix`. */
 export function rangeOfPrefix(prefix: Uint8Array): KeyRange {
   return { gte: prefix, lt: prefixEnd(prefix)! };
 }
 
-/** Of the rows that begin with `prefix` and a token, those with tokens from `firstToken` to `lastToken`, included. */
+/**
+ * Returns the range of keys that start with `prefix` followed by a token from `firstToken` to `lastToken`, inclusive.
+ */
 export function rangeOfTokens(prefix: Uint8Array, firstToken: number, lastToken: number): KeyRange {
   const first = (token: number): Uint8Array => new KeyWriter().raw(prefix).uint32(token).key();
   return {
@@ -121,14 +123,14 @@ export function rangeOfTokens(prefix: Uint8Array, firstToken: number, lastToken:
   };
 }
 
-/** What stands before the token in the rows of a table (`indexId` absent) or of one of its local indexes. */
+/** Returns the key prefix, up to the token, of a local index's rows, or of the table's rows if `indexId` is absent. */
 export function rowsPrefix(tableId: number, indexId?: number): Uint8Array {
   return indexId === undefined
     ? new KeyWriter().byte(RecordKind.item).uint32(tableId).key()
     : new KeyWriter().byte(RecordKind.localIndex).uint32(tableId).byte(indexId).key();
 }
 
-/** The rows of a table of one kind. */
+/** Returns the key range of a table's rows of one kind. */
 export function rangeOfKind(kind: number, tableId: number): KeyRange {
   return rangeOfPrefix(new KeyWriter().byte(kind).uint32(tableId).key());
 }

@@ -1,10 +1,11 @@
 /**
- * One change of an item as a stream keeps it, in one or two rows, so that the new image can be the very bytes of the item:
+ * Storage format of a stream record. It takes one or two rows, so that the new image can reuse the item's bytes
+ * unchanged:
  *
- *     part 0  flags, time (6 bytes), length and key of the item, old image (absent: nothing)
+ *     part 0  flags, time (6 bytes), length and key of the item, old image if any
  *     part 1  new image
  *
- * Images are stored items (stored-item.ts).
+ * Images are stored items (`stored-item.ts`).
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import {
@@ -16,22 +17,22 @@ import {
   type Position,
 } from "../../core/position.js";
 
-/** Where a record is in the stream of a partition: records are in the order of their points. */
+/** A record's location in a partition's stream. Records are ordered by point. */
 export interface StreamPoint {
   readonly position: Position;
-  /** Counts the items that one entry changed. */
+  /** Orders the records of a log entry that changed several items. */
   readonly number: number;
 }
 
-/** Before every record. */
+/** Sorts before every record. */
 export const STREAM_START: StreamPoint = Object.freeze({ position: POSITION_NONE, number: 0 });
-/** After every record. */
+/** Sorts after every record. */
 export const STREAM_END: StreamPoint = Object.freeze({
   position: Object.freeze({ era: 0xffffffff, index: 2 ** 48 - 1 }),
   number: 0xffff,
 });
 
-/** The first place behind a record. */
+/** Returns the point immediately after the given one. */
 export function pointAfter({ position, number }: StreamPoint): StreamPoint {
   return { position, number: number + 1 };
 }
@@ -45,7 +46,7 @@ export function encodePoint({ position, number }: StreamPoint): Uint8Array {
   return bytes;
 }
 
-/** Reads the first bytes of `bytes`. Throws RangeError when there are too few. */
+/** Decodes a point from the start of `bytes`. Throws RangeError if the input is too short. */
 export function decodePoint(bytes: Uint8Array): StreamPoint {
   const position = decodePosition(bytes);
   return { position, number: (bytes[POSITION_BYTES]! << 8) | bytes[POSITION_BYTES + 1]! };
@@ -63,12 +64,12 @@ export interface StreamRecordHead {
   readonly itemKey: Uint8Array;
   /** The agreed time of the change, in milliseconds since the epoch. */
   readonly timeMs: number;
-  /** Whether there was an item before, and whether there is one after. */
+  /** Whether the item existed before and after the change. */
   readonly hadOld: boolean;
   readonly hasNew: boolean;
-  /** Deleted because it had expired, and not by a client. */
+  /** True if the item was deleted by TTL expiry rather than by a client. */
   readonly byService: boolean;
-  /** Only in streams that show it. */
+  /** Present only if the stream includes old images. */
   readonly oldImage: Uint8Array | undefined;
 }
 
@@ -86,7 +87,7 @@ export function encodeStreamRecordHead(head: StreamRecordHead): Uint8Array {
   return (oldImage ? writer.raw(oldImage) : writer).finish();
 }
 
-/** Byte arrays alias `bytes`. */
+/** Decodes part 0 of a record; its byte arrays alias `bytes`. */
 export function decodeStreamRecordHead(bytes: Uint8Array): StreamRecordHead {
   const reader = new ByteReader(bytes);
   const flags = reader.byte();

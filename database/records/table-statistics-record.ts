@@ -1,20 +1,20 @@
 /**
- * One partition's share of a table's figures: how many items there are and their bytes, and the same for each local
- * index. It changes in the same log entry as the items do, so it is exact.
+ * A table's statistics in one partition: the item count and total bytes of the table and of each local index. The
+ * record is updated in the same log entry as the items, so it is exact.
  *
- * The record is also where a dropped table is closed for good: the last entry that a drop makes in a partition marks it,
- * and a read or write from a node whose catalog is behind finds the mark and is refused (F2). Table ids are never used
- * twice, so the mark stays.
+ * The record also marks a dropped table as closed. A read or write from a node with a stale catalog finds the mark and
+ * is refused (F2). Table ids are never reused, so the mark is permanent.
  *
- * And it says which attachments the partition feeds (X1): the record decides that, not the catalog of whoever proposes,
- * because a catalog may be old. A table that never had attachments has the short form.
+ * Finally, the record lists the indexes and streams that the partition maintains (X1). This list takes precedence over
+ * the leader's catalog, which may be stale. A table that has never had any uses the short form.
  *
  *     closed    0x00
- *     open      0x01, figures
- *     attached  0x02, revision (6 bytes), last id (2 bytes), count (1 byte), numbers of the attachments (2 bytes each), figures
+ *     open      0x01, stats
+ *     attached  0x02, revision (6 bytes), last id (2 bytes), count (1 byte), index and stream ids (2 bytes each), stats
  *
- * Figures are, for the table and each local index: count (6 bytes), bytes (6 bytes). Behind them is the log index of the last
- * deletion of an item (6 bytes), once there was one: the version of all items that are not there (T16).
+ * The stats are a count (6 bytes) and a size (6 bytes) for the table and for each local index. Once an item has been
+ * deleted, they are followed by the log index of the last deletion (6 bytes), which serves as the version of every
+ * missing item (T16).
  */
 import { ByteWriter } from "../../core/byte-writer.js";
 import { CoveyError } from "../../core/errors.js";
@@ -26,7 +26,7 @@ const FIGURE_BYTES = 12;
 const REVISION_BYTES = 6;
 const DELETION_BYTES = 6;
 const LAST_ID_AT = 1 + REVISION_BYTES;
-/** Of the attached form, before the numbers. */
+/** Offset of the id list in the attached form. */
 const LIST_AT = LAST_ID_AT + 2 + 1;
 
 export interface Figures {
@@ -34,7 +34,7 @@ export interface Figures {
   readonly bytes: number;
 }
 
-/** The table's own figures first, then those of its local indexes by index id (1, 2, …). */
+/** The table's own stats, followed by those of its local indexes in id order (1, 2, …). */
 export type TableFigures = readonly Figures[];
 
 export const CLOSED_TABLE_RECORD: Uint8Array = Uint8Array.of(CLOSED);
@@ -44,24 +44,24 @@ export function isClosedTable(record: Uint8Array | undefined): boolean {
 }
 
 /**
- * Throws ResourceNotFoundException for a closed table. Read `record` after the table's rows: a table is closed before they
- * are deleted, so if it is still open then, the read missed none (F2).
+ * Throws ResourceNotFoundException if the table is closed. Read `record` after the table's rows. A table is closed
+ * before its rows are deleted, so if it is still open at that point, the read did not miss any (F2).
  */
 export function refuseClosedTable(record: Uint8Array | undefined): void {
   if (isClosedTable(record))
     throw new CoveyError("ResourceNotFoundException", "Requested resource not found");
 }
 
-/** The attachments that a partition feeds. */
+/** The indexes and streams that a partition maintains for a table. */
 export interface AttachmentList {
-  /** Of the table when the partition adopted them. */
+  /** The revision of the list when the partition adopted it. */
   readonly revision: number;
-  /** The highest attachment id that the table had given out by then. */
+  /** The highest index or stream id that the table had assigned at that revision. */
   readonly lastId: number;
   readonly numbers: readonly number[];
 }
 
-/** `undefined`: the partition has never adopted any. */
+/** Returns the list in a record, or `undefined` if the partition has never adopted one. */
 export function readAttachmentList(record: Uint8Array | undefined): AttachmentList | undefined {
   if (record?.[0] !== ATTACHED) return undefined;
   const buffer = bufferOf(record);
@@ -71,7 +71,7 @@ export function readAttachmentList(record: Uint8Array | undefined): AttachmentLi
   return { revision: buffer.readUIntBE(1, REVISION_BYTES), lastId: buffer.readUInt16BE(LAST_ID_AT), numbers };
 }
 
-/** The record with another list and the same figures. Not for a closed table. */
+/** Returns the record with a new list and the same stats. The table must not be closed. */
 export function withAttachmentList(record: Uint8Array | undefined, list: AttachmentList): Uint8Array {
   const figures = record?.subarray(figuresAt(record)) ?? new Uint8Array(0);
   const writer = new ByteWriter(LIST_AT + 2 * list.numbers.length + figures.length)
@@ -83,7 +83,7 @@ export function withAttachmentList(record: Uint8Array | undefined, list: Attachm
   return writer.raw(figures).finish();
 }
 
-/** The figures in a record; zeros when there is none yet, or the table is closed. */
+/** Returns the stats in a record, or zeros if there is no record or the table is closed. */
 export function readTableFigures(record: Uint8Array | undefined, indexCount: number): TableFigures {
   const figures: Figures[] = [];
   const bytes = record && bufferOf(record);
@@ -99,21 +99,24 @@ export function readTableFigures(record: Uint8Array | undefined, indexCount: num
   return figures;
 }
 
-/** The log index of the last deletion in this partition; 0: there was none. */
+/** Returns the log index of the table's last deletion in this partition, or 0 if there has been none. */
 export function readLastDeletion(record: Uint8Array | undefined): number {
   if (record === undefined || (record.length - figuresAt(record)) % FIGURE_BYTES !== DELETION_BYTES) return 0;
   return bufferOf(record).readUIntBE(record.length - DELETION_BYTES, DELETION_BYTES);
 }
 
-/** A change of figures by what one write adds and takes away. */
+/** The change that one write makes to the stats of a table or local index. */
 export interface FigureChange {
-  /** 0 is the table. */
+  /** 0 means the table itself. */
   readonly indexId: number;
   readonly count: number;
   readonly bytes: number;
 }
 
-/** The record after `changes`; `undefined` when they change nothing. `deletedAt`: the log index, if an item was deleted. */
+/**
+ * Returns the record with `changes` applied, or `undefined` if they change nothing. Pass the log index as `deletedAt`
+ * if an item was deleted.
+ */
 export function changedTableRecord(
   record: Uint8Array | undefined,
   indexCount: number,

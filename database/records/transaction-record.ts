@@ -1,11 +1,11 @@
 /**
- * What a partition knows of transactions; see docs/protocol.md (T1 to T17).
+ * The rows in which a partition stores transaction state; see T1 to T17 in docs/protocol.md.
  *
- *     lock       the item's key with kind `lock`   the transaction that holds the item
- *     record     kind 1 token                      of a transaction: prepared, or committed
+ *     lock       the item's key with kind `lock`   the transaction that locked the item
+ *     record     kind 1 token                      a prepared or committed transaction
  *     refusal    kind 2 operation id               why an operation was refused (T12)
- *     fence      kind 3 node                       which attempts of a node may not be prepared any more (T9)
- *     claim      kind 4 token                      the request that a token belongs to (T13)
+ *     fence      kind 3 node                       the node's attempts that can no longer be prepared (T9)
+ *     claim      kind 4 token                      the request that owns a token (T13)
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import type { LogIndex, NodeId, PartitionId } from "../../core/ids.js";
@@ -15,32 +15,35 @@ import { rangeOfPrefix, type KeyRange } from "./record-key.js";
 
 const Row = { record: 1, refusal: 2, fence: 3, claim: 4 } as const;
 
-/** One try of a coordinator to carry a transaction out. None is made twice. */
+/** Uniquely identifies one attempt by a coordinator to run a transaction. */
 export interface Attempt {
   readonly nodeId: NodeId;
-  /** With `number`, orders the node's attempts for fences. Two starts may use the same series. */
+  /** Together with `number`, orders a node's attempts for fencing. A series may be reused after a restart. */
   readonly series: number;
-  /** Counts up from where no other start of the node does (R38). */
+  /** A counter that starts at a different value on each restart of the node (R38). */
   readonly number: number;
 }
 
-/** The greatest attempt of a node that a decider has canceled. It prepares none up to this one (T9). */
+/**
+ * A node's highest attempt that the decider has canceled. The decider refuses to prepare any attempt up to and
+ * including it (T9).
+ */
 export type Fence = Omit<Attempt, "nodeId">;
 
-/** Says who holds an item. */
+/** Identifies the transaction that has locked an item. */
 export interface Lock {
   readonly token: string;
   readonly attempt: Attempt;
-  /** Of the prepare, in the log of the item's partition. */
+  /** Log index of the prepare in the item's partition. */
   readonly index: LogIndex;
-  /** The partition where it is decided (T2). */
+  /** The partition that decides the transaction (T2). */
   readonly decider: PartitionId;
 }
 
-/** What a transaction does to one item. */
+/** A transaction's prepared change to one item. */
 export interface PreparedItem {
   readonly key: Uint8Array;
-  /** `undefined`: the item stays as it is. Without a value, it is deleted. */
+  /** `undefined` leaves the item unchanged. A change whose `stored` is undefined deletes it. */
   readonly change: { readonly stored: Uint8Array | undefined } | undefined;
   /** The global indexes whose new rows did not fit in the entry that changed the item (T17). */
   readonly pendingIndexIds?: readonly number[];
@@ -51,7 +54,7 @@ export interface PreparedRecord extends Omit<Lock, "token"> {
   readonly items: readonly PreparedItem[];
 }
 
-/** Where a part of a transaction was prepared. */
+/** The partition and log index of one of a transaction's prepares. */
 export interface Place {
   readonly partition: PartitionId;
   readonly index: LogIndex;
@@ -59,11 +62,11 @@ export interface Place {
 
 export interface CommittedRecord {
   readonly kind: "committed";
-  /** Of the request (T13). */
+  /** Hash of the request (T13). */
   readonly hash: Uint8Array;
   /** Agreed time of the decision, in milliseconds since the epoch. */
   readonly timeMs: number;
-  /** `undefined`: all items are in this partition, and nothing was prepared (T1). */
+  /** `undefined` for a single-partition transaction, which needs no prepare (T1). */
   readonly attempt: Attempt | undefined;
   readonly places: readonly Place[];
 }
@@ -93,7 +96,7 @@ export function claimKey(token: string): Uint8Array {
   return keyOf(Row.claim, token);
 }
 
-/** The rows of a partition that are forgotten some time. */
+/** Key ranges of the transaction rows that are eventually garbage-collected. */
 export const FORGOTTEN_ROWS: { readonly [kind in "record" | "refusal" | "claim"]: KeyRange } = {
   record: rangeOf(Row.record),
   refusal: rangeOf(Row.refusal),
@@ -145,7 +148,7 @@ export function encodeCommitted({ hash, timeMs, attempt, places }: CommittedReco
   return writePlaces(writer, places).finish();
 }
 
-/** Byte arrays alias `value`. */
+/** Decodes a transaction record; its byte arrays alias `value`. */
 export function decodeRecord(value: Uint8Array): TransactionRecord {
   const reader = new ByteReader(value);
   const kind = reader.byte();
@@ -171,7 +174,7 @@ export function decodeRecord(value: Uint8Array): TransactionRecord {
   };
 }
 
-/** Of a refusal or claim: when it was written, and what. */
+/** Encodes a refusal or claim as the time it was written, followed by its content. */
 export function encodeDated(timeMs: number, content: Uint8Array): Uint8Array {
   return new ByteWriter(6 + content.length).uint48(timeMs).raw(content).finish();
 }

@@ -1,4 +1,7 @@
-/** A partition takes over from its proposer's catalog which attachments of a table it feeds, if that is newer (X1). */
+/**
+ * Makes a partition adopt the list of a table's indexes and streams from its leader's catalog, if that list is newer
+ * (X1).
+ */
 import type { Effect, Evaluation, WriteCommand } from "../../replication/machine.js";
 import { attachmentListOf } from "./attachment-list.js";
 import type { AdoptCommand } from "../commands/attachment-commands.js";

@@ -1,4 +1,7 @@
-/** What a change of an item makes besides the item itself, for the attachments that its partition has adopted. */
+/**
+ * Computes the global index rows, stream records and expiry rows that result from an item change, for the indexes and
+ * streams that the partition has adopted.
+ */
 import { attributeOf, type Item } from "../../core/items/attribute-value.js";
 import { sameValue } from "../../core/items/value-comparison.js";
 import type { Position } from "../../core/position.js";
@@ -13,25 +16,27 @@ import { feedGlobalIndex } from "./global-indexes.js";
 import type { IndexedItem } from "./index-row.js";
 
 const NO_BYTES = new Uint8Array(0);
-/** Expiry rows have 5 bytes for the second. */
+/** Expiry keys store the time in 5 bytes. */
 const SECONDS_END = 2 ** 40;
 
 export interface ItemChange {
   readonly table: TableDefinition;
   readonly itemKey: Uint8Array;
   readonly position: Position;
-  /** Counts the items that one entry changes. */
+  /** The item's number among those that the log entry changes. */
   readonly number: number;
-  /** `undefined`: there is no item. */
+  /** `undefined` if the item did not exist. */
   readonly before: IndexedItem | undefined;
   readonly after: IndexedItem | undefined;
   /** In milliseconds since the epoch. */
   readonly agreedMs: number;
-  /** The item has expired. */
+  /** True if the change is a TTL deletion. */
   readonly byService: boolean;
 }
 
-/** Adds the effects of a change of an item's bytes; answers the write units of the global indexes that it changes. */
+/**
+ * Appends the derived data for an item change to `effects`. Returns the write units of each global index that changed.
+ */
 export function feedAttachments(
   { globalIndexes, stream, expiry }: FedAttachments,
   change: ItemChange,
@@ -50,7 +55,7 @@ export function feedAttachments(
   return units;
 }
 
-/** One record for a change of the item's value; none when only its bytes change, by the order of attributes (X13). */
+/** Adds a stream record, unless the change only reordered the item's attributes (X13). */
 function addStreamRecord({ id, view }: TableStream, change: ItemChange, effects: Effect[]): void {
   const { table, itemKey, position, number, before, after, agreedMs, byService } = change;
   if (before !== undefined && after !== undefined && sameValue({ M: before.item }, { M: after.item })) return;
@@ -81,7 +86,10 @@ function changeExpiry(
   if (made !== undefined) effects.push({ key: expiryKey(id, made, itemKey), value: NO_BYTES });
 }
 
-/** When an item expires, in whole seconds since the epoch; `undefined`: never, as its attribute is no such number. */
+/**
+ * Returns an item's expiry time in whole seconds since the epoch, or `undefined` if the attribute is missing, not a
+ * number, or out of range.
+ */
 export function expirySecond(item: Item, attribute: string): number | undefined {
   const text = attributeOf(item, attribute)?.N;
   if (text === undefined) return undefined;

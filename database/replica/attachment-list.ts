@@ -1,6 +1,6 @@
 /**
- * Which attachments a write feeds (X1). The partition's own record decides, because the proposer's catalog may be old: a new
- * index would be forgotten, and its old rows would stay for ever.
+ * Determines which indexes and streams a write must update (X1). The partition's own record is authoritative, because a
+ * leader with a stale catalog would skip a new index and leave outdated rows in it forever.
  */
 import {
   attachmentsOf,
@@ -14,11 +14,11 @@ import type { TableDefinition } from "../tables/table-definition.js";
 
 export interface AdoptedAttachments {
   readonly fed: FedAttachments;
-  /** The entry adopts what the proposer knows. */
+  /** Set if this entry must also adopt the list from the leader's catalog. */
   readonly adopts: AttachmentList | undefined;
 }
 
-/** What the partition adopts from a catalog that has `table`. */
+/** Returns the list that a partition would adopt for this table definition. */
 export function attachmentListOf(table: TableDefinition): AttachmentList {
   const attachments = attachmentsOf(table);
   const { revision, lastId } = attachments;
@@ -26,11 +26,13 @@ export function attachmentListOf(table: TableDefinition): AttachmentList {
 }
 
 /**
- * `record` is the table's statistics record, of a table that is not closed. `undefined`: nothing is fed. "outdated": this node's
- * catalog is older than the record, so it does not know what it would have to feed.
+ * Returns the indexes and streams that a write must update, or `undefined` if there are none. Returns "outdated" if
+ * this node's catalog is older than the partition's record and so may be missing some. `record` is the table's
+ * statistics record; the table must not be closed.
  *
- * A partition adopts what the proposer knows with its first entry for the table, and again when it had adopted something
- * newer, as the catalog says, and has lost that with the end of its log. A stream would lack what is written until the repair.
+ * A partition adopts the leader's list with its first entry for the table. It does so again if the catalog shows that
+ * it had adopted a newer list, which an unsafe recovery has since rolled back. Otherwise a stream would miss every
+ * write until the repair.
  */
 export function adoptedAttachments(
   record: Uint8Array | undefined,
@@ -61,7 +63,7 @@ export function adoptedAttachments(
 
 const OPEN = new WeakMap<Attachments, FedAttachments>();
 
-/** Asked for with every write to the table. */
+/** Cached, because every write to the table calls it. */
 function openOf(attachments: Attachments): FedAttachments {
   let open = OPEN.get(attachments);
   if (open === undefined) OPEN.set(attachments, (open = openAttachments(attachments)));

@@ -1,4 +1,4 @@
-/** Several writes in one entry, each on what those before it make of the partition's rows. */
+/** Accumulates several writes for one log entry. Each write sees the effects of the earlier ones. */
 import { bytesToMapKey } from "../../core/bytes.js";
 import type { Effect } from "../../replication/machine.js";
 
@@ -6,12 +6,12 @@ export class Draft {
   readonly #rows: Map<string, Uint8Array | undefined>;
   readonly #changed = new Map<string, Effect>();
 
-  /** `values` are those of `keys`, in order. */
+  /** `values[i]` is the stored value of `keys[i]`. */
   constructor(keys: readonly Uint8Array[], values: readonly (Uint8Array | undefined)[]) {
     this.#rows = new Map(keys.map((key, i) => [bytesToMapKey(key), values[i]]));
   }
 
-  /** Only of rows that were loaded. */
+  /** Returns a row's current value. Works only for rows that were loaded. */
   get(key: Uint8Array): Uint8Array | undefined {
     return this.#rows.get(bytesToMapKey(key));
   }
@@ -20,7 +20,7 @@ export class Draft {
     return this.#rows.has(bytesToMapKey(key));
   }
 
-  /** The last effect on a row counts. */
+  /** Adds effects; the last effect on a row wins. */
   add(effects: readonly Effect[]): void {
     for (const effect of effects) {
       const name = bytesToMapKey(effect.key);
@@ -34,7 +34,7 @@ export class Draft {
   }
 }
 
-/** Each key once, in the order of the first. */
+/** Removes duplicate keys, keeping the order of first occurrence. */
 export function distinctKeys(keys: readonly Uint8Array[]): readonly Uint8Array[] {
   return [...new Map(keys.map((key) => [bytesToMapKey(key), key])).values()];
 }

@@ -1,12 +1,14 @@
-/** Bounds the log entry of a write to one item: each of 25 indexes may have its own copy of the item. */
+/**
+ * Limits the log entry size of a single-item write, since each of up to 25 indexes may hold its own copy of the item.
+ */
 import { validationError } from "../../core/errors.js";
 import type { Effect } from "../../replication/machine.js";
 import { MEBIBYTE } from "../../replication/message-limits.js";
 import { STORED_ITEM_BYTES_MAX, WRITE_BYTES_MAX } from "../commands/size-limits.js";
 
 /**
- * Throws ValidationException. The first effect is the item's own; the log stores its value only once, however many effects
- * share it.
+ * Throws ValidationException if the item or the entry is too large. The first effect must be the item itself. Its value
+ * counts once, because the log stores it once however many effects share it.
  */
 export function checkEntrySize(effects: readonly Effect[]): void {
   const first = effects[0]?.value;
@@ -22,7 +24,7 @@ export function checkEntrySize(effects: readonly Effect[]): void {
     );
 }
 
-/** Of their keys and values. */
+/** Returns the total size of the effects' keys and values. */
 export function bytesOfEffects(effects: readonly Effect[]): number {
   return effects.reduce((sum, { key, value }) => sum + key.length + (value?.length ?? 0), 0);
 }

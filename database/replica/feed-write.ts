@@ -1,7 +1,7 @@
 /**
- * Applies changes of global index rows that another partition feeds (X5). The rows and the position up to which that source
- * has been applied are written in one entry, and changes at or below the position are skipped: a late copy of an old run
- * restores no old row. The answer is the position, and the source deletes from its outbox what it covers (X6).
+ * Applies global index changes fed by another partition (X5). One entry writes both the rows and the source position
+ * applied so far. Changes at or below that position are skipped, so a late duplicate of an old run cannot restore an
+ * old row. The result is the new position, up to which the source can delete its outbox rows (X6).
  */
 import { compareBytes, bytesToMapKey } from "../../core/bytes.js";
 import { comparePositions, decodePosition, encodePosition, POSITION_NONE } from "../../core/position.js";
@@ -19,7 +19,7 @@ import {
 } from "../records/table-statistics-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 
-/** The changes that a run has for one index, oldest first. */
+/** A run's changes to one index, oldest first. */
 interface IndexChanges {
   readonly tableId: number;
   readonly indexId: number;
@@ -44,7 +44,9 @@ export function feedWrite(command: FeedCommand, tables: TableLookup): WriteComma
   };
 }
 
-/** So that the records of a table and an index are read and written once for a run, not once for each row. */
+/**
+ * Groups changes by index, so that table and index records are read and written once per run rather than once per row.
+ */
 function byIndex(changes: readonly FedChange[]): readonly IndexChanges[] {
   const indexes: IndexChanges[] = [];
   for (const change of changes) {
@@ -57,7 +59,7 @@ function byIndex(changes: readonly FedChange[]): readonly IndexChanges[] {
   return indexes;
 }
 
-/** Raises the positions up to which sources have been applied. */
+/** Advances the applied position of each source, so that earlier changes are ignored. */
 export function fenceWrite({ positions }: FenceCommand): WriteCommand {
   const keys = positions.map(({ source }) => fedKey(source));
   return {
@@ -76,7 +78,7 @@ export function fenceWrite({ positions }: FenceCommand): WriteCommand {
 class FeedWrite {
   readonly #command: FeedCommand;
   readonly #tables: TableLookup;
-  /** The rows of this partition, as they are after what was evaluated so far. */
+  /** The loaded rows, including the changes evaluated so far. */
   readonly #rows: Map<string, Uint8Array | undefined>;
   readonly #changed = new Map<string, Effect>();
 
@@ -107,7 +109,10 @@ class FeedWrite {
     return { kind: "write", effects: [...this.#changed.values()], result };
   }
 
-  /** Rows of a deleted table, and of an index that this partition has not adopted or has dropped, are ignored (X2). */
+  /**
+   * Rows are ignored if their table is deleted, or if this partition has not adopted their index or has dropped it
+   * (X2).
+   */
   #isAdopted({ tableId, indexId }: IndexChanges): boolean | "tooEarly" {
     const record = this.#get(statisticsKey(tableId));
     if (isClosedTable(record)) return false;

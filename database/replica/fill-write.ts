@@ -1,6 +1,6 @@
 /**
- * Makes the rows that items have in an attachment. The rows of a global index go through the outbox, in order with all other
- * changes of the items (X9): a row made from what was read earlier could arrive after the row of a later change.
+ * Builds the index rows for existing items. Global index rows go through the outbox, so they are ordered with all other
+ * changes to the items (X9). Otherwise a row built from an earlier read could overwrite a later change.
  */
 import { compareBytes } from "../../core/bytes.js";
 import { decodeItem } from "../../core/items/item-codec.js";
@@ -23,11 +23,11 @@ import { globalIndexRow, outboxRows } from "./global-indexes.js";
 import type { IndexedItem, IndexRow } from "./index-row.js";
 import type { OutboxBound } from "./outbox-bound.js";
 
-/** Of items read and rows made. The item that reaches it is the last one of its entry. */
+/** Limit on the items read plus the rows built. The entry ends with the item that reaches it. */
 const ENTRY_BYTES_MAX = 256 * 1024;
 const NO_BYTES = new Uint8Array(0);
 
-/** The row that an item has in the attachment. */
+/** Returns an item's row in the index being built, if it has one. */
 type RowOf = (itemKey: Uint8Array, stored: Uint8Array) => IndexRow | undefined;
 
 export function fillWrite(
@@ -61,7 +61,7 @@ function fill(
 ): Evaluation {
   const { lastKey, completeAt } = decodeFillProgress(values[1]);
   const isRepair = purpose === "repair";
-  // Somebody else was quicker.
+  // Another node has already finished the backfill.
   if (!isRepair && completeAt !== undefined)
     return answer({ kind: "filled", count: items.length, position: completeAt });
   const effects: Effect[] = [];
@@ -120,7 +120,10 @@ function opened(table: TableDefinition, itemKey: Uint8Array, row: Uint8Array): I
   return { item: decodeItem(jsonOfStored(stored)), stored };
 }
 
-/** Rows of a global index wait in the outbox; those of the expiry index are in the item's own partition. */
+/**
+ * Routes global index rows through the outbox. Expiry rows are written directly, because they belong in the item's own
+ * partition.
+ */
 function madeIn(rows: readonly Effect[], position: Position): readonly Effect[] {
   return rows[0]?.key[0] === RecordKind.globalIndex ? outboxRows(position, rows) : rows;
 }

@@ -1,6 +1,6 @@
 /**
- * What a write to an item changes in the table's global indexes. Their rows are in other partitions, so the changes go into
- * this partition's outbox, in the same log entry as the item, and are fed from there (X3).
+ * Computes a write's changes to the table's global indexes. The index rows live in other partitions, so the changes are
+ * written to this partition's outbox, in the same log entry as the item, and fed from there (X3).
  */
 import { attributeOf, type Item } from "../../core/items/attribute-value.js";
 import type { Position } from "../../core/position.js";
@@ -18,7 +18,10 @@ import { changeRow, indexRow, type IndexedItem, type IndexRow } from "./index-ro
 
 const NO_BYTES = new Uint8Array(0);
 
-/** Adds the outbox rows of one index and answers their cost in write units; 0 when its view of the item is unchanged. */
+/**
+ * Appends the outbox rows for one index and returns their write units, or `undefined` if the item's index row is
+ * unchanged.
+ */
 export function feedGlobalIndex(
   index: GlobalIndex,
   change: {
@@ -40,12 +43,15 @@ export function feedGlobalIndex(
   return { indexId: index.id, units };
 }
 
-/** How changes of index rows wait in the outbox: an empty value deletes the row. */
+/** Converts index row changes to outbox rows, in which an empty value means a deletion. */
 export function outboxRows(position: Position, rows: readonly Effect[]): Effect[] {
   return rows.map(({ key, value }) => ({ key: outboxKey(position, key), value: value ?? NO_BYTES }));
 }
 
-/** `undefined`: a key attribute is missing, has another type, is empty, or is too long. */
+/**
+ * Returns an item's row in a global index, or `undefined` if a key attribute is missing, empty, too long or of the
+ * wrong type.
+ */
 export function globalIndexRow(
   table: TableDefinition,
   index: GlobalIndex,

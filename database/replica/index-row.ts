@@ -1,4 +1,4 @@
-/** A row of a local or global index: what an item shows there, and what a change of it costs. */
+/** Builds local and global index rows from items, and computes the cost of changing them. */
 import { setAttribute, type Item, type MutableItem } from "../../core/items/attribute-value.js";
 import { encodeItem } from "../../core/items/item-codec.js";
 import { itemSize } from "../../core/items/item-size.js";
@@ -8,7 +8,7 @@ import { sizeOfStored, storedItem } from "../records/stored-item.js";
 import { projectedNames, type TableDefinition, type TableIndex } from "../tables/table-definition.js";
 import type { Effect } from "../../replication/machine.js";
 
-/** An item, and its record: an index that projects everything stores the same bytes. */
+/** An item in both decoded and stored form. An index that projects all attributes reuses the stored bytes. */
 export interface IndexedItem {
   readonly item: Item;
   readonly stored: Uint8Array;
@@ -19,7 +19,7 @@ export interface IndexRow {
   readonly value: Uint8Array;
 }
 
-/** What the row of `index` under `key` holds of an item. */
+/** Builds an item's index row under `key`, with the attributes that `index` projects. */
 export function indexRow(
   table: TableDefinition,
   index: TableIndex,
@@ -35,7 +35,7 @@ export function indexRow(
   return { key, value: storedItem(itemSize(projected), encodeItem(projected)) };
 }
 
-/** Adds the effects of a change of one row and answers their cost in write units; 0 when the row stays what it is. */
+/** Appends the effects of changing one index row and returns their write units, or 0 if the row is unchanged. */
 export function changeRow(old: IndexRow | undefined, made: IndexRow | undefined, effects: Effect[]): number {
   if (old === undefined && made === undefined) return 0;
   if (old !== undefined && made !== undefined && compareBytes(old.key, made.key) === 0) {

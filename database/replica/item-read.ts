@@ -1,4 +1,4 @@
-/** Reads of single items at a replica. */
+/** Point reads at a replica. */
 import { bytesToMapKey } from "../../core/bytes.js";
 import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import type { CachedView, PartitionView } from "../../replication/machine.js";
@@ -31,18 +31,18 @@ export async function readStoredItems(
   tables: TableLookup,
   slice: TimeSlice,
 ): Promise<Uint8Array> {
-  // Before the items (T14).
+  // Check the locks before reading the items (T14).
   const isHeld = request.asksForLocks === true && request.keys.some((key) => view.lockOf(key) !== undefined);
   if (isHeld) return NO_BYTES;
   const stored =
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
-  // If all items are there, the table is not gone yet and its name is not free (F2).
+  // If every item was found, the table has not been swept, so no new table can have its name yet (F2).
   if (stored.includes(undefined)) refuseClosedTable(await view.get(tableRecordKey(request.keys)));
   const shown = new ShownItems(stored, request, tables, slice);
   return encodeFoundItems(shown.now() ?? (await shown.later()));
 }
 
-/** For eventual reads. Undefined: not all of the items are in memory, or the time slice is used up. */
+/** Serves an eventual read from the cache. Returns undefined if an item is not cached or the time slice is used up. */
 export function readCachedItems(
   request: Pick<GetRequest, "keys" | "clauses">,
   view: CachedView,
@@ -58,12 +58,15 @@ export function readCachedItems(
   return stored && new ShownItems(stored, request, tables, slice).now();
 }
 
-/** The keys of one request belong to one table. */
+/** All keys in a request belong to the same table. */
 function tableRecordKey(itemKeys: readonly Uint8Array[]): Uint8Array {
   return statisticsKey(tableIdOfItemKey(itemKeys[0]!));
 }
 
-/** The order matters: locks first (T14), and last what versions those have that are not there (T16). */
+/**
+ * Reads items with their locks and versions. The order matters: locks are read first (T14), and the versions of missing
+ * items last (T16).
+ */
 export async function lookAtItems(
   request: LookRequest,
   view: PartitionView,
@@ -94,7 +97,10 @@ export async function lookAtItems(
   );
 }
 
-/** A transaction's record without the new items; or the request that a token belongs to. Empty when there is none. */
+/**
+ * Returns a transaction's record without its new items, or the hash of the request that claimed a token. The result is
+ * empty if there is no such row.
+ */
 export async function readTransactionRow(
   { kind, token }: RecordRequest,
   view: PartitionView,
@@ -107,7 +113,7 @@ export async function readTransactionRow(
   return encodePrepared({ ...record, items: record.items.map(({ key }) => ({ key, change: undefined })) });
 }
 
-/** What a read shows of its items. It ends with the item that reaches READ_BYTES_MAX. */
+/** Opens and projects the items of a read, stopping after the item that reaches READ_BYTES_MAX. */
 class ShownItems {
   readonly #items: (FoundItem | undefined)[] = [];
   readonly #stored: readonly (Uint8Array | undefined)[];
@@ -130,7 +136,9 @@ class ShownItems {
     this.#slice = slice;
   }
 
-  /** Undefined if projecting has used up the time slice. The next call continues. */
+  /**
+   * Returns the items, or undefined if projection used up the time slice. The next call resumes where this one stopped.
+   */
   now(): readonly (FoundItem | undefined)[] | undefined {
     const projection = this.#projection;
     for (let i = this.#items.length; i < this.#stored.length && this.#bytes < READ_BYTES_MAX; i++) {
@@ -148,7 +156,7 @@ class ShownItems {
     return this.#items;
   }
 
-  /** Continues in as many turns as it takes. */
+  /** Finishes the work in later turns of the event loop. */
   async later(): Promise<readonly (FoundItem | undefined)[]> {
     for (;;) {
       await this.#slice.nextTurn();

@@ -1,7 +1,7 @@
 /**
- * Evaluates a write to one item at its partition's proposer: the condition, the new item, and everything that changes with
- * it. The stored item is looked into only where the outcome depends on what is in it: an unconditional put copies
- * bytes, and a condition on key attributes alone needs to know only whether there is an item.
+ * Evaluates a single-item write on the partition's leader: checks the condition, builds the new item, and computes all
+ * resulting changes. The stored item is parsed only if the outcome depends on its contents. An unconditional put just
+ * copies bytes, and a condition on key attributes only needs to know whether the item exists.
  */
 import type { Item } from "../../core/items/attribute-value.js";
 import { compareBytes } from "../../core/bytes.js";
@@ -41,7 +41,7 @@ import { checkEntrySize } from "./entry-size.js";
 import { localIndexChanges } from "./local-indexes.js";
 import type { OutboxBound } from "./outbox-bound.js";
 
-/** Items and local index entries of one partition key, in a table that has local indexes. */
+/** Size limit for one partition key's items and local index entries, in a table with local indexes. */
 const COLLECTION_BYTES_MAX = 10 * 1024 ** 3;
 const COLLECTION_VALUE_BYTES = 6;
 const NO_TABLE = encodeWriteResult({
@@ -50,22 +50,22 @@ const NO_TABLE = encodeWriteResult({
   message: "Requested resource not found",
 });
 
-/** The keys whose values `evaluateItemWrite` needs, in this order. */
+/** Returns the keys whose values `evaluateItemWrite` needs, in the order it expects them. */
 export function keysOfItemWrite(itemKey: Uint8Array, table: TableDefinition): readonly Uint8Array[] {
   const keys = [itemKey, statisticsKey(table.id)];
   if (table.localIndexes.length > 0) keys.push(collectionKey(addressOfItemKey(itemKey)));
   return keys;
 }
 
-/** What a write is in its entry. */
+/** A write's role in its log entry. */
 export interface PartOfEntry {
-  /** Counts the items that one entry changes. */
+  /** The item's number among those that the log entry changes. */
   readonly number: number;
-  /** Only the condition counts. */
+  /** True if only the condition is evaluated. */
   readonly isCheck: boolean;
-  /** It has passed all checks already, and must not fail. */
+  /** True if the write belongs to a committed transaction, so it has passed all checks and must not fail. */
   readonly isDecided: boolean;
-  /** Shared with the other writes of its entry. */
+  /** Shared with the other writes in the entry. */
   readonly budget?: TransactionBudget | undefined;
 }
 
@@ -97,12 +97,15 @@ export function evaluateItemWrite(
   } catch (error) {
     if (!(error instanceof CoveyError)) throw error;
     if (mustWait(error, part)) return { kind: "tooEarly" };
-    // What a client's expression makes of the stored item can be wrong: operand types, sizes, paths.
+    // A client's expression can fail against the stored item, for example on operand types, sizes or paths.
     return refusal(error.code, error.message, error.details);
   }
 }
 
-/** For a key that this node lacks, or for an intact row: to refuse a decided write would break its transaction (E8). */
+/**
+ * Whether to wait instead of refusing. Any write waits for an encryption key that this node lacks. A decided write also
+ * waits for a corrupt row to be repaired, because refusing it would break its transaction (E8).
+ */
 function mustWait({ code }: CoveyError, { isDecided }: PartOfEntry): boolean {
   return code === "ServiceUnavailable" || (isDecided && code === "InternalServerError");
 }
@@ -111,15 +114,15 @@ function deletionOf({ key }: ExpireCommand): ItemWriteCommand {
   return { kind: "delete", key, returns: "NONE", failsWithItem: false, clauses: NO_CLAUSES };
 }
 
-/** A negative answer that changes nothing. */
+/** Returns an evaluation that rejects the write and changes nothing. */
 export function refusal(code: ErrorCode, message: string, details?: CoveyError["details"]): Evaluation {
   const result = encodeWriteResult({ kind: "refused", code, message, details });
   return { kind: "answer", result, isFleeting: code === "ThrottlingException" };
 }
 
 /**
- * `record` is the table's statistics record. The refusal for a closed table is not logged, which leaves the operation id
- * free for a new table of the same name (F4).
+ * Refuses a write to a missing table; `record` is the table's statistics record. The refusal is not logged if the table
+ * is closed, so the operation id can be reused on a new table with the same name (F4).
  */
 export function tableNotFound(record: Uint8Array | undefined): Evaluation {
   return { kind: "answer", result: NO_TABLE, isPermanent: isClosedTable(record) };
@@ -133,14 +136,14 @@ function answer(result: WriteResult): Evaluation {
 interface NewItem {
   readonly size: number;
   readonly json: Uint8Array;
-  /** Decoded only where somebody needs it. */
+  /** Decodes the item lazily. */
   item(): Item;
   readonly updated?: Updated | undefined;
 }
 
-/** What an evaluation depends on besides the command and the item. */
+/** The inputs of an evaluation other than the command and the item. */
 interface Surroundings {
-  /** The table's record in this partition. */
+  /** The table's statistics record in this partition. */
   readonly statistics: Uint8Array | undefined;
   readonly collection: Uint8Array | undefined;
   readonly attachments: AdoptedAttachments | undefined;
@@ -149,10 +152,10 @@ interface Surroundings {
   readonly part: PartOfEntry;
 }
 
-/** What a change of an item has changed besides. */
+/** The side effects of an item change that the write's result reports. */
 interface Followed {
   readonly units: readonly IndexUnits[];
-  /** Of the item's collection afterwards; `undefined` when it has not changed. */
+  /** New size of the item's collection, or `undefined` if it did not change. */
   readonly collectionBytes: number | undefined;
 }
 
@@ -179,7 +182,7 @@ class ItemWrite {
     this.#stored = stored;
   }
 
-  /** Whether the condition holds. */
+  /** Evaluates only the condition. */
   check(): Evaluation {
     const { condition } = bindTrusted(this.#command.clauses, "ConditionExpression");
     if (condition !== undefined && !this.#holds(condition)) return this.#conditionFailed();
@@ -216,7 +219,7 @@ class ItemWrite {
     return effects.length > 0 ? { kind: "write", effects, result } : { kind: "answer", result };
   }
 
-  /** Deletes the item if its time is still the one that was seen (X15) and has come (X16). */
+  /** Deletes the item if its expiry time is unchanged (X15) and has passed (X16). */
   expire({ attachmentId, second }: ExpireCommand, surroundings: Surroundings): Evaluation {
     const agreedMs = surroundings.context.agreedMs();
     if (agreedMs === undefined) return { kind: "tooEarly" };
@@ -232,7 +235,7 @@ class ItemWrite {
     return this.evaluate(surroundings);
   }
 
-  /** Adds what follows from the change of the item, whose own effect is the first. */
+  /** Appends the index, stream and statistics changes caused by the item change, which must be the first effect. */
   #follow(
     made: NewItem | undefined,
     { statistics, collection, attachments, context, outboxBound, part }: Surroundings,
@@ -281,7 +284,7 @@ class ItemWrite {
     return { units, collectionBytes };
   }
 
-  /** Decides the condition, without looking into the item when it reads nothing but key attributes. */
+  /** Evaluates the condition. Skips parsing the item if the condition reads only key attributes. */
   #holds(condition: BoundCondition): boolean {
     if (this.#stored === undefined) return evaluateCondition(condition, undefined, this.#work());
     const names = keyNames(this.#table.key);
@@ -294,7 +297,7 @@ class ItemWrite {
     return answer({ kind: "conditionFailed", item: sealShown(this.#table, this.#command.key, shown) });
   }
 
-  /** `undefined`: there is none afterwards. */
+  /** Returns the item after the write, or `undefined` if there is none. */
   #newItem(bound: BoundClauses, { isDecided }: PartOfEntry): NewItem | undefined {
     const command = this.#command;
     switch (command.kind) {
@@ -310,14 +313,14 @@ class ItemWrite {
   #putItem({ size, json }: Extract<ItemWriteCommand, { kind: "put" }>, isDecided: boolean): NewItem {
     let decoded: Item | undefined;
     const item = (): Item => (decoded ??= decodeItem(json));
-    // Not every coordinator has done so: its catalog may be older, or the write a retry.
+    // The coordinator may not have checked the index keys, if its catalog is stale or the write is a retry.
     if (!isDecided && attachmentsOf(this.#table).globalIndexes.length > 0)
       checkIndexKeys(this.#table, item());
     return { size, json, item };
   }
 
   #updatedItem(bound: BoundClauses): NewItem | undefined {
-    // Only a new item needs its key, which may have to be decrypted.
+    // Decode the key only for a new item, since it may have to be decrypted.
     const start = this.#oldItem() ?? this.#keyItem();
     const updated = bound.update && applyUpdate(bound.update, this.#oldItem(), start, this.#work());
     const item = updated === undefined ? start : updated.item;
@@ -330,7 +333,7 @@ class ItemWrite {
     return { size, json: encodeItem(item), item: () => item, updated };
   }
 
-  /** Empty when the item stays what it was. */
+  /** Returns no effects if the item is unchanged. */
   #itemEffects(made: NewItem | undefined): Effect[] {
     const key = this.#command.key;
     if (made === undefined) return this.#stored === undefined ? [] : [{ key }];
@@ -369,7 +372,7 @@ class ItemWrite {
     }
   }
 
-  /** One budget for the condition and the update. */
+  /** The condition and the update share one budget. */
   #work(): WorkBudget {
     return (this.#budget ??= new WorkBudget(this.#stored?.length, this.#command.sharedBy, this.#transaction));
   }

@@ -1,6 +1,6 @@
 /**
- * What a write to an item changes in the table's local indexes. Entries are written in the same log entry as the item, on
- * every replica, so they are as consistent as the item is. An item without the index's sort key has no entry.
+ * Computes a write's changes to the table's local indexes. Index entries are written in the same log entry as the item,
+ * so they are always consistent with it. An item that lacks the index's sort key has no entry.
  */
 import { attributeOf, typeOf } from "../../core/items/attribute-value.js";
 import { encodeKeyValue } from "../../core/items/key-encoding.js";
@@ -15,11 +15,14 @@ import { changeRow, indexRow, type IndexedItem, type IndexRow } from "./index-ro
 export interface LocalIndexChanges {
   readonly effects: readonly Effect[];
   readonly figures: readonly FigureChange[];
-  /** Only for indexes that changed. */
+  /** Lists only the indexes that changed. */
   readonly units: readonly IndexUnits[];
 }
 
-/** From `before` to `after`; `undefined` means that the item does not exist. */
+/**
+ * Returns the index changes for an item that goes from `before` to `after`; `undefined` means that the item does not
+ * exist.
+ */
 export function localIndexChanges(
   table: TableDefinition,
   address: ItemAddress,

@@ -1,4 +1,4 @@
-/** Shortcuts for a coordinator that holds a replica of the partition: neither request nor result is encoded. */
+/** Fast paths for a coordinator that holds a replica of the partition. They skip encoding the request and result. */
 import { CoveyError, isPassing } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { CachedPartitions } from "../../replication/local-partitions.js";
@@ -11,7 +11,7 @@ import type { TableLookup } from "../tables/table-catalog.js";
 import { readCachedItems } from "./item-read.js";
 import { readCachedPage, readPage } from "./page-read.js";
 
-/** Stands for a page that was not encoded. */
+/** Sentinel result for a page that was read locally and not encoded. */
 const READ_HERE = new Uint8Array(0);
 
 export class LocalReads {
@@ -27,7 +27,7 @@ export class LocalReads {
     this.#tables = tables;
   }
 
-  /** The items, if memory can answer now; otherwise undefined. */
+  /** Returns the items if the cache can serve them immediately, or undefined otherwise. */
   cachedItems(
     partition: PartitionId,
     request: Pick<GetRequest, "keys" | "clauses">,
@@ -39,8 +39,8 @@ export class LocalReads {
   }
 
   /**
-   * What `answer` makes of the page, if memory can answer now; otherwise undefined. The page's bytes are those of the cache:
-   * `answer` must copy what it returns.
+   * If the cache can serve the page immediately, passes it to `answer` and returns the result; otherwise returns
+   * undefined. The page's bytes belong to the cache, so `answer` must return a copy.
    */
   cachedPage(
     partition: PartitionId,
@@ -56,7 +56,7 @@ export class LocalReads {
     );
   }
 
-  /** The page, from whichever replica may answer. Throws as `Partitions.read` does. */
+  /** Reads a page from any eligible replica. Throws the same errors as `Partitions.read`. */
   async page(partition: PartitionId, request: PageRequest, options: ReadOptions): Promise<Page> {
     let page: Page | undefined;
     const readHere = async (view: PartitionView): Promise<Uint8Array> => {
@@ -75,7 +75,7 @@ export class LocalReads {
     try {
       return view && read(view);
     } catch (error) {
-      // This node lacks a key: the ordinary read tries other replicas (E8).
+      // This node lacks an encryption key. Fall back to the normal read, which tries other replicas (E8).
       if (error instanceof CoveyError && isPassing(error)) return undefined;
       throw error;
     }

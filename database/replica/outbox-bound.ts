@@ -1,6 +1,6 @@
 /**
- * A partition takes no write that would add to an outbox that is full (X8), so that what waits for global indexes cannot grow
- * without limit. What other partitions feed it, it always takes: full ones would wait for each other for ever.
+ * Refuses writes that would add to a full outbox (X8), so that the global index backlog is bounded. Changes fed by
+ * other partitions are always accepted, because full partitions would otherwise deadlock.
  */
 import { CoveyError } from "../../core/errors.js";
 import { RecordKind } from "../../core/record-kind.js";
@@ -16,13 +16,13 @@ import { attachmentsOf } from "../tables/attachments.js";
 import { tableArn } from "../tables/table-description.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 
-/** What is in no hurry, such as filling an index, waits from here on. */
+/** Low-priority work, such as a backfill, pauses at this fullness. */
 const HALF_FULL = 0.5;
 
 export interface OutboxPressure {
   /**
-   * How full the outbox of an item's partition is: the more of what waits in all and what waits for the partition of an
-   * index row. 1 is full.
+   * Returns how full the outbox of an item's partition is, where 1 is full. This is the greater of its overall fullness
+   * and its fullness for the index row's partition.
    */
   fullness(itemToken: number, rowToken: number): number;
 }
@@ -37,8 +37,8 @@ export class OutboxBound {
   }
 
   /**
-   * Throws ThrottlingException when `effects`, which follow from a write to an item, add to a full outbox. Expiries
-   * (`byService`) are refused when it is half full.
+   * Throws ThrottlingException if an item write's `effects` would add to a full outbox. TTL deletions (`byService`) are
+   * refused once it is half full.
    */
   check(table: TableDefinition, itemKey: Uint8Array, effects: readonly Effect[], byService: boolean): void {
     const rowKey = this.#fullAt(byService ? HALF_FULL : 1, itemKey, effects);
@@ -57,7 +57,7 @@ export class OutboxBound {
     return this.#fullAt(HALF_FULL, itemKey, effects) !== undefined;
   }
 
-  /** The key of an index row that would wait in an outbox that is so full. */
+  /** Returns the key of the first index row whose outbox fullness has reached `bound`, if any. */
   #fullAt(bound: number, itemKey: Uint8Array, effects: readonly Effect[]): Uint8Array | undefined {
     const { token } = addressOfItemKey(itemKey);
     for (const { key } of effects) {

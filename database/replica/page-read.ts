@@ -1,7 +1,7 @@
 /**
- * Evaluates one step of a Query or Scan on a partition's rows: reads them in batches, filters and projects them where
- * they lie, and stops at the row limit or the byte limit. Without a filter or projection no row is parsed: an answer is
- * then a concatenation of stored bytes.
+ * Runs one step of a Query or Scan on a partition. Reads rows in batches, filters and projects them on the replica, and
+ * stops at the row or byte limit. Without a filter or projection, rows are not parsed and the result is just the stored
+ * bytes concatenated.
  */
 import { compareBytes } from "../../core/bytes.js";
 import { validationError } from "../../core/errors.js";
@@ -30,7 +30,7 @@ import { readAttachmentList, refuseClosedTable } from "../records/table-statisti
 import { jsonOfRow } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 
-/** Rows of the first batch when nothing limits the page: a short Query is one small read. */
+/** Size of the first batch if the page has no row limit, so that a short Query takes only one small read. */
 const BATCH_ROWS_FIRST = 32;
 const BATCH_ROWS_MIN = 8;
 const BATCH_ROWS_MAX = 2048;
@@ -53,7 +53,7 @@ export async function readPage(
   return page;
 }
 
-/** Undefined: not all of the page is in memory, or the time slice is used up. */
+/** Serves a page from the cache. Returns undefined if part of it is not cached or the time slice is used up. */
 export function readCachedPage(
   request: PageRequest,
   view: CachedView,
@@ -73,18 +73,18 @@ export function readCachedPage(
   return page;
 }
 
-/** Throws CoveyError if the table or global index was deleted, so that the page may lack rows (F2). */
+/** Throws CoveyError if the table or global index was deleted, since the page may then be missing rows (F2). */
 function refuseDeletedSource({ gte }: PageRequest, record: Uint8Array | undefined): void {
   refuseClosedTable(record);
   if (gte[0] !== RecordKind.globalIndex) return;
   const list = readAttachmentList(record);
   const id = indexOfGlobalIndexKey(gte);
-  // A higher id is that of a new index, which this replica has not adopted yet.
+  // A higher id belongs to a new index that this replica has not adopted yet.
   if (list !== undefined && id <= list.lastId && !list.numbers.includes(id))
     throw validationError("The table does not have the specified index");
 }
 
-/** Of the items that local index entries stand for. */
+/** Returns the keys of the items that local index entries point to. */
 function itemKeysOf(entries: readonly Row[]): Uint8Array[] {
   return entries.map(({ key }) => itemKey(addressOfLocalIndexKey(key)));
 }
@@ -105,12 +105,12 @@ class PageUnderWay implements Page {
   readonly #request: PageRequest;
   readonly #tables: TableLookup;
   readonly #bound: BoundClauses;
-  /** Undefined if rows are not parsed, and so cost little. */
+  /** Undefined if rows need no parsing, which makes them too cheap to time-slice. */
   readonly #slice: TimeSlice | undefined;
   #previousKey: Uint8Array | undefined;
-  /** False for a Scan, whose rows must not displace others from the cache. */
+  /** False for a Scan, whose rows must not evict others from the cache. */
   readonly #isQuery: boolean;
-  /** Of the JSON in `items`. */
+  /** Total size of the JSON in `items`. */
   #itemBytes = 0;
   /** The batch to read next; undefined when the page is complete. */
   next: Range | undefined;
@@ -132,8 +132,8 @@ class PageUnderWay implements Page {
   }
 
   /**
-   * Takes the rows of `next`, each with its item; undefined for an item that was deleted since its index entry was read. If the
-   * time slice runs out first, returns the position to continue `from`.
+   * Adds the rows read for `next` and their items. An item is undefined if it was deleted after its index entry was
+   * read. If the time slice runs out, returns the position to pass as `from` in the next call.
    */
   addBatch(rows: readonly Row[], items: readonly (Row | undefined)[], from = 0): number | undefined {
     const { gte, lt, limit } = this.next!;
@@ -154,7 +154,10 @@ class PageUnderWay implements Page {
     return { gte, lt, reverse: this.#request.reverse, limit: this.#batchRows() };
   }
 
-  /** How many rows to read next: all that the row limit leaves, or about what the byte limit leaves. */
+  /**
+   * Returns the size of the next batch: the rest of the row limit, or an estimate of how many rows fit in the rest of
+   * the byte limit.
+   */
   #batchRows(): number {
     const rows =
       this.scannedCount === 0
@@ -165,7 +168,7 @@ class PageUnderWay implements Page {
     return limit === 0 ? bounded : Math.min(limit - this.scannedCount, BATCH_ROWS_MAX);
   }
 
-  /** A row that needs too much work ends the page before it. Only as the first row does it fail the read. */
+  /** If a row exceeds the work budget, the page ends before it. The read fails only if that is the page's first row. */
   #addWithinBudget(row: Row, item: Row | undefined): boolean {
     const { scannedCount, bytes, fetchedBytes } = this;
     try {
@@ -179,7 +182,7 @@ class PageUnderWay implements Page {
     }
   }
 
-  /** Takes a row and its item into account; answers whether it was the last one allowed. */
+  /** Adds a row and its item. Returns true if the page has reached a limit. */
   #add(row: Row, item: Row | undefined): boolean {
     this.scannedCount++;
     this.bytes += sizeOfStored(row.value);

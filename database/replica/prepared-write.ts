@@ -1,4 +1,4 @@
-/** Carries out what a transaction has prepared, once it is decided. */
+/** Applies a transaction's prepared changes after it has been committed. */
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
 import { NO_CLAUSES } from "../commands/clauses.js";
@@ -17,18 +17,18 @@ export interface PreparedEntry {
   readonly draft: Draft;
   readonly context: WriteContext;
   readonly tables: TableLookup;
-  /** Of the keys and values that the entry applies. Its first step may exceed this. */
+  /** Limit on the keys and values that the entry applies. The entry's first step may exceed it. */
   readonly bytesMax: number;
-  /** Evaluates a write that must not fail; `number` is its item's place in the transaction. */
+  /** Evaluates a write that must not fail. `number` is the item's position in the transaction. */
   readonly evaluate: (write: ItemWriteCommand, number: number) => Evaluation;
 }
 
 /**
- * Adds as much of the items' changes to the entry as fits (T17). That is everything, unless an index or a stream was added
- * after the prepare. An item changes in one entry with its local index rows and its stream record; its new rows in global
- * indexes can follow in later entries, as in a backfill (X9).
+ * Adds as many of the items' changes as fit in the entry (T17). They all fit, unless an index or stream was added after
+ * the prepare. An item, its local index rows and its stream record always go in one entry; its new global index rows
+ * can follow in later entries, as in a backfill (X9).
  *
- * Returns the items with what is left to do, "done", or "tooEarly" if this node does not know enough yet.
+ * Returns the items with their remaining work, "done", or "tooEarly" if this node is not ready to evaluate them.
  */
 export function applyPrepared(
   items: readonly PreparedItem[],
@@ -56,7 +56,7 @@ export function applyPrepared(
   return "done";
 }
 
-/** All that is left to write for one item. Undefined: this node does not know enough yet. */
+/** Returns the remaining effects for one item, or undefined if this node is not ready to evaluate them. */
 function effectsOf(
   { key, change, pendingIndexIds = [] }: PreparedItem,
   number: number,
@@ -69,11 +69,11 @@ function effectsOf(
     evaluations.push(entry.evaluate(write, number));
   }
   if (evaluations.some(({ kind }) => kind === "tooEarly")) return undefined;
-  // Skip a table or an index that was deleted meanwhile.
+  // Skip any table or index that has since been deleted.
   return evaluations.flatMap((evaluation) => (evaluation.kind === "write" ? evaluation.effects : []));
 }
 
-/** Puts the item's current row of a global index in the outbox. */
+/** Puts the item's current global index row in the outbox. */
 function indexRowWrite(
   key: Uint8Array,
   indexId: number,
@@ -99,7 +99,9 @@ function isNewIndexRow({ key, value }: Effect): boolean {
   return key[0] === RecordKind.outbox && value !== undefined && value.length > 0;
 }
 
-/** Without `row`, the item is deleted. Undefined: this node cannot open the row (E8). */
+/**
+ * Returns a put of `row`, or a delete if there is no row. Returns undefined if this node cannot decrypt the row (E8).
+ */
 function preparedWrite(
   key: Uint8Array,
   row: Uint8Array | undefined,
@@ -108,7 +110,7 @@ function preparedWrite(
   const common = { key, returns: "NONE", failsWithItem: false, clauses: NO_CLAUSES } as const;
   if (row === undefined) return { kind: "delete", ...common };
   const table = tables.byId(tableIdOfItemKey(key));
-  // A table that is unknown or dropped takes no write, so its keys are not needed.
+  // An unknown or dropped table accepts no writes, so there is no need to decrypt the row.
   const isUsable = table !== undefined && table.deletedAtMs === undefined;
   const stored = isUsable ? unlessUnreadable(() => openItem(table, key, row)) : row;
   return stored && { kind: "put", ...common, size: sizeOfStored(stored), json: jsonOfStored(stored) };

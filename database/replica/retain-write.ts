@@ -1,6 +1,6 @@
 /**
- * Deletes old stream records, and writes down up to where: whoever asks for one of them is told so, and does not miss them
- * unawares. Whether they are old is decided here, by the time that a majority has reached (X16).
+ * Deletes old stream records and records the trim point, so that a reader who asks for a deleted record finds out
+ * instead of silently skipping it. Age is judged here, using the time that a majority of replicas has reached (X16).
  */
 import type { Effect, Evaluation, WriteCommand } from "../../replication/machine.js";
 import { RETAIN_DONE, RETAIN_TOO_EARLY, type RetainCommand } from "../commands/retain-command.js";
@@ -9,7 +9,7 @@ import { statisticsKey } from "../records/record-key.js";
 import { comparePoints, decodePoint, encodePoint, STREAM_START } from "../records/stream-record.js";
 import { isClosedTable, readAttachmentList } from "../records/table-statistics-record.js";
 
-/** How long the records of a stream can be read. */
+/** How long stream records remain readable. */
 export const STREAM_RETENTION_MS = 24 * 60 * 60 * 1000;
 
 const DONE: Evaluation = { kind: "answer", result: RETAIN_DONE };
@@ -22,7 +22,7 @@ export function retainWrite(command: RetainCommand): WriteCommand {
     keys: [statisticsKey(tableId), trimmed],
     evaluate: (context) => {
       const [table, before] = context.values;
-      // There are none, or they are deleted with the table.
+      // There are no records, or they will be deleted with the table.
       if (table === undefined || isClosedTable(table)) return DONE;
       if (isWhole && readAttachmentList(table)?.numbers.includes(streamId) === true) return TOO_EARLY;
       if (!isWhole && before !== undefined && comparePoints(upTo, decodePoint(before)) <= 0) return DONE;

@@ -20,7 +20,10 @@ import {
 } from "../records/stream-record.js";
 import { readAttachmentList, refuseClosedTable } from "../records/table-statistics-record.js";
 
-/** Rows of one scan. The first is small, because an image may have 400 KB; then it is known what records have. */
+/**
+ * Rows per scan. The first batch is small because an image can be 400 KB; later batches are sized from the rows seen so
+ * far.
+ */
 const BATCH_ROWS_FIRST = 32;
 const BATCH_ROWS_MIN = 8;
 const BATCH_ROWS_MAX = 2048;
@@ -28,8 +31,8 @@ const INDEX_END = 2 ** 48;
 
 export async function readStreamPage(request: StreamPageRequest, view: PartitionView): Promise<StreamPage> {
   const { tableId, streamId, from } = request;
-  // First whether more records can come, then the records, then how many were deleted meanwhile: in this order, nothing is
-  // missed.
+  // To avoid missing records, read in this order: whether the stream is still being fed, the records, then the trim
+  // point.
   const list = readAttachmentList(await view.get(statisticsKey(tableId)));
   const isFed = list === undefined || list.numbers.includes(streamId);
   const page = new RecordsUnderWay(request);
@@ -51,7 +54,7 @@ export async function readStreamPage(request: StreamPageRequest, view: Partition
 
 class RecordsUnderWay {
   readonly records: StreamPageRecord[] = [];
-  /** There is a record that the page has no room for. */
+  /** True once a record did not fit in the page. */
   isFull = false;
   readonly #request: StreamPageRequest;
   #rows = 0;
@@ -61,7 +64,10 @@ class RecordsUnderWay {
     this.#request = request;
   }
 
-  /** How many rows to read next: about what the limits leave, and one more to see whether there is any. */
+  /**
+   * Returns the size of the next batch: roughly what the limits still allow, plus one row to detect the end of the
+   * stream.
+   */
   batchRows(): number {
     const { limit, bytesMax } = this.#request;
     const byCount = 2 * (limit - this.records.length) + 1;
@@ -114,8 +120,8 @@ export interface TimedRecord {
 }
 
 /**
- * The first record of `timeMs` or later, found by halving, as times rise with positions; the place behind the last record
- * when there is none. `before` is the record in front of it.
+ * Finds the first record at or after `timeMs` by binary search, since timestamps increase with position. If there is
+ * none, `point` is just past the last record. `before` is the preceding record.
  */
 export async function findRecordAt(
   view: PartitionView,
@@ -132,10 +138,11 @@ export async function findRecordAt(
   if (first === undefined) return { point: await trimmedToOf(tableId, streamId, view), before: undefined };
   if (first.timeMs >= timeMs) return { point: first.point, before: undefined };
   const last = await lastRecord(view, tableId, streamId);
-  // It may have been trimmed since.
+  // The stream may have been trimmed since the first read.
   if (last === undefined) return { point: await trimmedToOf(tableId, streamId, view), before: undefined };
   if (last.timeMs < timeMs) return { point: pointAfter(last.point), before: last };
-  // Between these two, `before` is older than `timeMs`, and nothing from `high` on that comes before `found`.
+  // Loop invariant: `before` is older than `timeMs`, `found` is not, and `found` is the first record at or after
+  // `high`.
   let before = first;
   let found = last;
   let high = last.point.position;

@@ -1,6 +1,6 @@
 /**
- * What a partition's proposer does about transactions. Every command is one entry at most, and may come late or again: log
- * indexes and attempts tell it whether it still applies. The rules T1 to T17 are in docs/protocol.md.
+ * Evaluates transaction commands on a partition's leader. Each command writes at most one entry. Commands may arrive
+ * late or more than once, so log indexes and attempts are used to detect stale ones. See T1 to T17 in docs/protocol.md.
  */
 import { bytesToMapKey } from "../../core/bytes.js";
 import { TransactionBudget } from "../../core/items/work-budget.js";
@@ -64,7 +64,7 @@ import { applyPrepared } from "./prepared-write.js";
 export interface TransactionSurroundings {
   readonly tables: TableLookup;
   readonly outboxBound: OutboxBound | undefined;
-  /** Bytes that one `finish` entry applies (T17). */
+  /** Maximum bytes that one `finish` entry applies (T17). */
   readonly finishBytesMax: number;
 }
 
@@ -133,20 +133,21 @@ export function transactionWrite(
   }
 }
 
-/** An unknown or deleted table has only the item's own row and its statistics record. */
+/** For an unknown or deleted table, only the item's row and the statistics record are loaded. */
 function rowsOfItem(key: Uint8Array, tables: TableLookup): readonly Uint8Array[] {
   const id = tableIdOfItemKey(key);
   const table = tables.byId(id);
   return table === undefined ? [key, statisticsKey(id)] : keysOfItemWrite(key, table);
 }
 
-/** The token belongs to whoever comes first (T13). */
+/** The first request to claim a token owns it (T13). */
 function claimWrite({ token, hash, tableIds }: ClaimCommand): WriteCommand {
   const key = claimKey(token);
   return {
     keys: [key, ...tableIds.map(statisticsKey)],
     evaluate: ({ values: [claim, ...tables], agreedMs }) => {
-      // The request may come again for a new table of the same name, with another hash (F4).
+      // Do not claim the token, because the request may be retried with a different hash on a new table of the same
+      // name (F4).
       if (tables.some(isClosedTable)) return answered({ kind: "finished" });
       if (claim !== undefined) {
         const isSame = Buffer.compare(decodeDated(claim).content, hash) === 0;
@@ -159,7 +160,7 @@ function claimWrite({ token, hash, tableIds }: ClaimCommand): WriteCommand {
   };
 }
 
-/** One command at one partition. */
+/** Evaluates one transaction command in one partition. */
 class TransactionWrite {
   readonly #token: string;
   readonly #draft: Draft;
@@ -173,11 +174,11 @@ class TransactionWrite {
     this.#surroundings = surroundings;
   }
 
-  /** T1. */
+  /** Runs a single-partition transaction as one entry, without locks (T1). */
   transact({ hash, actions }: TransactCommand): Evaluation {
     const record = this.#record;
     if (record?.kind === "committed") return answered(committedAnswer(record, hash));
-    // A request for one partition is never prepared: the token belongs to another one.
+    // Single-partition requests are never prepared, so the token must belong to another request.
     if (record?.kind === "prepared") return answered({ kind: "mismatch" });
     const results = this.#evaluate(actions);
     if (results === undefined) return TOO_EARLY;
@@ -197,7 +198,7 @@ class TransactionWrite {
     return logged(this.#draft.effects, this.#granted(results));
   }
 
-  /** T3, T4, T9, T11. */
+  /** Checks the actions, then locks their items and stores the new values (T3, T4, T9, T11). */
   prepare(command: PrepareCommand): Evaluation {
     const { hash, attempt, decider, isDecider, actions, operationId } = command;
     const record = this.#record;
@@ -208,14 +209,15 @@ class TransactionWrite {
       const fence = this.#fenceOf(attempt);
       if (fence && isFenced(attempt, fence)) return answered({ kind: "fenced", fence });
     }
-    // Attempts of one request agree on the decider, and only that has decisions: the token belongs to another request, too.
+    // All attempts of a request use the same decider, and only the decider stores a decision. Anything else means that
+    // another request is using this token.
     const isOther = record?.kind === "committed" || (record !== undefined && record.decider !== decider);
     if (isOther) return answered({ kind: "mismatch" });
     if (record?.kind === "prepared" && !sameAttempt(record.attempt, attempt))
       return answered({ kind: "inProgress", attempt: record.attempt });
     const results = this.#evaluate(actions, record?.kind === "prepared");
     if (results === undefined) return TOO_EARLY;
-    // It was prepared before: the items are still the same.
+    // This attempt is already prepared, so its items have not changed.
     if (record?.kind === "prepared")
       return answered({ kind: "evaluated", isGranted: true, index: record.index, results });
     if (!results.every(isPositive)) return refused(results);
@@ -238,7 +240,7 @@ class TransactionWrite {
     );
   }
 
-  /** T5, T17. */
+  /** Commits the transaction at the decider and applies the decider's changes (T5, T17). */
   decide({ hash, attempt, places }: DecideCommand): Evaluation {
     const record = this.#record;
     if (record?.kind === "committed" && sameAttempt(record.attempt, attempt))
@@ -252,7 +254,8 @@ class TransactionWrite {
     if (timeMs === undefined) return TOO_EARLY;
     const left = this.#apply(record, FINISH_BYTES_MAX);
     if (left === "tooEarly") return TOO_EARLY;
-    // Nothing is decided yet. The cancellation is logged, or a late copy of this command could still commit.
+    // The changes do not fit in one entry, so cancel while still undecided. The cancellation must be logged, or a late
+    // duplicate of this command could still commit.
     if (left !== "done") return this.#cancel(attempt, record);
     const committed: CommittedRecord = { kind: "committed", hash, timeMs, attempt, places };
     this.#draft.add([
@@ -262,7 +265,7 @@ class TransactionWrite {
     return logged(this.#draft.effects, committed);
   }
 
-  /** T6, T17. */
+  /** Applies the committed prepare or drops any other, then releases the locks (T6, T17). */
   finish({ attempt, index }: FinishCommand): Evaluation {
     const record = this.#record;
     if (record?.kind !== "prepared" || !sameAttempt(record.attempt, attempt))
@@ -277,7 +280,7 @@ class TransactionWrite {
     return logged(this.#draft.effects, { kind: "finished" });
   }
 
-  /** T8, T9. */
+  /** Returns an attempt's outcome, canceling it if it is still undecided (T8, T9). */
   settle({ attempt }: SettleCommand): Evaluation {
     const record = this.#record;
     if (record?.kind === "committed" && sameAttempt(record.attempt, attempt)) return answered(record);
@@ -285,7 +288,7 @@ class TransactionWrite {
     return this.#cancel(attempt, isPrepared ? record : undefined);
   }
 
-  /** T12. */
+  /** Records a refusal at the decider, so that no earlier attempt can still succeed (T12). */
   refuse({ operationId, attempt, reasons }: RefuseCommand): Evaluation {
     const record = this.#record;
     if (record?.kind === "committed") return answered(record);
@@ -302,7 +305,7 @@ class TransactionWrite {
     return this.#draft.get(statisticsKey(tableIdOfItemKey(itemKey)));
   }
 
-  /** Drops the attempt's prepare, if there is one, and fences it (T9). Writes nothing of the draft. */
+  /** Drops the attempt's prepare, if any, and fences the attempt (T9). Discards the draft. */
   #cancel(attempt: Attempt, prepared: PreparedRecord | undefined): Evaluation {
     const effects = prepared === undefined ? [] : [...this.#dropped(prepared)];
     if (!isFenced(attempt, this.#fenceOf(attempt)))
@@ -320,11 +323,11 @@ class TransactionWrite {
     return value && decodeRecord(value);
   }
 
-  /** What each action makes of its item, or why it may not. `undefined`: this node does not know enough yet. */
+  /** Returns each action's result or refusal, or `undefined` if this node is not ready to evaluate them. */
   #evaluate(actions: readonly TransactionAction[], isHeldByUs = false): readonly Uint8Array[] | undefined {
     const results: Uint8Array[] = [];
     const oldBytes = this.#itemBytes(actions);
-    // A single action is limited like a plain write, and a prepare that was granted stays granted.
+    // A single action has the same limit as a plain write, and a prepare that was already granted must not fail now.
     const budget = actions.length === 1 || isHeldByUs ? undefined : new TransactionBudget();
     for (const [number, { isCheck, write }] of actions.entries()) {
       if (!isHeldByUs && this.#context.lockOf(write.key) !== undefined) {
@@ -363,7 +366,7 @@ class TransactionWrite {
     if (table === "unknown") return TOO_EARLY;
     if (table === "dropped") return tableNotFound(this.#tableRecordOf(write.key));
     const keys = keysOfItemWrite(write.key, table);
-    // This node had not heard of the table when it loaded them.
+    // This node did not know the table when the rows were loaded.
     if (!keys.every((key) => this.#draft.isLoaded(key))) return TOO_EARLY;
     const values = keys.map((key) => this.#draft.get(key));
     const context = { ...this.#context, values };
@@ -374,7 +377,7 @@ class TransactionWrite {
     return { kind: "evaluated", isGranted: true, index: this.#context.position.index, results };
   }
 
-  /** The prepare goes, and its items are free. */
+  /** Returns the effects that delete a prepare and release its locks. */
   #dropped(record: PreparedRecord): readonly Effect[] {
     return [...locksOf(record).map((key) => ({ key })), { key: recordKey(this.#token) }];
   }
@@ -410,10 +413,13 @@ function isPositive(result: Uint8Array): boolean {
   return decodeWriteResult(result).kind === "written";
 }
 
-/** Items that failed their conditions are shown up to so much. */
+/** Above this total size, the items are omitted from failed-condition results. */
 const REASONS_BYTES_MAX = BATCH_BYTES_MAX;
 
-/** A reason that passes may not be the answer to a retry for good (R11). */
+/**
+ * Rejects the actions. Throttling is marked as transient, so that it does not become the permanent result for retries
+ * (R11).
+ */
 function refused(results: readonly Uint8Array[], isPermanent = false): Evaluation {
   const isFleeting = results.some((result) => {
     const decoded = decodeWriteResult(result);

@@ -20,7 +20,7 @@ export function rememberJson(notes: Notes, rowKey: Uint8Array, sealed: Uint8Arra
   notes.setNote(rowKey, note);
 }
 
-/** Undefined if nothing is remembered, or another version of the row. */
+/** Returns the cached JSON, or undefined if there is none for this version of the row. */
 export function recallJson(notes: Notes, rowKey: Uint8Array, sealed: Uint8Array): Uint8Array | undefined {
   const note = notes.noteOf(rowKey);
   return note !== undefined && belongsTo(note, sealed) ? note.subarray(JSON_AT) : undefined;

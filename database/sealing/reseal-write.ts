@@ -1,6 +1,6 @@
 /**
- * Seals rows again as they are at this point in the log (E5). Their content stays the same, so indexes, streams and statistics
- * do not change, and a transaction's lock does not matter.
+ * Re-seals rows as they are at this point in the log (E5). Their content does not change, so indexes, streams and
+ * statistics are unaffected, and transaction locks can be ignored.
  */
 import { keyIdOf } from "../../access/sealing/value-key.js";
 import { CoveyError, isPassing } from "../../core/errors.js";
@@ -12,7 +12,7 @@ import type { TableLookup } from "../tables/table-catalog.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 import { openItem, sealItem } from "./sealed-item.js";
 
-/** The row that reaches it is the last one of its entry. */
+/** The entry ends with the row that reaches this limit. */
 const ENTRY_BYTES_MAX = 1024 * 1024;
 
 export function resealWrite(command: ResealCommand, tables: TableLookup): WriteCommand {

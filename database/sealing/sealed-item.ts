@@ -1,9 +1,10 @@
 /**
- * A stored item (stored-item.ts) of a table with keys: its size, then its JSON, sealed (E1). Whatever only counts, moves or
- * deletes rows needs no key.
+ * Storage format of an item (`stored-item.ts`) in an encrypted table: its size, then its sealed JSON (E1). Counting,
+ * moving and deleting rows needs no key.
  *
- * It is bound to its size and to the key of its row. Copies in outboxes, streams and prepared transactions are bound to the row
- * that they are a copy of. All functions throw as TableKeyring does, and change nothing for a table without keys.
+ * The ciphertext is bound to the item's size and row key. Copies in outboxes, streams and prepared transactions are
+ * bound to the key of the row they copy. All functions throw the same errors as `TableKeyring`, and pass data through
+ * unchanged for unencrypted tables.
  */
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import { CoveyError } from "../../core/errors.js";
@@ -32,8 +33,8 @@ export function openItem({ keyring }: TableDefinition, rowKey: Uint8Array, store
 }
 
 /**
- * The JSON in a row of any table or index. Also throws ResourceNotFoundException: the keys were deleted with the table.
- * `remembers`: the row is likely to be read again.
+ * Returns the JSON of any table or index row. Set `remembers` to cache the plaintext of a row that is likely to be read
+ * again. Also throws ResourceNotFoundException if the keys were deleted with the table.
  */
 export function jsonOfRow(
   tables: TableLookup,
@@ -65,7 +66,10 @@ function openJson(
   return json;
 }
 
-/** Seals what a write to one item stores. The item's own effect is the first; `before` is its old row, still sealed. */
+/**
+ * Seals the values stored by a single-item write. The first effect must be the item itself; `before` is its old row,
+ * still sealed.
+ */
 export function sealItemWrite(
   table: TableDefinition,
   evaluation: Evaluation,
@@ -95,7 +99,9 @@ function sealEffect(table: TableDefinition, effect: Effect): Effect {
   return { key, value: sealItem(table, key[0] === RecordKind.outbox ? rowKeyOfOutboxKey(key) : key, value) };
 }
 
-/** For commands that may not be refused: undefined if `work` cannot open or seal a row on this node. */
+/**
+ * Runs `work`, returning undefined if this node cannot open or seal a row. Used by commands that must not be refused.
+ */
 export function unlessUnreadable<T>(work: () => T): T | undefined {
   try {
     return work();

@@ -1,13 +1,16 @@
-/** The attributes in the result of a write. The log keeps results for retries (R11), so only the coordinator opens them (E1). */
+/**
+ * Seals the attributes in a write's result. The log keeps results for retries (R11), so they stay sealed until they
+ * reach the coordinator (E1).
+ */
 import { CoveyError } from "../../core/errors.js";
 import type { ItemWriteCommand } from "../commands/item-command.js";
 import { decodeWriteResult, encodeWriteResult } from "../commands/write-result.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 
-/** No row is bound to bytes that begin like this, so a result cannot pass for one. */
+/** No row's associated data starts with this prefix, so a sealed result cannot be passed off as a row. */
 const RESULT = Buffer.from("result");
 
-/** Throws as TableKeyring does. */
+/** Seals a result's attributes. Throws the same errors as `TableKeyring`. */
 export function sealShown(
   { keyring }: TableDefinition,
   itemKey: Uint8Array,
@@ -16,7 +19,7 @@ export function sealShown(
   return keyring === undefined || json === undefined ? json : keyring.seal(json, placeOf(itemKey));
 }
 
-/** The result with its attributes in plaintext; an empty one stays empty. Throws CoveyError. */
+/** Returns the result with its attributes decrypted. An empty result is returned as is. Throws CoveyError. */
 export function openResult(
   { keyring }: TableDefinition,
   { key, returns, failsWithItem }: ItemWriteCommand,
@@ -32,7 +35,7 @@ export function openResult(
     return encodeWriteResult({ ...result, attributes: open(result.attributes) });
   } catch (cause) {
     if (!(cause instanceof CoveyError)) throw cause;
-    // ServiceUnavailable would say that nothing was written (R10).
+    // The write did happen, and ServiceUnavailable would imply that it did not (R10).
     throw new CoveyError("InternalServerError", `the result of the write cannot be shown: ${cause.message}`, {
       outcome: "unknown",
       cause,

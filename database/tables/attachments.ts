@@ -1,16 +1,16 @@
 /**
- * What follows the changes of a table: its global indexes, its streams, and its expiry index. Each is an attachment with a
- * number that is never given to another one of that table, since it is part of the keys of its rows.
+ * A table's derived data: its global indexes, streams and expiry index. Each has an id that is part of its row keys and
+ * is therefore never reused within the table.
  */
 import { CoveyError } from "../../core/errors.js";
 import type { Epoch } from "../../core/ids.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import type { OnDemandThroughput, ProjectionType, Throughput } from "./index-settings.js";
 
-/** Local indexes have lower numbers, so that one number says which index is meant. */
+/** Lower ids are reserved for local indexes, so an id identifies an index of either kind. */
 export const FIRST_ATTACHMENT = 16;
 const LAST_ATTACHMENT = 0xffff;
-/** More than a table can have been given in what an unsafe recovery lost. */
+/** More ids than a table could have assigned in the entries lost by an unsafe recovery. */
 const ATTACHMENTS_SKIPPED = 100;
 
 /**
@@ -23,18 +23,18 @@ export interface GlobalIndex {
   readonly id: number;
   readonly name: string;
   readonly state: AttachmentState;
-  /** While it is `filling`: every partition has adopted it, and its rows are being made (X2). */
+  /** In state `filling`, true once every partition has adopted the index and the backfill can run (X2). */
   readonly backfilling?: boolean;
-  /** 1 to 4 attributes: a row is found only by all of them. */
+  /** 1 to 4 attributes. A query must specify all of them. */
   readonly partition: readonly KeyAttribute[];
-  /** 0 to 4 attributes, the first of them the first to sort by. */
+  /** 0 to 4 attributes, most significant first. */
   readonly sort: readonly KeyAttribute[];
   readonly projection: ProjectionType;
-  /** With INCLUDE. */
+  /** The non-key attributes of an INCLUDE projection. */
   readonly included: readonly string[];
-  /** Zeros with PAY_PER_REQUEST. */
+  /** Zero with PAY_PER_REQUEST. */
   readonly throughput: Throughput;
-  /** What UpdateTable found, as in TableDefinition. */
+  /** The throughput before the last UpdateTable; see `TableDefinition`. */
   readonly replacedThroughput?: Throughput & { readonly atRevision: number };
   readonly onDemandThroughput?: OnDemandThroughput | undefined;
 }
@@ -45,43 +45,43 @@ export interface TableStream {
   readonly id: number;
   readonly view: StreamView;
   readonly createdAtMs: number;
-  /** It gets no more records, and those that it has stay readable for 24 hours. */
+  /** When the stream was disabled. It gets no new records, and existing ones stay readable for 24 hours. */
   readonly disabledAtMs?: number;
-  /** The table's revision that enabled or disabled it; absent: that of the new table. */
+  /** The table revision that enabled or disabled the stream. Absent means the first revision. */
   readonly changedBy?: number;
 }
 
 export interface Expiry {
   readonly id: number;
   readonly state: AttachmentState;
-  /** The attribute that says when an item expires: a number of seconds since the epoch. */
+  /** The attribute that holds an item's expiry time, in seconds since the epoch. */
   readonly attribute: string;
 }
 
 export interface Attachments {
-  /** The table's revision that changed them last. */
+  /** The table revision that last changed the indexes or streams. */
   readonly revision: number;
-  /** The greatest number given out. */
+  /** The highest id assigned so far. */
   readonly lastId: number;
-  /** The revision that every partition has adopted; absent: that of the new table. */
+  /** The revision that every partition has adopted. Absent means the first revision. */
   readonly adopted?: number;
-  /** The topology's epoch at the last unsafe recovery after which they were repaired; absent: none. */
+  /** Topology epoch of the last unsafe recovery that has been repaired, if any. */
   readonly repaired?: Epoch;
-  /** When they were last compared with the items; absent: never. */
+  /** When the indexes were last checked against the items, if ever. */
   readonly repairedAtMs?: number;
   readonly globalIndexes: readonly GlobalIndex[];
-  /** Oldest first; at most one is enabled, the last. */
+  /** Oldest first. Only the last one can be enabled. */
   readonly streams: readonly TableStream[];
   readonly expiry?: Expiry;
 }
 
-/** Of a table. */
+/** The revision of a newly created table. */
 const FIRST_REVISION = 1;
 
-/** The part of a table's definition that is looked at here. */
+/** The part of a table definition that this file uses. */
 interface Attached {
   readonly revision: number;
-  /** Absent: the table never had any. */
+  /** Absent if the table has never had derived data. */
   readonly attachments?: Attachments;
 }
 
@@ -97,20 +97,20 @@ export function attachmentsOf(table: Pick<Attached, "attachments">): Attachments
 }
 
 /**
- * The table with changed attachments, for TableCatalog.change. Partitions adopt attachments by their revision, so this is how
- * every change of what they feed is made.
+ * Returns the table with new indexes and streams, for use in `TableCatalog.change`. Partitions adopt the list by
+ * revision, so every change to what they maintain must go through this function.
  */
 export function withAttachments<T extends Attached>(table: T, attachments: Attachments): T {
   return { ...table, attachments: { ...attachments, revision: table.revision + 1 } };
 }
 
-/** Those of a new table; `undefined` when there are none. */
+/** Returns the initial index list of a new table, or `undefined` if it has no global indexes. */
 export function firstAttachments(indexes: readonly Omit<GlobalIndex, "id">[]): Attachments | undefined {
   if (indexes.length === 0) return undefined;
   return { ...indexes.reduce(addGlobalIndex, NO_ATTACHMENTS), revision: FIRST_REVISION };
 }
 
-/** Throws LimitExceededException when the table has had 65,520 attachments. */
+/** Adds a global index. Throws LimitExceededException once the table has used all 65,520 ids. */
 export function addGlobalIndex(attachments: Attachments, index: Omit<GlobalIndex, "id">): Attachments {
   const id = nextAttachment(attachments);
   return { ...attachments, lastId: id, globalIndexes: [...attachments.globalIndexes, { ...index, id }] };
@@ -127,7 +127,7 @@ export function changeGlobalIndex(
   return { ...attachments, globalIndexes };
 }
 
-/** The number of the next attachment; it becomes `lastId`. */
+/** Returns the next id, which the caller must store as `lastId`. */
 function nextAttachment({ lastId }: Attachments): number {
   if (lastId < LAST_ATTACHMENT) return lastId + 1;
   throw new CoveyError(
@@ -136,19 +136,19 @@ function nextAttachment({ lastId }: Attachments): number {
   );
 }
 
-/** Leaves out numbers that may have been given to attachments that nobody knows any more. */
+/** Skips ids that may have been assigned in entries lost by an unsafe recovery. */
 export function skipAttachments(attachments: Attachments): Attachments {
   return { ...attachments, lastId: Math.min(attachments.lastId + ATTACHMENTS_SKIPPED, LAST_ATTACHMENT) };
 }
 
-/** What a write to an item of the table feeds. */
+/** The indexes and stream that an item write must update. */
 export interface FedAttachments {
   readonly globalIndexes: readonly GlobalIndex[];
   readonly stream: TableStream | undefined;
   readonly expiry: Expiry | undefined;
 }
 
-/** All that are neither closing nor disabled. */
+/** Returns the indexes that are not closing and the stream that is enabled. */
 export function openAttachments({ globalIndexes, streams, expiry }: Attachments): FedAttachments {
   return {
     globalIndexes: globalIndexes.filter(({ state }) => state !== "closing"),
@@ -161,25 +161,27 @@ export function numbersOf({ globalIndexes, stream, expiry }: FedAttachments): re
   return [...globalIndexes, ...(stream ? [stream] : []), ...(expiry ? [expiry] : [])].map(({ id }) => id);
 }
 
-/** The stream that was enabled last, whether or not it still is. */
+/** Returns the most recent stream, even if it has been disabled. */
 export function latestStream(table: Pick<Attached, "attachments">): TableStream | undefined {
   return attachmentsOf(table).streams.at(-1);
 }
 
 interface StreamChange {
-  /** The table's revision that makes the change. */
+  /** The table revision that makes the change. */
   readonly changedBy: number;
   readonly nowMs: number;
 }
 
-/** With a new stream; no other one is enabled. Throws LimitExceededException when the table has had 65,520 attachments. */
+/**
+ * Adds a stream; no other stream may be enabled. Throws LimitExceededException once the table has used all 65,520 ids.
+ */
 export function addStream(
   attachments: Attachments,
   view: StreamView,
   { changedBy, nowMs }: StreamChange,
 ): Attachments {
   const { streams } = attachments;
-  // Its name is the time at which it was made.
+  // The creation time is the stream's label, so it must be unique.
   const createdAtMs = Math.max(nowMs, (streams.at(-1)?.createdAtMs ?? 0) + 1);
   const id = nextAttachment(attachments);
   return { ...attachments, lastId: id, streams: [...streams, { id, view, createdAtMs, changedBy }] };
@@ -192,17 +194,17 @@ export function disableStream(attachments: Attachments, { changedBy, nowMs }: St
   return { ...attachments, streams };
 }
 
-/** Whether every partition has adopted the last change of the stream. */
+/** Whether every partition has adopted the latest change to the stream. */
 export function isStreamSettled({ adopted = FIRST_REVISION }: Attachments, stream: TableStream): boolean {
   return (stream.changedBy ?? FIRST_REVISION) <= adopted;
 }
 
-/** Without a stream whose records are gone. */
+/** Removes a stream whose records have been deleted. */
 export function removeStream(attachments: Attachments, id: number): Attachments {
   return { ...attachments, streams: attachments.streams.filter((stream) => stream.id !== id) };
 }
 
-/** Items expire by `attribute`, once the index of expiries has those that are there. */
+/** Enables TTL on `attribute`. Items start to expire once the expiry index has been backfilled. */
 export function addExpiry(attachments: Attachments, attribute: string): Attachments {
   const id = nextAttachment(attachments);
   return { ...attachments, lastId: id, expiry: { id, attribute, state: "filling" } };
@@ -213,7 +215,7 @@ export function closeExpiry(attachments: Attachments, expiry: Expiry): Attachmen
   return { ...attachments, expiry: { ...expiry, state: "closing" } };
 }
 
-/** The global index of that name; it may be on its way in or out. */
+/** Returns the global index with this name, even if it is being created or deleted. */
 export function globalIndexNamed(table: Attached, name: string): GlobalIndex | undefined {
   return attachmentsOf(table).globalIndexes.find((index) => index.name === name);
 }

@@ -6,7 +6,7 @@ import type { Tag } from "./table-definition.js";
 
 const turnsCacheOff = ({ Key, Value }: Tag): boolean => Key === "covey:cache" && Value === "off";
 
-/** For `RowCache.admits`. */
+/** Whether a row may be cached. Used as `RowCache.admits`. */
 export function mayBeCached(tables: TableLookup, key: Uint8Array): boolean {
   return key[0] === RecordKind.meta || tables.byId(tableIdOfItemKey(key))?.tags.some(turnsCacheOff) !== true;
 }

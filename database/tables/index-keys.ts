@@ -1,6 +1,6 @@
 /**
- * What items may have in the key attributes of indexes. An item that lacks one has no row in that index; one whose value has
- * another type, is empty or is too long is refused, with the service's words.
+ * Validates an item's index key attributes. An item that lacks one simply has no row in that index. A value that is
+ * empty, too long or of the wrong type is rejected with DynamoDB's error message.
  */
 import {
   attributeOf,
@@ -28,8 +28,9 @@ import {
 import { UnfitItemError } from "./unfit-item.js";
 
 /**
- * The table as the coordinator checks a write against it. A retry may have an earlier attempt that took effect before the table
- * got its newest indexes: whether it fits them is left to the partition, which knows (R11).
+ * Returns the table definition that the coordinator validates a write against. For a retry it omits the global indexes,
+ * because an earlier attempt may have succeeded before they were added. The partition knows whether it did, so it
+ * checks those keys itself (R11).
  */
 export function checkedTable(
   table: TableDefinition,
@@ -48,13 +49,16 @@ export interface IndexKey extends KeyAttribute {
 
 interface CheckedIndexes {
   readonly keys: readonly IndexKey[];
-  /** Those whose attributes are also measured together. */
+  /** Multi-attribute indexes, whose combined key sizes are also limited. */
   readonly composite: readonly GlobalIndex[];
 }
 
 const CHECKED = new WeakMap<TableDefinition, CheckedIndexes>();
 
-/** The keys that writes must fit. A new global index counts once every partition has adopted it. */
+/**
+ * Returns the index keys that writes are validated against. A new global index is included once every partition has
+ * adopted it.
+ */
 export function checkedIndexKeys(table: TableDefinition): readonly IndexKey[] {
   return checkedIndexes(table).keys;
 }
@@ -85,7 +89,7 @@ function checkedIndexes(table: TableDefinition): CheckedIndexes {
   return checked;
 }
 
-/** Throws ValidationException when a new item does not fit the table's indexes. */
+/** Throws ValidationException if a new item has an invalid index key. */
 export function checkIndexKeys(table: TableDefinition, item: Item): void {
   const { keys, composite } = checkedIndexes(table);
   for (const key of keys) {
@@ -96,8 +100,8 @@ export function checkIndexKeys(table: TableDefinition, item: Item): void {
 }
 
 /**
- * The same for what an update made of an item, in the words that the service has for it. What the update left alone is not
- * looked at: it may be older than the index.
+ * Like `checkIndexKeys`, but for an updated item and with DynamoDB's messages for updates. Unchanged attributes are not
+ * checked, because they may predate the index.
  */
 export function checkUpdatedIndexKeys(table: TableDefinition, before: Item | undefined, after: Item): void {
   const { keys, composite } = checkedIndexes(table);
@@ -129,7 +133,7 @@ export function refuseIndexKeyType({ name, type, indexName }: IndexKey, actual: 
   );
 }
 
-/** As `checkIndexKey`, with DynamoDB's message for an update. */
+/** Like `checkIndexKey`, but with DynamoDB's message for an update. */
 export function checkUpdatedIndexKey(key: IndexKey, value: AttributeValue): void {
   if (value[key.type] === "") {
     throw validationError(
@@ -140,7 +144,7 @@ export function checkUpdatedIndexKey(key: IndexKey, value: AttributeValue): void
   checkIndexKey(key, value);
 }
 
-/** Throws ValidationException when `value` cannot be the value of a key attribute. */
+/** Throws ValidationException if `value` is not valid for the index key. */
 function checkIndexKey(key: IndexKey, value: AttributeValue): void {
   const { name, type, indexName, isPartition } = key;
   const content = value[type];

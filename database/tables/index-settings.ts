@@ -10,7 +10,7 @@ export interface Throughput {
   readonly decreasedAtMs?: number;
 }
 
-/** The most units per second that a table or index on demand is to take; -1: no limit. */
+/** Maximum units per second for an on-demand table or index; -1 means no limit. */
 export interface OnDemandThroughput {
   readonly readUnits: number;
   readonly writeUnits: number;

@@ -1,10 +1,13 @@
-/** Partition keys of tables and global indexes as they appear in storage keys (E3). Throws as TableKeyring does. */
+/**
+ * Converts partition keys of tables and global indexes to and from their form in storage keys (E3). Throws the same
+ * errors as `TableKeyring`.
+ */
 import type { LookupKey } from "../../access/sealing/lookup-key.js";
 import type { AttributeValue, KeyType } from "../../core/items/attribute-value.js";
 import { tokenOf } from "../../core/token.js";
 import type { TableDefinition } from "./table-definition.js";
 
-/** The bits of a token that name one of at most 1,024 partitions. Clients compute them too. */
+/** The token bits that select one of up to 1,024 partitions. Clients compute these bits too. */
 const PARTITION_BITS = 0xffc00000;
 const CACHED_BYTES_MAX = 64;
 /** About 400 bytes each. */
@@ -21,7 +24,10 @@ interface StoredPartitionKey {
  */
 const recentKeys = new Map<string, { readonly lookup: LookupKey; readonly stored: StoredPartitionKey }>();
 
-/** The other bits of the token are keyed: they confirm no guess, and still spread rows evenly over the segments of a Scan. */
+/**
+ * Returns the token and stored form of a partition key. In an encrypted table, the token's remaining bits come from the
+ * sealed key, so they cannot confirm a guess but still spread rows evenly over Scan segments.
+ */
 export function storedPartitionKey({ keyring }: TableDefinition, plain: Uint8Array): StoredPartitionKey {
   const token = tokenOf(plain);
   if (keyring === undefined) return { token, partitionKey: plain };

@@ -1,7 +1,7 @@
 /**
- * The range of storage keys that a Query's key condition selects. Sort keys are stored in their order, so every
- * condition that DynamoDB allows on them is a range: the rows of one partition key, narrowed by the sort attributes whose
- * values are given, and by the next one at one end or both.
+ * Converts a Query's key condition to a range of storage keys. Sort keys are stored in order, so every condition that
+ * DynamoDB allows is a range: the rows of one partition key, narrowed by equalities on the leading sort attributes and
+ * then by bounds on the next one.
  */
 import type { AttributeValue } from "../../core/items/attribute-value.js";
 import { prefixEnd } from "../../core/bytes.js";
@@ -33,17 +33,17 @@ import {
   sortKeyTooLong,
 } from "./table-key.js";
 
-/** `TERMINATOR` of KeyWriter.terminated. */
+/** Length of the terminator that `KeyWriter.terminated` appends. */
 const TERMINATOR_BYTES = 2;
 
-/** The key attributes of a table, or of one of its indexes. */
+/** Returns the key schema of a table or of one of its indexes. */
 export function schemaOf(table: TableDefinition, index: TableIndex | undefined): CompositeKeySchema {
   if (index !== undefined && isGlobalIndex(index)) return index;
   const sort = index === undefined ? table.key.sort : index.sort;
   return { partition: [table.key.partition], sort: sort === undefined ? [] : [sort] };
 }
 
-/** The rows of a table or index with tokens from `first` to `last`, included. */
+/** Returns the key range of a table's or index's rows with tokens from `first` to `last`, inclusive. */
 export function scanRange(
   table: TableDefinition,
   index: TableIndex | undefined,
@@ -57,12 +57,12 @@ export function scanRange(
   return rangeOfTokens(prefix, first, last);
 }
 
-/** All in the partition of `token`. */
+/** A key range that lies entirely in the partition of `token`. */
 export interface QueryRange extends KeyRange {
   readonly token: number;
 }
 
-/** Throws ValidationException for values that no key can have. */
+/** Returns the key range that a condition selects. Throws ValidationException for invalid key values. */
 export function queryRange(
   table: TableDefinition,
   index: TableIndex | undefined,
@@ -82,7 +82,7 @@ export function queryRange(
   return { ...rangeIn(rows.prefix, attribute, last, { terminated: index !== undefined }), token: rows.token };
 }
 
-/** What the rows begin with whose partition key and first sort attributes have the given values. */
+/** Returns the key prefix and token of the rows with the given partition key and leading sort keys. */
 function rowsOf(
   table: TableDefinition,
   index: TableIndex | undefined,
@@ -107,7 +107,7 @@ function rowsOf(
   return { prefix, token: stored.token };
 }
 
-/** `terminated`: something follows the attribute in the keys of these rows. */
+/** `terminated` is true if the attribute is not the last component of these rows' keys. */
 function rangeIn(
   prefix: Uint8Array,
   attribute: KeyAttribute | undefined,
@@ -155,7 +155,7 @@ function refuseLongSortKeys(attributes: readonly KeyAttribute[], conditions: rea
   if (bytes.reduce((sum, one) => sum + one, 0) > SORT_KEY_BYTES_MAX) throw sortKeyTooLong();
 }
 
-/** Of a sort attribute before the last one named: keyConditionOf lets nothing else pass. */
+/** Returns the value of an equality. `keyConditionOf` allows no other operator before the last sort attribute. */
 function equalTo(condition: SortCondition): AttributeValue {
   if (condition.operator !== "=")
     throw new Error(`only the last sort attribute of a key condition can use ${condition.operator}`);

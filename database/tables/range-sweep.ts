@@ -1,14 +1,14 @@
-/** Deletes the rows of a range that gets no new ones. */
+/** Deletes all rows in a key range that no longer receives writes. */
 import type { Partitions } from "../../replication/partitions.js";
 import { encodeCommand } from "../commands/write-command.js";
 import { expectWritten } from "../commands/write-result.js";
 import type { KeyRange } from "../records/record-key.js";
 import { readKeys } from "./read-keys.js";
 
-/** Rows deleted by one log entry: large enough to be quick, small enough not to hold up other writes. */
+/** Rows deleted per log entry. Large enough to be fast, but small enough not to delay other writes. */
 const ROWS_PER_COMMAND = 500;
 
-/** Rejects as reads and writes do. */
+/** Deletes the range in batches. Rejects if a read or write fails. */
 export async function sweepRange(partitions: Partitions, partition: number, range: KeyRange): Promise<void> {
   let after: Uint8Array | undefined;
   for (;;) {

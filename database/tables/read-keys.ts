@@ -4,7 +4,9 @@ import { encodeReadRequest } from "../commands/read-request.js";
 import { decodeKeys } from "../commands/read-result.js";
 import { keyAfter } from "../records/record-key.js";
 
-/** The next keys of a range, by a strong read (X9): at most `limit`, and fewer only at its end. Rejects as reads do. */
+/**
+ * Returns the next `limit` keys of a range, or fewer at its end, using a strong read (X9). Rejects if the read fails.
+ */
 export async function readKeys(
   partitions: Partitions,
   partition: PartitionId,

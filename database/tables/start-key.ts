@@ -1,6 +1,6 @@
 /**
- * Where a page ended and the next one begins: storage keys and the keys that clients see as LastEvaluatedKey and
- * ExclusiveStartKey. In an index they hold the index's key attributes and the table's.
+ * Converts between storage keys and the pagination keys that clients see, LastEvaluatedKey and ExclusiveStartKey. For
+ * an index, these contain the key attributes of both the index and the table.
  */
 import { attributeOf, setAttribute, type Item, type MutableItem } from "../../core/items/attribute-value.js";
 import { CoveyError, validationError } from "../../core/errors.js";
@@ -24,7 +24,7 @@ import {
   type TableIndex,
 } from "./table-definition.js";
 
-/** The client's form of the storage key of a row of `table`, or of `index`. */
+/** Converts the storage key of a table or index row to a LastEvaluatedKey. */
 export function lastEvaluatedKey(
   table: TableDefinition,
   index: TableIndex | undefined,
@@ -59,7 +59,10 @@ export interface StartKey {
   readonly token: number;
 }
 
-/** The place behind which a page begins. Throws ValidationException when `key` is no key of the table or index. */
+/**
+ * Converts an ExclusiveStartKey to a storage key. Throws ValidationException if it is not a valid key of the table or
+ * index.
+ */
 export function startKeyOf(table: TableDefinition, index: TableIndex | undefined, key: Item): StartKey {
   const names = new Set(keyNames(table.key));
   if (index !== undefined) for (const { name } of indexKeys(index)) names.add(name);
@@ -87,7 +90,7 @@ export function startKeyOf(table: TableDefinition, index: TableIndex | undefined
   };
 }
 
-/** Throws ValidationException for a value that no row of an index has. */
+/** Encodes one index key attribute. Throws ValidationException if it is missing or invalid. */
 function encodedKey(key: Item, { name, type }: KeyAttribute, bytesMax: number): Uint8Array {
   const content = attributeOf(key, name)?.[type];
   if (content === undefined || content === "") throw invalidStartKey(undefined);

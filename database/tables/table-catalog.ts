@@ -1,9 +1,10 @@
 /**
- * The tables, as this node's copy of the system group has them. Lookups are by name (requests) and by id (the machine)
- * and cost one map access: records are decoded when they change, not when they are read.
+ * The table catalog, built from this node's copy of the system group. Requests look tables up by name and the state
+ * machine by id. Either is a single map access, because records are decoded when they change rather than when they are
+ * read.
  *
- * A table is ACTIVE once every reachable member is known to have its definition: a write must not reach a proposer that
- * would not know what its local indexes are.
+ * A table becomes ACTIVE once every reachable member is known to have its definition, so that a write never reaches a
+ * leader that does not know the table's local indexes.
  */
 import { TableKeyring, type Notes } from "../../access/sealing/table-keyring.js";
 import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
@@ -21,13 +22,13 @@ import type { TableDefinition, TableProperties } from "./table-definition.js";
 import { decodeTable, encodeTable } from "./table-record.js";
 
 const TABLE_PREFIX = "table/";
-/** Counts the table ids. */
+/** Key of the counter that assigns table ids. */
 const TABLE_ID_KEY = "table-id";
-/** A change that loses this often in a row to other changes of the same table is given up. */
+/** A change fails after conflicting this many times in a row with other changes to the same table. */
 const ATTEMPTS_MAX = 16;
-/** More tables than can have been created in what an unsafe recovery lost. */
+/** More tables than could have been created in the entries lost by an unsafe recovery. */
 const TABLE_IDS_SKIPPED = 10_000;
-/** More changes of one table than can have been made in it. */
+/** More revisions than one table could have had in those lost entries. */
 const REVISIONS_SKIPPED = 10_000;
 
 export type TableStatus = "CREATING" | "UPDATING" | "ACTIVE" | "DELETING";
@@ -39,25 +40,25 @@ export interface CatalogEntry {
 }
 
 export interface Sealing {
-  /** They wrap the keys of tables. */
+  /** The secrets that wrap table keys. */
   readonly secrets: ClusterSecrets;
-  /** Keeps opened rows. Default: every read decrypts. */
+  /** Cache for decrypted rows. Without it, every read decrypts. */
   readonly notes?: Notes;
-  /** Makes 32 random bytes. Undefined: new tables get no keys. */
+  /** Returns 32 random bytes. If undefined, new tables are not encrypted. */
   readonly newKey: (() => Uint8Array) | undefined;
 }
 
-/** What the machine needs of the catalog. */
+/** The part of the catalog that the state machine uses. */
 export interface TableLookup {
   byId(id: number): TableDefinition | undefined;
-  /** False when this node's copy is too old to know whether the table ever existed. */
+  /** Returns false if this node's copy is too old to know whether the table ever existed. */
   hasIssued(id: number): boolean;
 }
 
 /**
- * What the system group changes after its log has lost entries: numbers that they had given out must not be given again. A new
- * table would get the items of a lost one, and a new index the rows of a lost one. And partitions that have adopted a lost
- * revision would wait for a catalog that has it; they adopt a newer one.
+ * Returns the changes that skip ahead in ids and revisions after the system group's log has lost entries. Reusing an id
+ * would give a new table or index the rows of a lost one. Revisions are raised because a partition that adopted a lost
+ * revision would otherwise wait for the catalog to reach it; this way it adopts the newer one.
  */
 export function skipLostNumbers(group: Pick<SystemGroup, "get" | "list">): SystemChange[] {
   const lastId = group.get(TABLE_ID_KEY);
@@ -76,7 +77,7 @@ export function skipLostNumbers(group: Pick<SystemGroup, "get" | "list">): Syste
 }
 
 export class TableCatalog implements TableLookup {
-  /** Called with every table that this node has changed. */
+  /** Called after this node changes a table. */
   onOwnChange: ((table: TableDefinition) => void) | undefined;
   readonly #group: SystemGroup;
   readonly #lastRecovery: () => Epoch;
@@ -88,7 +89,10 @@ export class TableCatalog implements TableLookup {
   #lastId = 0;
   #generation = 0;
 
-  /** Follows `group` for as long as the group lives. `lastRecovery`: see `repaired` of Attachments; 0: there was none. */
+  /**
+   * Tracks changes to `group` for the group's lifetime. `lastRecovery` returns the epoch of the last unsafe recovery,
+   * or 0 if there has been none; see `Attachments.repaired`.
+   */
   constructor(group: SystemGroup, lastRecovery: () => Epoch = () => 0, sealing?: Sealing) {
     this.#sealing = sealing;
     this.#group = group;
@@ -100,7 +104,7 @@ export class TableCatalog implements TableLookup {
     });
   }
 
-  /** Grows whenever a table appears, changes or disappears in this copy. */
+  /** Increases whenever a table is added, changed or removed in this copy. */
   get generation(): number {
     return this.#generation;
   }
@@ -122,9 +126,10 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * The table of a request for items. Throws ResourceNotFoundException. Whether every member has the definition is not asked:
-   * one that returns after a while lacks the newest for a moment, which must not make tables in use vanish, and a proposer
-   * without it says so.
+   * Returns the table for an item request. Throws ResourceNotFoundException.
+   *
+   * This deliberately does not require every member to have the definition. A returning member briefly lacks the latest
+   * definitions, and that must not make live tables disappear. A leader that lacks the definition reports this itself.
    */
   usable(name: string): TableDefinition {
     const entry = this.#byName.get(name);
@@ -134,7 +139,7 @@ export class TableCatalog implements TableLookup {
     return entry.table;
   }
 
-  /** The table of a request about tables. Throws ResourceNotFoundException. */
+  /** Returns the catalog entry for a table management request. Throws ResourceNotFoundException. */
   described(name: string): CatalogEntry {
     const entry = this.#byName.get(name);
     if (entry === undefined) {
@@ -153,8 +158,9 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Names in order, including those of tables that are being deleted. A node that is new, lost its store or restarted during
-   * a transfer first waits for its copy. Any other may miss the latest changes, but needs no majority.
+   * Returns the sorted table names, including tables that are being deleted. A node that is new, lost its store or
+   * restarted during a transfer first waits for its copy of the catalog. Other nodes may miss the latest changes, but
+   * do not need a majority.
    */
   async names(): Promise<readonly string[]> {
     if (this.#group.version === 0) await this.refresh();
@@ -165,33 +171,33 @@ export class TableCatalog implements TableLookup {
     return [...this.#byId.values()];
   }
 
-  /** Tables whose rows are still to be deleted. */
+  /** Returns the deleted tables whose rows have not been swept yet. */
   deleted(): readonly TableDefinition[] {
     return [...this.#byName.values()]
       .map((entry) => entry.table)
       .filter((table) => table.deletedAtMs !== undefined);
   }
 
-  /** Tables whose items expire. */
+  /** Returns the tables with active TTL. */
   expiring(): readonly TableDefinition[] {
     return [...this.#byId.values()].filter(
       (table) => table.attachments?.expiry?.state === "active" && table.deletedAtMs === undefined,
     );
   }
 
-  /** Tables that have a stream, or had one a day ago, and are not being deleted. */
+  /** Returns the live tables that have a stream, or had one within the last day. */
   withStreams(): readonly TableDefinition[] {
     return [...this.#byName.values()]
       .map((entry) => entry.table)
       .filter(({ attachments, deletedAtMs }) => attachments?.streams.length && deletedAtMs === undefined);
   }
 
-  /** Waits until this node has everything that was decided before the call. */
+  /** Waits until this node has every change that was committed before the call. */
   async refresh(): Promise<void> {
     await this.#group.refresh();
   }
 
-  /** Adds a table under a new id. It may have been deleted again by the time this resolves. */
+  /** Creates a table with a new id. The table may already have been deleted by the time this resolves. */
   async create(table: TableProperties): Promise<void> {
     const { name } = table;
     const { secrets, newKey } = this.#sealing ?? {};
@@ -208,9 +214,10 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Changes a table. `change` sees the current entry and returns the new definition (its revision is raised here), or
-   * the same object for "nothing to do"; it may throw to refuse. Throws ResourceInUseException while the table is being
-   * created or deleted. Resolves to what it wrote: by then the name may belong to another table, or to none.
+   * Changes a table. `change` receives the current entry and returns the new definition, whose revision is then
+   * incremented. It can also return the same object to do nothing, or throw to reject the change. Resolves to the entry
+   * that was written, although by then the table may have been deleted or replaced. Throws ResourceInUseException while
+   * the table is being created or deleted.
    */
   async change(name: string, change: (entry: CatalogEntry) => TableDefinition): Promise<CatalogEntry> {
     const written = await this.#attempt(name, async () => {
@@ -230,8 +237,8 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Like `change`, also while the table is being created. `change` is told the revision that it makes. Does nothing if the table
-   * has no keys or was deleted.
+   * Like `change`, but for the keyring, and also allowed while the table is being created. The callback receives the
+   * new revision number. Does nothing if the table is unencrypted or deleted.
    */
   async changeKeys(
     { name, id }: TableDefinition,
@@ -250,7 +257,7 @@ export class TableCatalog implements TableLookup {
     });
   }
 
-  /** Forgets a table whose rows are gone. Does nothing when another node did it first. */
+  /** Removes a table whose rows have been swept. Does nothing if another node has already removed it. */
   async forget(table: TableDefinition): Promise<void> {
     await this.#attempt(table.name, async () => {
       const entry = this.#byName.get(table.name);
@@ -261,7 +268,7 @@ export class TableCatalog implements TableLookup {
     });
   }
 
-  /** A table that gets its first attachments: no recovery before that can have lost anything of them. */
+  /** Marks a table's first indexes or streams as repaired, since earlier recoveries cannot have affected them. */
   #withoutRepair<T extends TableProperties>(table: T): T {
     const repaired = this.#lastRecovery();
     if (table.attachments === undefined || repaired === 0) return table;
@@ -279,8 +286,8 @@ export class TableCatalog implements TableLookup {
   }
 
   /**
-   * Calls `once` until it is not refused, which happens when others change the same table at the same time. Each call sees a
-   * fresh copy: the system group checks only writes, not a decision to refuse or to do nothing.
+   * Retries `once` while it conflicts with concurrent changes to the same table. The catalog is refreshed before every
+   * call, because the system group detects stale writes but not a stale decision to reject or do nothing.
    */
   async #attempt<T>(name: string, once: () => Promise<T | undefined>): Promise<T> {
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -294,7 +301,8 @@ export class TableCatalog implements TableLookup {
   #load(key: string): void {
     if (key === TABLE_ID_KEY) {
       const record = this.#group.get(key);
-      // A counter newer than this copy counts tables that this copy does not have yet. It is loaded again with them.
+      // Ignore a counter that is newer than this copy, because it counts tables that the copy lacks. It is reloaded
+      // when they arrive.
       if (record !== undefined && record.version <= this.#group.version) this.#lastId = countOf(record.value);
     } else if (key.startsWith(TABLE_PREFIX)) {
       this.#loadTable(key.slice(TABLE_PREFIX.length), key);
@@ -304,7 +312,8 @@ export class TableCatalog implements TableLookup {
   #loadTable(name: string, key: string): void {
     const record = this.#group.get(key);
     const known = this.#byName.get(name);
-    // After a conflict (R40), a transfer can bring another table under the same version or id.
+    // Compare the bytes too, because after a conflict (R40) a transfer can bring a different table with the same
+    // version or id.
     const isSameVersion = known !== undefined && known.version === record?.version;
     if (isSameVersion && compareBytes(this.#encoded.get(known)!, record.value) === 0) return;
     this.#generation++;

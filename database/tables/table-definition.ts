@@ -1,4 +1,4 @@
-/** What the catalog knows of a table. Everything else that DescribeTable shows (status, counts, ARNs) is derived. */
+/** A table's definition in the catalog. Everything else in DescribeTable (status, counts, ARNs) is derived. */
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import type { Attachments, GlobalIndex } from "./attachments.js";
 import type { KeyAttribute, KeySchema } from "../expressions/expressions.js";
@@ -7,12 +7,12 @@ import type { OnDemandThroughput, ProjectionType, Throughput } from "./index-set
 export type BillingMode = "PROVISIONED" | "PAY_PER_REQUEST";
 
 export interface LocalIndex {
-  /** From 1, in the order of the request; part of the entries' keys. */
+  /** Numbered from 1 in request order. Part of every entry's key. */
   readonly id: number;
   readonly name: string;
   readonly sort: KeyAttribute;
   readonly projection: ProjectionType;
-  /** With INCLUDE. */
+  /** The non-key attributes of an INCLUDE projection. */
   readonly included: readonly string[];
 }
 
@@ -22,7 +22,7 @@ export interface Tag {
 }
 
 export interface ResourcePolicy {
-  /** As it was given, except that it names principals by their unique ids (P8). */
+  /** The policy as submitted, but with principals replaced by their unique ids (P8). */
   readonly json: string;
   readonly revisionId: string;
 }
@@ -31,38 +31,41 @@ export const TABLE_POLICY = "table";
 
 export interface TableDefinition {
   readonly name: string;
-  /** Part of every key of the table's rows; never used for another table. */
+  /** Part of every row key. Never reused for another table. */
   readonly id: number;
-  /** The identity that DescribeTable shows: a UUID. */
+  /** The UUID that DescribeTable returns as TableId. */
   readonly uuid: string;
   readonly createdAtMs: number;
-  /** 1 when created, one more with every change. */
+  /** Starts at 1 and increases with every change. */
   readonly revision: number;
-  /** Set by DeleteTable; the record disappears when the last row is gone. */
+  /** Set by DeleteTable. The record is removed once all rows have been deleted. */
   readonly deletedAtMs?: number;
   readonly key: KeySchema;
-  /** As given, in order; DescribeTable repeats them. */
+  /** The attribute definitions in request order, which DescribeTable returns. */
   readonly attributes: readonly KeyAttribute[];
   readonly localIndexes: readonly LocalIndex[];
-  /** Absent: the table never had any. */
+  /** Absent if the table has never had derived data. */
   readonly attachments?: Attachments;
   readonly billingMode: BillingMode;
   /** When the table last became PAY_PER_REQUEST. */
   readonly onDemandSinceMs?: number;
-  /** Zeros with PAY_PER_REQUEST. */
+  /** Zero with PAY_PER_REQUEST. */
   readonly throughput: Throughput;
-  /** What UpdateTable found, by the revision that it made: shown until every member has that revision. */
+  /**
+   * The throughput before the UpdateTable that created `atRevision`. DescribeTable shows it until every member has that
+   * revision.
+   */
   readonly replacedThroughput?: Throughput & { readonly atRevision: number };
   readonly onDemandThroughput?: OnDemandThroughput;
-  /** Absent until the client names one. */
+  /** Absent until a client sets it. */
   readonly tableClass?: string;
   readonly deletionProtection: boolean;
-  /** Absent: the table is stored in plaintext, for its whole life. */
+  /** Absent if the table is stored in plaintext. This never changes after creation. */
   readonly keyring?: TableKeyring;
-  /** As in DynamoDB, encryption is described only if a client has asked for it. */
+  /** As in DynamoDB, DescribeTable reports encryption only if a client explicitly requested it. */
   readonly showsEncryption?: boolean;
   readonly tags: readonly Tag[];
-  /** The table's under TABLE_POLICY, and those of its streams under their labels. */
+  /** The table's policy is keyed by TABLE_POLICY, and each stream's policy by its label. */
   readonly policies?: Readonly<Record<string, ResourcePolicy>>;
 }
 
@@ -78,12 +81,12 @@ export function isGlobalIndex(index: TableIndex): index is GlobalIndex {
   return "partition" in index;
 }
 
-/** The key attributes of an index, without those that local indexes have from their table. */
+/** Returns an index's key attributes, excluding the partition key that a local index shares with its table. */
 export function indexKeys(index: TableIndex): readonly KeyAttribute[] {
   return isGlobalIndex(index) ? [...index.partition, ...index.sort] : [index.sort];
 }
 
-/** The attributes that some key of the table uses: those of indexes that are gone stay in the record. */
+/** Returns the attribute definitions that some key still uses. Definitions for deleted indexes remain in the record. */
 export function usedAttributes(table: TableProperties): readonly KeyAttribute[] {
   const indexes: readonly TableIndex[] = [...table.localIndexes, ...(table.attachments?.globalIndexes ?? [])];
   const used = new Set([...keyNames(table.key), ...indexes.flatMap(indexKeys).map(({ name }) => name)]);
@@ -92,7 +95,7 @@ export function usedAttributes(table: TableProperties): readonly KeyAttribute[] 
 
 const PROJECTED = new WeakMap<TableIndex, ReadonlySet<string>>();
 
-/** The attributes that the rows of an index have; `undefined` stands for all attributes. */
+/** Returns the names of the attributes that an index projects, or `undefined` if it projects all. */
 export function projectedNames(table: TableDefinition, index: TableIndex): ReadonlySet<string> | undefined {
   if (index.projection === "ALL") return undefined;
   let names = PROJECTED.get(index);

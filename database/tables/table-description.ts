@@ -1,4 +1,4 @@
-/** A table as CreateTable, DescribeTable, UpdateTable and DeleteTable answer it. */
+/** Builds the table description returned by CreateTable, DescribeTable, UpdateTable and DeleteTable. */
 import type { Figures } from "../records/table-statistics-record.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import type { DatabaseConfig } from "../database-config.js";
@@ -12,7 +12,7 @@ import {
   type TableIndex,
 } from "./table-definition.js";
 
-/** The warm throughput of a table on demand that has never had more. */
+/** The default warm throughput of an on-demand table. */
 const ON_DEMAND_READ_UNITS = 12_000;
 const ON_DEMAND_WRITE_UNITS = 4_000;
 
@@ -20,7 +20,7 @@ export function tableArn(config: DatabaseConfig, name: string): string {
   return `arn:aws:dynamodb:${config.region}:${config.accountId}:table/${name}`;
 }
 
-/** The time at which the stream was made, as clients see it: it names the stream among those of its table. */
+/** Returns the stream's creation time as the label that identifies it within its table. */
 export function streamLabel({ createdAtMs }: TableStream): string {
   return new Date(createdAtMs).toISOString().slice(0, -1);
 }
@@ -29,7 +29,10 @@ export function streamArn(config: DatabaseConfig, tableName: string, stream: Tab
   return `${tableArn(config, tableName)}/stream/${streamLabel(stream)}`;
 }
 
-/** `figures`: by the number of an index, the table's under 0; what has none yet is shown as empty. */
+/**
+ * Builds a TableDescription. `figures` is keyed by index id, with 0 for the table; missing entries are reported as
+ * empty.
+ */
 export function describeTable(
   config: DatabaseConfig,
   table: TableProperties,
@@ -72,7 +75,7 @@ export function describeTable(
   };
 }
 
-/** While a change of its throughput is on its way to all members, a table or index has what it had. */
+/** A table or index keeps reporting its old throughput until the change has reached all members. */
 function shownThroughput(
   table: TableProperties,
   { replacedThroughput: replaced, throughput }: Pick<TableProperties, "replacedThroughput" | "throughput">,
@@ -91,7 +94,7 @@ function describeOnDemandThroughput(throughput: OnDemandThroughput | undefined):
   };
 }
 
-/** What a table can take at once: at least what is provisioned, and on demand what every new table can. */
+/** Warm throughput equals the provisioned throughput, or a new table's default for on-demand tables. */
 function describeWarmThroughput({ billingMode }: TableProperties, throughput: Throughput): object {
   const isOnDemand = billingMode === "PAY_PER_REQUEST";
   return {
@@ -115,7 +118,7 @@ function describeThroughput(throughput: Throughput): object {
   };
 }
 
-/** Only tables that are, or once were, on demand say how they are billed. */
+/** Only tables that are or were on-demand report a billing mode. */
 function describeBilling(table: TableProperties): object {
   if (table.onDemandSinceMs === undefined) return {};
   return {
@@ -126,7 +129,7 @@ function describeBilling(table: TableProperties): object {
   };
 }
 
-/** A disabled stream is still the latest. */
+/** A disabled stream is still reported as the latest. */
 function describeStream(config: DatabaseConfig, table: TableProperties): object {
   const stream = latestStream(table);
   if (stream === undefined) return {};
@@ -139,11 +142,11 @@ function describeStream(config: DatabaseConfig, table: TableProperties): object 
   };
 }
 
-/** What the description of an index needs to know of its table. */
+/** Table-level data needed to describe an index. */
 interface IndexSurroundings {
   readonly table: TableProperties;
   readonly status: TableStatus;
-  /** Of the table. */
+  /** The table's ARN. */
   readonly arn: string;
   readonly figures: ReadonlyMap<number, Figures>;
 }
@@ -197,7 +200,7 @@ function describeFigures(
   };
 }
 
-/** Of the table itself. */
+/** Returns the KeySchema of the table itself. */
 export function tableKeySchema({ key }: TableProperties): readonly object[] {
   return keySchema([key.partition], key.sort === undefined ? [] : [key.sort]);
 }
@@ -209,7 +212,7 @@ function keySchema(partition: readonly KeyAttribute[], sort: readonly KeyAttribu
   ];
 }
 
-/** Times are numbers of seconds on the wire. */
+/** Converts milliseconds to seconds, the API's unit for timestamps. */
 export function seconds(ms: number): number {
   return ms / 1000;
 }

@@ -1,6 +1,6 @@
 /**
- * Keys of items against the key schema of their table: the service's checks with its words, and the way from key
- * attributes to storage addresses and back.
+ * Validates item keys against the table's key schema, using DynamoDB's error messages, and converts between key
+ * attributes and storage addresses.
  */
 import {
   attributeOf,
@@ -24,8 +24,8 @@ export const SORT_KEY_BYTES_MAX = 1024;
 const NO_BYTES = new Uint8Array(0);
 
 /**
- * The address of the item that `key` names. Throws ValidationException when it has not exactly the key attributes of
- * the table, of their types, neither empty nor too long.
+ * Returns the address of the item with this key. Throws ValidationException unless `key` has exactly the table's key
+ * attributes, each of the right type and neither empty nor too long.
  */
 export function addressOfKey(table: TableDefinition, key: Item): ItemAddress {
   const { partition, sort } = table.key;
@@ -37,8 +37,8 @@ export function addressOfKey(table: TableDefinition, key: Item): ItemAddress {
 }
 
 /**
- * The address of a new item. Throws ValidationException for missing and mistyped key attributes: by name, or in a batch, as
- * the service does, for the key as a whole.
+ * Returns the address of a new item. Throws ValidationException if a key attribute is missing or has the wrong type. As
+ * in DynamoDB, the message names the attribute except in a batch.
  */
 export function addressOfItem(
   table: TableDefinition,
@@ -55,19 +55,25 @@ export function addressOfItem(
   return addressOf(table, attributeOf(item, partition.name)!, encode(partition), sort && encode(sort));
 }
 
-/** Where the items with this partition key are. Throws ValidationException when it is empty, too long or mistyped. */
+/**
+ * Returns the collection for a partition key. Throws ValidationException if the key is empty, too long or of the wrong
+ * type.
+ */
 export function collectionOf(table: TableDefinition, partitionKey: AttributeValue): Collection {
   return addressOf(table, partitionKey, keyValue(table.key.partition, partitionKey, keyMismatch), undefined);
 }
 
-/** One partition attribute of a global index. Throws ValidationException when it is empty, too long or mistyped. */
+/**
+ * Encodes one partition attribute of a global index. Throws ValidationException if it is empty, too long or of the
+ * wrong type.
+ */
 export function partitionKeyPart(attribute: KeyAttribute, value: AttributeValue): Uint8Array {
   const part = keyValue(attribute, value, keyMismatch);
   if (attribute.type !== "N" && part.length > PARTITION_KEY_BYTES_MAX) throw partitionKeyTooLong();
   return part;
 }
 
-/** The key attributes that a storage address stands for. */
+/** Converts a storage address back to key attributes. */
 export function keyItemOf(table: TableDefinition, address: ItemAddress): Item {
   const schema = table.key;
   const partitionKey = plainPartitionKey(table, address.partitionKey);
@@ -132,7 +138,7 @@ export function partitionKeyTooLong(): CoveyError {
   );
 }
 
-/** Each is short enough, but not all together. */
+/** Returns the error for partition attributes that are each short enough but too long together. */
 export function partitionKeysTooLong(): CoveyError {
   return validationError(
     "One or more parameter values were invalid: Aggregated size of all hash keys has exceeded the size limit of 2048 bytes",
@@ -149,7 +155,7 @@ export function emptyName(type: KeyType): string {
   return type === "B" ? "binary" : "string";
 }
 
-/** Of a text or binary. */
+/** Returns the size in bytes of a string or binary value. */
 export function contentBytes(type: KeyType, content: string): number {
   return Buffer.byteLength(content, type === "B" ? "base64" : "utf8");
 }

@@ -1,13 +1,13 @@
-/** Counts by table, for whoever watches the node. Called for each request, so it must cost next to nothing. */
+/** Records per-table metrics. It is called on every request, so it must be very cheap. */
 import type { ErrorCode } from "../../core/errors.js";
 
 export interface TableMeter {
-  /** A request that names an existing table has ended; `error`: it failed. */
+  /** Records a completed request on an existing table. `error` is set if it failed. */
   answered(table: string, operation: string, durationMs: number, error: ErrorCode | undefined): void;
-  /** Capacity units as the service counts them, indexes included. */
+  /** Record consumed capacity units as DynamoDB counts them, including indexes. */
   readonly read: CountUnits;
   readonly wrote: CountUnits;
-  /** A reader of the table's stream got records. The newest was made `ageMs` ago. */
+  /** Records a stream read whose newest record is `ageMs` old. */
   streamed(table: string, ageMs: number): void;
 }
 

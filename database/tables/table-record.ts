@@ -1,13 +1,14 @@
 /**
- * A table's definition as a record of the system group: JSON. In its first version, the id is a number in front of the JSON.
- * Unknown members are kept, so that a node that rewrites a record does not drop what a newer release has added.
+ * Encodes a table definition as a JSON record in the system group. In a record's first version, the table id is a
+ * binary number before the JSON. Unknown members are preserved, so a node that rewrites a record does not drop fields
+ * added by a newer release.
  */
 import { z } from "zod";
 import type { StoredKeys } from "../../access/sealing/table-keyring.js";
 import { NUMBER_BYTES, parseRecord, type SystemRecord } from "../../replication/system-group/system-group.js";
 import type { TableDefinition, TableProperties } from "./table-definition.js";
 
-/** A definition as its JSON has it. */
+/** A table definition in its JSON form. */
 export type StoredTable = Omit<TableDefinition, "keyring"> & { readonly keyring?: StoredKeys };
 
 const OPENING_BRACE = "{".charCodeAt(0);
@@ -78,14 +79,17 @@ const propertiesSchema = z.looseObject({
 });
 const tableSchema = propertiesSchema.extend({ id: z.number() });
 
-/** Throws FormatError for a record that `decodeTable` would refuse: once committed, it would stop every node. */
+/**
+ * Encodes a definition. Throws FormatError if `decodeTable` would reject the result, since committing such a record
+ * would stop every node.
+ */
 export function encodeTable(table: TableProperties | StoredTable): Uint8Array {
   const value = Buffer.from(JSON.stringify(table), "utf8");
   parseRecord(propertiesSchema, { key: table.name, value });
   return value;
 }
 
-/** Throws FormatError. */
+/** Decodes a table record. Throws FormatError if it is invalid. */
 export function decodeTable({ key, value }: Pick<SystemRecord, "key" | "value">): StoredTable {
   if (value[0] === OPENING_BRACE) return parseRecord(tableSchema, { key, value });
   const properties = parseRecord(propertiesSchema, { key, value: value.subarray(NUMBER_BYTES) });

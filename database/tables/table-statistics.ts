@@ -1,7 +1,7 @@
 /**
- * How many items a table has, and their bytes. Every partition keeps its exact share (table-statistics-record.ts); the sum
- * over all of them is asked for at most every few seconds, however often tables are described. (The service
- * itself updates its figures every six hours.)
+ * Computes a table's item count and size. Each partition keeps exact numbers for its share
+ * (`table-statistics-record.ts`). The sum is cached for a few seconds, so frequent DescribeTable calls stay cheap.
+ * (DynamoDB updates these numbers only every six hours.)
  */
 import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
@@ -14,10 +14,10 @@ import type { Figures } from "../records/table-statistics-record.js";
 import { attachmentsOf } from "./attachments.js";
 import type { TableDefinition } from "./table-definition.js";
 
-/** Figures are shown for this long before they are asked for again. */
+/** How long the stats are cached. */
 const FRESH_MS = 2_000;
 const PARTITIONS_AT_ONCE = 16;
-/** Tables whose figures are kept; the one asked for longest ago goes first. */
+/** Maximum number of cached tables. The least recently fetched is evicted first. */
 const TABLES_MAX = 1_000;
 
 interface Sums {
@@ -35,7 +35,7 @@ export class TableStatistics {
     this.#clock = clock;
   }
 
-  /** By the number of an index, the table's own under 0. A partition that cannot be read counts for nothing. */
+  /** Returns the stats keyed by index id, with 0 for the table. Partitions that cannot be read count as empty. */
   async of(table: TableDefinition): Promise<ReadonlyMap<number, Figures>> {
     const nowMs = this.#clock.monotonicMs();
     const known = this.#sums.get(table.id);
@@ -67,7 +67,10 @@ export class TableStatistics {
     return new Map(numbers.map((number, i) => [number, sums[i]!]));
   }
 
-  /** The figures are an estimate by their nature: describing a table must not fail because a partition is out of reach. */
+  /**
+   * Ignores read failures. The stats are only an estimate, and DescribeTable must not fail because a partition is
+   * unreachable.
+   */
   async #share(partition: number, request: Uint8Array): Promise<readonly Figures[]> {
     try {
       return decodeFigures(await this.#partitions.read(partition, request, { consistency: "eventual" }));

@@ -1,9 +1,9 @@
 import { CoveyError } from "../../core/errors.js";
 
 /**
- * A ValidationException about a well-formed item that its table cannot take: a key attribute is missing, has another type or
- * would change, or an update makes the item too large. A transaction reports it as the reason of one action, not as an error
- * of the request.
+ * A ValidationException for a well-formed item that does not fit its table: a key attribute is missing, has the wrong
+ * type or would change, or an update makes the item too large. A transaction reports it as one action's cancellation
+ * reason rather than as a request error.
  */
 export class UnfitItemError extends CoveyError {
   constructor(message: string) {

@@ -1,6 +1,7 @@
 /**
- * Names the attempts of one start of a coordinator. Safety needs only that no name is used twice, which the boot id gives
- * (R38). Progress needs names above the node's fences (T9): the boot count is a first guess, and deciders correct it.
+ * Generates ids for a coordinator's attempts. Safety only requires that ids are never reused, which the boot id
+ * guarantees (R38). Progress also requires ids above the node's fences (T9). The boot count serves as a first guess,
+ * and deciders correct it if it is too low.
  */
 import { bootIdOf, firstIdOf, type NodeId } from "../../core/ids.js";
 import { isFenced, type Attempt, type Fence } from "../records/transaction-record.js";
@@ -9,7 +10,7 @@ export interface CoordinatorStart {
   readonly nodeId: NodeId;
   /** Random hex digits, unique to this start (R38). */
   readonly startId: string;
-  /** Higher than in earlier starts, unless the data directory is an older copy. */
+  /** Increases with each start, unless the data directory was restored from an older copy. */
   readonly bootCount: number;
 }
 
@@ -26,7 +27,7 @@ export class Attempts {
     return attempt;
   }
 
-  /** Puts all later attempts above a fence, which another start may have left. */
+  /** Moves future attempts above a fence, which may have been left by an earlier start of this node. */
   skipPast(fence: Fence): void {
     if (isFenced(this.#next, fence)) this.#next = { ...this.#next, series: fence.series + 1 };
   }

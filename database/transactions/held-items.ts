@@ -1,6 +1,6 @@
 /**
- * Strong reads that respect transactions: of single items (T14), and of several at one moment (T15). They lock nothing and wait for
- * nobody.
+ * Transaction-aware strong reads, of single items (T14) and of several items as a snapshot (T15). They take no locks
+ * and never wait for one.
  */
 import { CoveyError } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
@@ -12,14 +12,17 @@ import { decodeSeenItems, type SeenItem } from "../commands/transaction-read.js"
 import { sameAttempt, type Lock } from "../records/transaction-record.js";
 import type { CallOptions, Participants } from "./participants.js";
 
-/** Items of one partition. */
+/** A read of items in one partition. */
 export interface ItemsRead {
   readonly partition: PartitionId;
   readonly keys: readonly Uint8Array[];
   readonly clauses: Clauses;
 }
 
-/** By read and key: the items, or which of them did not change all the time. */
+/**
+ * Either the items or, if no snapshot could be read, whether each item was stable. Both are indexed by read, then by
+ * key.
+ */
 export type ReadTogether =
   | { readonly items: readonly (readonly (FoundItem | undefined)[])[] }
   | { readonly steady: readonly (readonly boolean[])[] };
@@ -37,8 +40,8 @@ export class ItemReader {
   }
 
   /**
-   * Each item as it is now, whoever holds it: at least the first, and no more than fit in one result. Without `showsItems`,
-   * only their sizes. Throws CoveyError.
+   * Returns the current value of each item, even if it is locked. The result has at least the first item, and at most
+   * as many as fit in one reply. If `showsItems` is false, only sizes are returned. Throws CoveyError.
    */
   async read(
     { partition, keys, clauses }: ItemsRead,
@@ -46,7 +49,7 @@ export class ItemReader {
     showsItems = true,
   ): Promise<(FoundItem | undefined)[]> {
     const found = new Array<FoundItem | undefined>(keys.length);
-    /** By position, the lock that was met before. */
+    /** Positions still to be read, mapped to the lock seen in the previous round. */
     let left = new Map<number, Lock | undefined>(keys.map((_, i) => [i, undefined]));
     for (let round = 0; left.size > 0; round++) {
       if (round === ROUNDS_MAX)
@@ -73,8 +76,8 @@ export class ItemReader {
   }
 
   /**
-   * All items as they were at one moment, in the order of `reads`, which have one key each. If their DynamoDB sizes add up to
-   * more than `sizeMax`, only the sizes are fetched. Throws CoveyError.
+   * Reads a consistent snapshot of the items, in the order of `reads`, which have one key each. If their DynamoDB sizes
+   * add up to more than `sizeMax`, only the sizes are fetched. Throws CoveyError.
    */
   async readTogether(
     reads: readonly ItemsRead[],
@@ -103,14 +106,18 @@ export class ItemReader {
     );
   }
 
-  /** `undefined`: what was read is right. Otherwise it has to be read again. */
+  /**
+   * Resolves a lock seen by a read. Returns `undefined` if the value read is valid; otherwise the item must be read
+   * again.
+   */
   async #whenHeld(
     partition: PartitionId,
     lock: Lock,
     before: Lock | undefined,
     options: CallOptions,
   ): Promise<{ readonly lock: Lock | undefined } | undefined> {
-    // Nobody has decided it between the two reads, and so not before the first.
+    // The same lock is still held and the decider had no decision between the two reads, so the transaction had not
+    // committed before the first.
     if (before !== undefined && before.index === lock.index && sameAttempt(before.attempt, lock.attempt))
       return undefined;
     const { token, attempt, decider } = lock;

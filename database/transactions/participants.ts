@@ -15,7 +15,7 @@ import {
   type TransactionRecord,
 } from "../records/transaction-record.js";
 
-/** One attempt to carry a transaction out. */
+/** Identifies one attempt of a transaction. */
 export interface AttemptOfToken {
   readonly token: string;
   readonly attempt: Attempt;
@@ -23,12 +23,12 @@ export interface AttemptOfToken {
 
 export type CallOptions = Pick<WriteOptions, "deadlineMs" | "session" | "trace">;
 
-/** What became of an attempt. */
+/** The final outcome of an attempt. */
 export type Settled =
   | { readonly kind: "committed"; readonly places: readonly Place[]; readonly hash: Uint8Array }
   | { readonly kind: "canceled" };
 
-/** All methods throw CoveyError when a partition does not reply in time; all may be repeated. */
+/** All methods are safe to retry, and throw CoveyError if a partition does not reply in time. */
 export class Participants {
   readonly #partitions: Partitions;
 
@@ -50,7 +50,7 @@ export class Participants {
     );
   }
 
-  /** What the partition knows of a transaction; of a prepared one, only the keys of its items. */
+  /** Reads a partition's record of a transaction. A prepared record includes the item keys but not the new values. */
   async ask(
     partition: PartitionId,
     token: string,
@@ -61,7 +61,7 @@ export class Participants {
     return record.length === 0 ? undefined : decodeRecord(record);
   }
 
-  /** Finds out what became of an attempt, once and for all: one that was not decided never will be (T8). */
+  /** Returns an attempt's final outcome. An attempt that is still undecided is canceled (T8). */
   async settle(
     decider: PartitionId,
     { token, attempt }: AttemptOfToken,
@@ -71,7 +71,7 @@ export class Participants {
     return result.kind === "committed" ? result : { kind: "canceled" };
   }
 
-  /** Has a partition do its part of a decided transaction (T6). `keys` are those of the items that were prepared there. */
+  /** Makes a partition apply its part of a committed transaction (T6). `keys` identifies the items prepared there. */
   async finish(
     { partition, index }: Place,
     { token, attempt }: AttemptOfToken,
@@ -79,19 +79,22 @@ export class Participants {
     options: CallOptions,
   ): Promise<void> {
     const command = { kind: "transaction", step: "finish", token, attempt, index, keys } as const;
-    // Without an operation id of the caller's: each repetition is a new command that applies more (T17).
+    // Omit the caller's operation id, because each repetition must be a new command that applies the next part (T17).
     const { deadlineMs, session, trace } = options;
     let result: TransactionResult;
     do result = await this.tell(partition, command, { deadlineMs, session, trace });
     while (result.kind === "unfinished");
   }
 
-  /** Lets a partition forget what it has prepared for an attempt that was canceled. */
+  /** Makes a partition discard the prepare of a canceled attempt. */
   async drop(partition: PartitionId, attempt: AttemptOfToken, options: CallOptions): Promise<void> {
     await this.finish({ partition, index: 0 }, attempt, [], options);
   }
 
-  /** The same for whoever has not made the request: the partition says which items there are, if it has not finished yet. */
+  /**
+   * Finishes or drops a prepare for a caller that does not have the original request. The item keys are read from the
+   * partition, unless it has already finished.
+   */
   async finishFound(
     partition: PartitionId,
     attempt: AttemptOfToken,
@@ -106,7 +109,7 @@ export class Participants {
     await this.finish({ partition, index }, attempt, keys, options);
   }
 
-  /** Resolves when every partition but the decider has done its part (T7). */
+  /** Resolves once every partition other than the decider has applied its part (T7). */
   async finishAll(
     decider: PartitionId,
     attempt: AttemptOfToken,

@@ -21,9 +21,9 @@ import {
 
 export interface TransactionsOptions {
   readonly partitions: Partitions;
-  /** Names this life of this node: its attempts are never made again (T9). */
+  /** Identifies this start of the node, so that attempt ids are never reused (T9). */
   readonly coordinator: CoordinatorStart;
-  /** A random UUID in text. */
+  /** Returns a random UUID string. */
   readonly newUuid: () => string;
 }
 
@@ -42,14 +42,14 @@ export class Transactions {
     this.items = new ItemReader(partitions, this.#participants);
   }
 
-  /** Resolves when nothing is under way here any more. */
+  /** Stops the background tasks and waits for pending work to finish. */
   async stop(): Promise<void> {
     await Promise.allSettled(this.#background);
   }
 
   /**
-   * Does all actions or none. `clientToken` names the request for ten minutes; `request` is what must be the same then. Throws
-   * CoveyError.
+   * Applies all actions or none. `clientToken` makes the call idempotent for ten minutes, provided that `request` is
+   * the same. Throws CoveyError.
    */
   async write(
     actions: readonly PlacedAction[],
@@ -57,14 +57,16 @@ export class Transactions {
     context: RequestContext,
   ): Promise<TransactionOutcome> {
     const operationId = context.operationId || this.#options.newUuid();
-    // A client's token never begins like that of an operation: it has at most 36 characters, after a scope without spaces.
+    // A generated token cannot collide with a client's, which is at most 36 characters after a scope that has no
+    // spaces.
     const token =
       clientToken === undefined
         ? `operation without a token of its client: ${operationId}`
         : (context.clientScope ?? "") + clientToken;
     const hash = createHash("sha256").update(JSON.stringify(request)).digest().subarray(0, HASH_BYTES);
     const tableIds = [...new Set(actions.map(({ action }) => tableIdOfItemKey(action.write.key)))];
-    // A refusal that is noted under it must not answer another request that reuses the id, or a new table of the same name (F4).
+    // Include the hash and table ids, so that a stored refusal is not returned for a different request with the same
+    // id, or for a new table with the same name (F4).
     const refusalId = `${operationId}/${hash.toString("base64")}/${tableIds.join()}`;
     const transaction = new WriteTransaction({ token, operationId: refusalId, hash, actions }, context, {
       participants: this.#participants,
@@ -76,18 +78,19 @@ export class Transactions {
       this.#inBackground(claim);
       return await transaction.run(claim);
     }
-    // One entry cannot be taken back, so the claim is read first; that is faster than waiting for its write.
+    // A single-entry transaction cannot be rolled back, so check the claim first. Reading it is faster than waiting to
+    // write it.
     if (await this.#isClaimed({ token, hash, decider: actions[0]!.partition }, context))
       return await transaction.run();
     const claim = this.#claim({ token, hash, tableIds }, context).catch((error: unknown) => {
-      // The entry is under way: its outcome is the answer, whatever becomes of the claim.
+      // The entry is already in flight, so its outcome is the result even if the claim fails.
       if (!(error instanceof CoveyError)) throw error;
     });
     const [outcome] = await Promise.all([transaction.run(), claim]);
     return outcome;
   }
 
-  /** Whether the token is known to belong to this request. Throws when it belongs to another one (T13). */
+  /** Returns true if the token is known to belong to this request. Throws if it belongs to another request (T13). */
   async #isClaimed(
     {
       token,
@@ -105,12 +108,15 @@ export class Transactions {
       });
     if (known.length === 0) return false;
     if (Buffer.compare(known, hash) === 0) return true;
-    // This request may have been committed without its claim, and the decider's word counts (T11).
+    // This request may have committed without winning the claim, and the decider's record takes precedence (T11).
     if ((await this.#participants.ask(decider, token, options))?.kind === "committed") return true;
     throw mismatch();
   }
 
-  /** Gives the token to this request. Throws CoveyError when it belongs to another one (T13), or there is no reply. */
+  /**
+   * Claims the token for this request. Throws CoveyError if another request owns it (T13) or the partition does not
+   * reply.
+   */
   async #claim(
     claim: Pick<ClaimCommand, "token" | "hash" | "tableIds">,
     { deadlineMs, trace }: RequestContext,

@@ -1,6 +1,7 @@
 /**
- * Carries out one TransactWriteItems: two-phase commit over the logs of the partitions, with the first action's partition as the
- * one that decides (T2). All state is in the partitions' rows; if this node dies, any other finishes or cancels what it has begun.
+ * Runs one TransactWriteItems as a two-phase commit over the partitions' logs. The first action's partition is the
+ * decider (T2). All state is stored in partition rows, so if this node dies, any other node can finish or cancel the
+ * transaction.
  */
 import { CoveyError, refusalOfRetry, unknownOutcome } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
@@ -17,11 +18,11 @@ import type { Attempts } from "./attempts.js";
 import type { CallOptions, Participants, Settled } from "./participants.js";
 
 export interface TransactionRequest {
-  /** Tells retries, by whatever operation, from new transactions (T11). */
+  /** Distinguishes retries from new transactions, even across operation ids (T11). */
   readonly token: string;
-  /** Stays the same while one operation is repeated (T12). */
+  /** Stays the same across retries of one operation (T12). */
   readonly operationId: string;
-  /** Of the whole request. */
+  /** Hash of the whole request. */
   readonly hash: Uint8Array;
   readonly actions: readonly PlacedAction[];
 }
@@ -33,11 +34,11 @@ export interface PlacedAction {
 
 export interface TransactionOutcome {
   readonly isCommitted: boolean;
-  /** What each action did, or why it may not: see write-result.ts. `undefined`: the token was committed before. */
+  /** Each action's result or refusal; see `write-result.ts`. `undefined` if the token was already committed. */
   readonly results: readonly Uint8Array[] | undefined;
 }
 
-/** What one partition has to do, and where its actions are in the request. */
+/** One partition's actions and their positions in the request. */
 interface Part {
   readonly partition: PartitionId;
   readonly actions: readonly TransactionAction[];
@@ -75,14 +76,14 @@ export class WriteTransaction {
     this.#decider = request.actions[0]!.partition;
   }
 
-  /** Whether it is prepared before it is decided. Otherwise it is one entry (T1). */
+  /** Whether the transaction needs two-phase commit. Otherwise it is a single entry (T1). */
   get hasPhases(): boolean {
     return this.#parts.length > 1;
   }
 
   /**
-   * Throws CoveyError when it did not happen for other reasons than its actions', or when nobody knows (R10). One that has
-   * phases goes beyond its prepares only when `claim` has resolved (T13).
+   * Runs the transaction. Throws CoveyError if it failed for a reason other than its actions, or if the outcome is
+   * unknown (R10). A two-phase transaction waits for `claim` before going beyond its prepares (T13).
    */
   async run(claim?: Promise<void>): Promise<TransactionOutcome> {
     if (this.#parts.length === 1) return await this.#together();
@@ -94,7 +95,7 @@ export class WriteTransaction {
     throw unknownOutcome(this.#decider, "an earlier attempt of the transaction may still be under way");
   }
 
-  /** T1. */
+  /** Runs a single-partition transaction as one entry (T1). */
   async #together(): Promise<TransactionOutcome> {
     const { token, hash, actions } = this.#request;
     const command = { kind: "transaction", step: "transact", token, hash } as const;
@@ -113,7 +114,7 @@ export class WriteTransaction {
     }
   }
 
-  /** `undefined`: to be tried again, as another attempt. */
+  /** Makes one two-phase attempt. Returns `undefined` if the caller should make another. */
   async #inPhases(claim: Promise<void> | undefined): Promise<TransactionOutcome | undefined> {
     const attempt = this.#attempts.next();
     const answers = await Promise.all(this.#parts.map((part) => this.#prepare(part, attempt)));
@@ -129,7 +130,8 @@ export class WriteTransaction {
         return { isCommitted: true, results: this.#inOrder(answers) };
       }
     }
-    // This attempt will never be decided. Its locks go first, or the next attempt or request would meet them.
+    // This attempt will never commit. Release its locks before returning, or the next attempt or request would conflict
+    // with them.
     const [outcome] = await Promise.all([this.#afterRefusal(answers, attempt), this.#drop(attempt)]);
     return outcome;
   }
@@ -169,7 +171,10 @@ export class WriteTransaction {
     }
   }
 
-  /** T5. Answers where it was prepared; `undefined`: it was canceled. Throws when nobody knows. */
+  /**
+   * Asks the decider to commit (T5). Returns the locations of the prepares, or `undefined` if the attempt was canceled.
+   * Throws if the outcome is unknown.
+   */
   async #decide(attempt: Attempt, places: readonly Place[]): Promise<readonly Place[] | undefined> {
     const { token, hash } = this.#request;
     const keys = this.#keysAt(this.#decider);
@@ -186,7 +191,7 @@ export class WriteTransaction {
     return result.kind === "committed" ? result.places : undefined;
   }
 
-  /** T7. */
+  /** Waits until all other partitions have applied their parts (T7). */
   async #finish(attempt: Attempt, places: readonly Place[]): Promise<void> {
     const { token } = this.#request;
     const others = places.filter(({ partition }) => partition !== this.#decider);
@@ -210,10 +215,13 @@ export class WriteTransaction {
       return await this.#refuse(answers, attempt);
     const failed = answers.find((answer) => answer.kind === "failed");
     if (failed !== undefined) throw this.#notDone(failed.error);
-    return undefined; // Fenced, or settled by somebody else.
+    return undefined; // The attempt was fenced, or another node settled it.
   }
 
-  /** An earlier attempt may still be under way, and must not succeed after this answer; or it has succeeded (T11, T12). */
+  /**
+   * Reports a refusal. An earlier attempt may have committed or may still be in flight, so the refusal is first
+   * recorded at the decider, which either blocks that attempt or returns its commit (T11, T12).
+   */
   async #refuse(answers: readonly Answer[], attempt: Attempt): Promise<TransactionOutcome | undefined> {
     const results = this.#inOrder(answers);
     const { token, operationId } = this.#request;
@@ -233,19 +241,23 @@ export class WriteTransaction {
     return { isCommitted: false, results };
   }
 
-  /** The token was committed by an attempt that this one does not know. */
+  /** Handles a token that another attempt has already committed. */
   async #committedBefore({
     hash,
     attempt,
     places,
   }: Pick<CommittedRecord, "hash" | "attempt" | "places">): Promise<TransactionOutcome> {
     if (Buffer.compare(hash, this.#request.hash) !== 0) throw mismatch();
-    // Also if all have finished: their replies tell eventual reads how far to wait (R37).
+    // Send `finish` even if every partition is done, because the replies give eventual reads the log index to wait for
+    // (R37).
     if (attempt !== undefined) await this.#finish(attempt, places);
     return { isCommitted: true, results: undefined };
   }
 
-  /** Another attempt with the same token. If this is a retry, its client has given that one up. */
+  /**
+   * Handles another attempt that is in progress with the same token. If this request is a retry, the client has
+   * abandoned that attempt, so it is settled.
+   */
   async #giveUp(attempt: Attempt): Promise<TransactionOutcome | undefined> {
     if (this.#context.retry !== true) throw inProgress();
     const other = { token: this.#request.token, attempt };
@@ -259,7 +271,10 @@ export class WriteTransaction {
     return undefined;
   }
 
-  /** The results of all actions in the request's order. Those of partitions that did not answer are not known: they say nothing. */
+  /**
+   * Returns the results of all actions in request order. Actions whose partition did not evaluate them get an empty
+   * result.
+   */
   #inOrder(answers: readonly Answer[]): readonly Uint8Array[] {
     const results = this.#request.actions.map((): Uint8Array => NO_RESULT);
     for (const [i, answer] of answers.entries())
@@ -274,7 +289,10 @@ export class WriteTransaction {
     return part.actions.map(({ write }) => write.key);
   }
 
-  /** Nothing was decided, so this attempt had no effect; of an earlier one nobody knows (R11). */
+  /**
+   * Builds the error for an attempt that was never decided and so had no effect. On a retry, an earlier attempt's
+   * outcome is still unknown (R11).
+   */
   #notDone(error: CoveyError): CoveyError {
     const code = error.outcome === "none" ? error.code : "ServiceUnavailable";
     const certain = new CoveyError(code, error.message, {
@@ -284,7 +302,7 @@ export class WriteTransaction {
     return this.#context.retry === true ? refusalOfRetry(certain) : certain;
   }
 
-  /** The transaction may have been decided: whatever fails now, the outcome is unknown (R10). */
+  /** Reports any failure of `work` as an unknown outcome, because the transaction may already have committed (R10). */
   async #orUnknown<T>(work: Promise<T>): Promise<T> {
     try {
       return await work;

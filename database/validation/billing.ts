@@ -1,4 +1,4 @@
-/** What CreateTable and UpdateTable check of throughput and billing. */
+/** Throughput and billing validation for CreateTable and UpdateTable. */
 import { validationError, type CoveyError } from "../../core/errors.js";
 import type { OnDemandThroughput, Throughput } from "../tables/index-settings.js";
 import type { BillingMode } from "../tables/table-definition.js";
@@ -14,7 +14,7 @@ export interface OnDemandSpec {
   readonly MaxWriteRequestUnits?: number;
 }
 
-/** What CreateTable or UpdateTable says of a new index's throughput. */
+/** An index's throughput settings in a CreateTable or UpdateTable request. */
 export interface IndexThroughput {
   readonly IndexName: string;
   readonly ProvisionedThroughput?: ProvisionedThroughput;
@@ -42,7 +42,7 @@ export function checkBilling(mode: BillingMode, throughput: ProvisionedThroughpu
   checkThroughputBounds(throughput);
 }
 
-/** Throws ValidationException for more units than any table can have. */
+/** Throws ValidationException if the throughput exceeds the maximum. */
 export function checkThroughputBounds(throughput: ProvisionedThroughput): void {
   checkUnits("ReadCapacityUnits", throughput.ReadCapacityUnits);
   checkUnits("WriteCapacityUnits", throughput.WriteCapacityUnits);
@@ -53,7 +53,7 @@ function checkUnits(member: string, units: number): void {
   throw validationError(`Given value ${units} for ${member} is out of bounds`);
 }
 
-/** Throws ValidationException when a new global index has not the throughput that `mode` asks for. */
+/** Throws ValidationException if a new global index's throughput settings do not match the billing mode. */
 export function checkNewIndexThroughput(
   { IndexName: name, ProvisionedThroughput: provisioned, OnDemandThroughput: onDemand }: IndexThroughput,
   mode: BillingMode,
@@ -78,7 +78,10 @@ export function checkNewIndexThroughput(
   if (onDemand !== undefined) checkIndexOnDemand(name, onDemand, mode, { mayClear: false });
 }
 
-/** Throws ValidationException. `mayClear`: -1 takes a limit away. */
+/**
+ * Validates an index's on-demand limits. With `mayClear`, -1 is allowed and removes a limit. Throws
+ * ValidationException.
+ */
 export function checkIndexOnDemand(
   index: string,
   { MaxReadRequestUnits: read, MaxWriteRequestUnits: write }: OnDemandSpec,
@@ -100,7 +103,7 @@ export function checkIndexOnDemand(
   }
 }
 
-/** The throughput of a table, or of `index`. Throws ValidationException when it is what it was. */
+/** Returns the new throughput of a table, or of `index` if given. Throws ValidationException if it is unchanged. */
 export function changedThroughput(
   before: Throughput,
   asked: ProvisionedThroughput,
@@ -130,7 +133,7 @@ function unchangedThroughput({ readUnits, writeUnits }: Throughput, index: strin
   );
 }
 
-/** What is not said stays as it was. */
+/** Merges `spec` into the previous limits. Omitted limits keep their values. */
 export function onDemandThroughputOf(spec: OnDemandSpec, before?: OnDemandThroughput): OnDemandThroughput {
   return {
     readUnits: spec.MaxReadRequestUnits ?? before?.readUnits ?? NO_LIMIT,

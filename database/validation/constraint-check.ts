@@ -1,6 +1,6 @@
 /**
- * The constraints of a request's shape. Runs after type-check.ts, so every value here has the type that its shape names;
- * violations.ts says which violations are reported.
+ * Checks a request against the constraints in its shape. Runs after type-check.ts, so every value already has the right
+ * type. violations.ts decides which violations are reported.
  */
 import { NAME_PATTERN } from "./members.js";
 import type { IntegerShape, ListShape, MapShape, Shape, StringShape, StructureShape } from "./shape.js";
@@ -26,7 +26,7 @@ export function checkConstraints(shape: StructureShape, input: Readonly<Record<s
 
 class ConstraintCheck {
   readonly violations: Violation[] = [];
-  /** Table operations count the UTF-16 units of a table's name, all others the characters of every name. */
+  /** Table operations measure table names in UTF-16 code units. All other operations count code points. */
   readonly #countsUnits: boolean;
 
   constructor(request: StructureShape) {
@@ -172,7 +172,7 @@ class ConstraintCheck {
   }
 }
 
-/** The keys of a map by table: names or ARNs. Only names are spoken of. */
+/** Key constraint for maps keyed by table name or ARN. The error message mentions only names. */
 export const TABLE_NAMES = {
   fits: (name: string): boolean =>
     name.startsWith("arn:")
@@ -183,7 +183,7 @@ export const TABLE_NAMES = {
   ),
 };
 
-/** Characters, of which some are two UTF-16 units. */
+/** Counts code points, so a surrogate pair counts as one. */
 function characterCount(text: string): number {
   let count = text.length;
   for (let i = 0; i < text.length; i++) if ((text.charCodeAt(i) & 0xfc00) === 0xdc00) count--;

@@ -1,4 +1,4 @@
-/** What CreateTable and UpdateTable check of the indexes that they are asked for. */
+/** Index validation for CreateTable and UpdateTable. */
 import { validationError, type CoveyError } from "../../core/errors.js";
 import type { KeyType } from "../../core/items/attribute-value.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
@@ -35,12 +35,15 @@ export interface GlobalIndexSpec extends IndexSpec {
 }
 
 const LOCAL_KEYS_MAX = 2;
-/** Of each kind, in a global index. */
+/** Maximum partition attributes, and maximum sort attributes, in a global index key. */
 const GLOBAL_KEYS_MAX = 4;
 const PROJECTED_ATTRIBUTES_MAX = 100;
 export const GLOBAL_INDEXES_MAX = 20;
 
-/** Throws ValidationException when a key cannot be that of a table or of a local index, whatever their attributes are. */
+/**
+ * Throws ValidationException unless the schema is a HASH key, optionally followed by a RANGE key with another name.
+ * Applies to tables and local indexes.
+ */
 export function checkKeyTypes(schema: readonly KeySchemaElement[]): void {
   const [hash, range] = schema;
   if (hash!.AttributeName === range?.AttributeName) throw sameName();
@@ -50,7 +53,7 @@ export function checkKeyTypes(schema: readonly KeySchemaElement[]): void {
   }
 }
 
-/** Throws ValidationException when an index has more key attributes than any of its kind. */
+/** Throws ValidationException if an index has too many key attributes for its kind. */
 export function checkKeyCount({ KeySchema: schema }: IndexSpec, kind: "local" | "global"): void {
   const max = kind === "local" ? LOCAL_KEYS_MAX : 2 * GLOBAL_KEYS_MAX;
   if (schema.length <= max) return;
@@ -60,7 +63,7 @@ export function checkKeyCount({ KeySchema: schema }: IndexSpec, kind: "local" | 
   );
 }
 
-/** Throws ValidationException when the key of a global index is none, or uses attributes that are not defined. */
+/** Throws ValidationException if a global index's key schema is invalid or uses undefined attributes. */
 export function checkGlobalKeySchema(
   { KeySchema: schema }: IndexSpec,
   definitions: readonly AttributeDefinition[],
@@ -83,7 +86,7 @@ export function checkGlobalKeySchema(
   }
 }
 
-/** Throws ValidationException. */
+/** Throws ValidationException if a key attribute is missing from AttributeDefinitions. */
 export function refuseUndefinedKeys(
   schema: readonly KeySchemaElement[],
   definitions: readonly AttributeDefinition[],
@@ -97,7 +100,7 @@ export function refuseUndefinedKeys(
   );
 }
 
-/** Throws ValidationException. */
+/** Throws ValidationException if the index's projection is invalid. */
 export function checkProjection({ Projection: projection }: IndexSpec): void {
   const { ProjectionType: type, NonKeyAttributes: included } = projection;
   if (type === undefined) throw invalid("Unknown ProjectionType: null");
@@ -111,7 +114,7 @@ export function checkProjection({ Projection: projection }: IndexSpec): void {
   if (repeated !== undefined) throw invalid(`Duplicate element in NonKeyAttributes: ${repeated}`);
 }
 
-/** Throws ValidationException when the indexes of one table include more attributes than they may together. */
+/** Throws ValidationException if a table's indexes project too many non-key attributes in total. */
 export function checkIncludedCount(indexes: readonly Pick<LocalIndex, "included">[]): void {
   if (indexes.reduce((sum, index) => sum + index.included.length, 0) <= PROJECTED_ATTRIBUTES_MAX) return;
   throw invalid(
@@ -119,7 +122,7 @@ export function checkIncludedCount(indexes: readonly Pick<LocalIndex, "included"
   );
 }
 
-/** A global index as it was asked for, once everything about it has been checked. */
+/** Builds a global index definition from a validated spec. */
 export function globalIndexOf(
   spec: GlobalIndexSpec,
   definitions: readonly AttributeDefinition[],
@@ -157,7 +160,7 @@ function firstIsNoHash(): CoveyError {
   return validationError("Invalid KeySchema: The first KeySchemaElement is not a HASH key type");
 }
 
-/** Throws ValidationException for an attribute that is defined twice, whatever its types. */
+/** Throws ValidationException if an attribute is defined twice, even with the same type. */
 export function refuseRepeatedDefinitions(definitions: readonly AttributeDefinition[]): void {
   const names = new Set<string>();
   for (const { AttributeName: name } of definitions) {

@@ -1,4 +1,6 @@
-/** Members that several requests share. Orders of enum values are the service's: they show in messages. */
+/**
+ * Member shapes shared by several requests. Enum values are in DynamoDB's order because they appear in error messages.
+ */
 import { COMPARISON_OPERATORS } from "../expressions/expressions.js";
 import { structure, type Shape } from "./shape.js";
 
@@ -30,7 +32,7 @@ const MODEL = "com.amazonaws.dynamodb.v20120810";
 
 export const REQUIRED_ATTRIBUTES: Shape = { kind: "attributes", required: true };
 export const ATTRIBUTES: Shape = { kind: "attributes" };
-/** Values by substitution token: checked by the expressions. */
+/** Values keyed by placeholder. They are validated when the expressions are bound. */
 export const EXPRESSION_ATTRIBUTE_VALUES: Shape = { kind: "attributes" };
 export const EXPRESSION_ATTRIBUTE_NAMES: Shape = { kind: "map", of: TEXT, javaType: "java.lang.String" };
 export const ATTRIBUTES_TO_GET: Shape = { kind: "list", of: TEXT, lengthMin: 1, lengthMax: 255 };
@@ -70,5 +72,5 @@ export const PROVISIONED_THROUGHPUT: Shape = structure("ProvisionedThroughput", 
   ReadCapacityUnits: { kind: "integer", javaType: "Long", required: true, min: 1 },
 });
 
-/** Their keys and values are checked by tags.ts. */
+/** Tag keys and values are validated in tags.ts. */
 export const TAGS: Shape = { kind: "list", of: structure("Tag", { Key: TEXT, Value: TEXT }) };

@@ -9,7 +9,10 @@ export function hasHugeExponent(number: string): boolean {
   return Number(/e[+-]?(\d+)$/i.exec(number)?.[1]) > EXPONENT_MAX;
 }
 
-/** DynamoDB keeps the exponent of a PartiQL parameter in 32 bits, and the largest one wraps around. */
+/**
+ * Returns the error for an out-of-range PartiQL parameter. DynamoDB stores the exponent in 32 bits, so the largest one
+ * wraps around to an underflow.
+ */
 export function parameterRangeError(error: NumberRangeError): CoveyError {
   if (hasHugeExponent(error.text)) return validationError(`${NOT_NUMERIC}: ${error.text}`);
   return error.exponent >= EXPONENT_MAX ? validationError(UNDERFLOW) : error;
@@ -23,7 +26,7 @@ export function olderMessage(message: string): string {
     );
 }
 
-/** Runs `check`, and throws its ValidationException with the older message. */
+/** Runs `check` and rewrites any ValidationException with the older message. */
 export function withOlderMessages<T>(check: () => T): T {
   try {
     return check();

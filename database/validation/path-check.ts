@@ -1,4 +1,4 @@
-/** What expressions may not say about the key attributes of their table. */
+/** Restrictions on how expressions may use key attributes. */
 import { validationError } from "../../core/errors.js";
 import type { BoundUpdate, Path } from "../expressions/expressions.js";
 import {
@@ -10,7 +10,7 @@ import {
 import { keyNames, type TableDefinition } from "../tables/table-definition.js";
 import { UnfitItemError } from "../tables/unfit-item.js";
 
-/** Key attributes are scalars: nothing can be inside them. Throws ValidationException. */
+/** Throws ValidationException if a path reaches inside a key attribute, since keys are scalars. */
 export function refusePathsIntoKeys(table: TableDefinition, paths: readonly Path[] | undefined): void {
   const nested = paths?.filter((path) => path.length > 1).map((path) => path[0]);
   if (nested === undefined || nested.length === 0) return;
@@ -24,7 +24,7 @@ export function refusePathsIntoKeys(table: TableDefinition, paths: readonly Path
   for (const key of checkedIndexKeys(table)) refuse(key.name, "IndexKey");
 }
 
-/** An update never changes the key of its item. Throws ValidationException. */
+/** Throws ValidationException if an update targets a primary key attribute. */
 export function refuseKeyUpdates(table: TableDefinition, paths: readonly Path[] | undefined): void {
   for (const name of keyNames(table.key)) {
     if (paths?.some((path) => path[0] === name) === true) {
@@ -35,7 +35,7 @@ export function refuseKeyUpdates(table: TableDefinition, paths: readonly Path[] 
   }
 }
 
-/** What the request itself says of an index's key, its type or its value, is checked before anything runs. */
+/** Validates the index key types and values that are known from the update alone, before it runs. */
 export function checkGivenIndexKeys(table: TableDefinition, update: BoundUpdate | undefined): void {
   if (update === undefined) return;
   for (const key of checkedIndexKeys(table)) {

@@ -1,6 +1,6 @@
 import { validationError, type CoveyError } from "../../core/errors.js";
 
-/** The error that most wrong parameters get. */
+/** Builds DynamoDB's generic error for an invalid parameter. */
 export function invalid(what: string): CoveyError {
   return validationError(`One or more parameter values were invalid: ${what}`);
 }

@@ -1,12 +1,12 @@
 /**
- * How the service shows a value in a constraint message: as its Java classes print themselves, such as
+ * Formats values for constraint messages the way DynamoDB's Java classes print them, such as
  * `[KeySchemaElement(attributeName=pk, keyType=HASH)]`.
  */
 import type { Shape, StructureShape } from "./shape.js";
 
 const ATTRIBUTE_TYPES = ["S", "N", "B", "SS", "NS", "BS", "M", "L", "NULL", "BOOL"] as const;
 
-/** In all lists and maps of a value: the text of an element can be a hundred times as long as its JSON. */
+/** Maximum list and map elements rendered per value. A rendered element can be 100 times as long as its JSON. */
 const ELEMENTS_MAX = 1_000;
 
 interface Budget {

@@ -1,6 +1,6 @@
 /**
- * The expressions of a request, checked and bound in the service's order, whichever way they were written: as expressions or
- * as the legacy parameters before them. What comes out can be checked against a table and sent to a replica.
+ * Validates and binds a request's expressions, or the equivalent legacy parameters, in DynamoDB's order. The result can
+ * be checked against a table and sent to a replica.
  */
 import { validationError } from "../../core/errors.js";
 import { attributeNameSize } from "../../core/items/item-codec.js";
@@ -23,7 +23,7 @@ import {
   type BoundCondition,
 } from "../expressions/expressions.js";
 
-/** The members that may carry expressions; each operation has some of them. */
+/** All members that can hold expressions. Each operation supports a subset. */
 export interface ExpressionMembers {
   readonly ConditionExpression?: string;
   readonly Expected?: unknown;
@@ -41,21 +41,24 @@ export interface ExpressionMembers {
   readonly ExpressionAttributeValues?: unknown;
 }
 
-/** Which members an operation knows: expressions in the order in which the service names them. */
+/** The members that an operation supports. `expressions` is in the order that DynamoDB's messages use. */
 export interface ExpressionParameters {
   readonly expressions: readonly (keyof ExpressionMembers & string)[];
   readonly legacy: readonly (keyof ExpressionMembers & string)[];
 }
 
 export interface RequestClauses extends BoundClauses {
-  /** To send. */
+  /** The form that is sent to the replica. */
   readonly clauses: Clauses;
   readonly keyCondition?: BoundCondition | undefined;
 }
 
 const NO_REQUEST_CLAUSES: RequestClauses = Object.freeze({ clauses: NO_CLAUSES });
 
-/** The first check of all: nothing mixed, and no names or values without an expression. */
+/**
+ * Rejects a request that mixes expressions with legacy parameters, or that has placeholders but no expression. This
+ * check runs first.
+ */
 export function checkExpressionParameters(input: ExpressionMembers, parameters: ExpressionParameters): void {
   for (const name of input.AttributesToGet ?? []) attributeNameSize(name);
   const { expressions, legacy } = parameters;
@@ -79,7 +82,7 @@ export function checkExpressionParameters(input: ExpressionMembers, parameters: 
   }
 }
 
-/** Parses, binds and checks every expression of the request, in the service's order. Throws ValidationException. */
+/** Parses, binds and validates every expression in the request, in DynamoDB's order. Throws ValidationException. */
 export function bindRequestClauses(input: ExpressionMembers): RequestClauses {
   const condition = conditionClause(input);
   const update = updateClause(input);

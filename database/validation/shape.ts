@@ -1,10 +1,10 @@
 /**
- * The shapes of requests: what each member may be, as data. Two walks read them, in the service's order: the JSON types
- * of the whole request first (type-check.ts), then the constraints (constraint-check.ts).
+ * Declarative schemas for requests. As in DynamoDB, they are checked in two passes: first the JSON types of the whole
+ * request (type-check.ts), then the constraints (constraint-check.ts).
  */
 
 interface Member {
-  /** Absent or null: "Member must not be null". */
+  /** If true, an absent or null value fails with "Member must not be null". */
   readonly required?: boolean;
 }
 
@@ -24,13 +24,13 @@ export interface TableNameShape extends Member {
 
 export interface IntegerShape extends Member {
   readonly kind: "integer";
-  /** The service's name for its type in messages. */
+  /** The type name in DynamoDB's error messages. */
   readonly javaType: "Integer" | "Long";
   readonly min?: number;
   readonly max?: number;
 }
 
-/** Seconds since the epoch, with a fraction. */
+/** Seconds since the Unix epoch; may be fractional. */
 export interface TimestampShape extends Member {
   readonly kind: "timestamp";
 }
@@ -44,37 +44,37 @@ export interface ListShape extends Member {
   readonly of: Shape;
   readonly lengthMin?: number;
   readonly lengthMax?: number;
-  /** The newer wording of a violation: no value, and the member as it is written in the request. */
+  /** Use the newer violation message, which omits the value and spells the member name as in the request. */
   readonly terse?: boolean;
-  /** A list inside a map: the service words its type errors differently. */
+  /** Set for a list inside a map, for which DynamoDB words type errors differently. */
   readonly nested?: boolean;
 }
 
 export interface MapShape extends Member {
   readonly kind: "map";
   readonly of: Shape;
-  /** The service's name of the values' type, for messages. */
+  /** The value type's name in DynamoDB's error messages. */
   readonly javaType: string;
   readonly lengthMin?: number;
   readonly keys?: { readonly fits: (key: string) => boolean; readonly constraint: string };
-  /** Shown as JSON in messages, not as Java prints it. */
+  /** Render the map as JSON in messages instead of in Java's format. */
   readonly shownAsJson?: boolean;
-  /** For maps of lists. */
+  /** Length limits for the values, if they are lists. */
   readonly values?: { readonly lengthMin: number; readonly lengthMax: number };
 }
 
-/** The steps in which the service reports violations of an item operation's constraints; see violations.ts. */
+/** Selects the stages in which DynamoDB reports an operation's constraint violations; see violations.ts. */
 export type Steps = "read" | "write" | "update" | "batchWrite" | "streams";
 
 export interface StructureShape extends Member {
   readonly kind: "structure";
   readonly javaType: string;
   readonly members: readonly (readonly [name: string, shape: Shape])[];
-  /** Absent: all violations at once. */
+  /** If absent, all violations are reported together. */
   readonly steps?: Steps;
 }
 
-/** An item or a key: attribute values by name. Its types are checked by core/items/item-codec.ts as it is read. */
+/** An item or key, as a map of attribute values. core/items/item-codec.ts checks the types while parsing it. */
 export interface AttributesShape extends Member {
   readonly kind: "attributes";
 }
@@ -84,10 +84,10 @@ export interface ValueShape extends Member {
   readonly kind: "value";
 }
 
-/** A member of DynamoDB that Covey has not built. A request that has it is refused. */
+/** A DynamoDB member that Covey does not implement. Requests that include it are rejected. */
 export interface UnsupportedShape extends Member {
   readonly kind: "unsupported";
-  /** In the plural, for the message. */
+  /** Plural feature name for the error message. */
   readonly feature: string;
 }
 

@@ -1,12 +1,12 @@
 /**
- * What an update expression sets may be no bigger than an item, even if an `if_not_exists` keeps it all out of the item:
- * the names of the targets and every value that stands for them, once for each use.
+ * The data that an update expression sets must not exceed the item size limit, even if `if_not_exists` keeps it out of
+ * the item. The size includes the target names and every supplied value, counted once per use.
  */
 import { ITEM_BYTES_MAX, utf8Size, valueSize } from "../../core/items/item-size.js";
 import type { BoundUpdate, UpdateValue } from "../expressions/expressions.js";
 import { UnfitItemError } from "../tables/unfit-item.js";
 
-/** Throws ValidationException. */
+/** Throws ValidationException if the update sets too much data. */
 export function checkStatementSize(update: BoundUpdate): void {
   let size = 0;
   for (const action of update.actions) {

@@ -1,4 +1,4 @@
-/** What CreateTable and UpdateTable are asked for about a table's stream. */
+/** Handles StreamSpecification in CreateTable and UpdateTable. */
 import { CoveyError, validationError } from "../../core/errors.js";
 import {
   addStream,
@@ -15,12 +15,12 @@ export interface StreamSpecification {
   readonly StreamViewType?: StreamView;
 }
 
-/** Of a table. */
+/** The revision of a new table. */
 const FIRST_REVISION = 1;
-/** Disabled streams stay for a day: nobody needs more of them in that time. */
+/** Maximum streams per table, including disabled ones, which are kept for a day. */
 const STREAMS_MAX = 50;
 
-/** Adds the stream of a new table to its other attachments, if it is to have one. Throws ValidationException. */
+/** Adds a stream to a new table's derived data if the request enables one. Throws ValidationException. */
 export function withFirstStream(
   attachments: Attachments | undefined,
   specification: StreamSpecification | undefined,
@@ -44,7 +44,7 @@ export function withFirstStream(
   };
 }
 
-/** Throws ValidationException for what no table can be asked for. */
+/** Throws ValidationException unless the view type is given exactly when the stream is being enabled. */
 export function checkStreamChange(specification: StreamSpecification | undefined): void {
   if (specification === undefined) return;
   const { StreamEnabled: isEnabled, StreamViewType: view } = specification;
@@ -56,7 +56,10 @@ export function checkStreamChange(specification: StreamSpecification | undefined
   }
 }
 
-/** The table's attachments after a change that `checkStreamChange` passed. Throws ValidationException, LimitExceededException. */
+/**
+ * Enables or disables the stream and returns the table's new derived data. Call `checkStreamChange` first. Throws
+ * ValidationException or LimitExceededException.
+ */
 export function changedStream(
   table: TableDefinition,
   { StreamViewType: view }: StreamSpecification,

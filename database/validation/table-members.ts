@@ -1,4 +1,4 @@
-/** Members of requests about tables. */
+/** Member shapes for table requests. */
 import { BOOLEAN, INDEX_NAME, PROVISIONED_THROUGHPUT, TEXT } from "./members.js";
 import { structure, type ListShape, type Shape } from "./shape.js";
 
@@ -14,7 +14,7 @@ export const ATTRIBUTE_DEFINITIONS: Shape = {
   of: ATTRIBUTE_DEFINITIONS_ELEMENT,
 };
 
-/** The key of an index; how many attributes it may have is checked by index-spec.ts. */
+/** An index's key schema. index-spec.ts checks the maximum number of attributes. */
 const INDEX_KEY_SCHEMA: ListShape = {
   kind: "list",
   required: true,
@@ -83,7 +83,7 @@ export const GLOBAL_INDEX_UPDATES: Shape = {
 
 export const BILLING_MODE: Shape = { kind: "string", values: ["PROVISIONED", "PAY_PER_REQUEST"] };
 
-/** What CreateTable and UpdateTable have in common, in the service's order. */
+/** Members shared by CreateTable and UpdateTable, in DynamoDB's order. */
 export const SETTINGS: Readonly<Record<string, Shape>> = {
   StreamSpecification: structure("StreamSpecification", {
     StreamEnabled: { kind: "boolean", required: true },

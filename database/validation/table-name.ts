@@ -1,4 +1,4 @@
-/** The name that a `TableName` member means: itself, or the table of an ARN. */
+/** Extracts the table name from a `TableName` member, which may be a name or an ARN. */
 const TABLE_RESOURCE = ":table/";
 
 export function tableNameOf(nameOrArn: string): string {

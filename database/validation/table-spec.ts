@@ -1,4 +1,4 @@
-/** What CreateTable checks of the keys and indexes that it is asked for, and what they come to. */
+/** Validates the keys and indexes of a CreateTable request and converts them to definitions. */
 import { validationError } from "../../core/errors.js";
 import type { KeySchema } from "../expressions/expressions.js";
 import type { GlobalIndex } from "../tables/attachments.js";
@@ -31,14 +31,17 @@ export interface TableSpec {
 
 export interface TableKeys {
   readonly key: KeySchema;
-  /** Numbered from 1. */
+  /** Ids start at 1. */
   readonly localIndexes: readonly LocalIndex[];
   readonly globalIndexes: readonly Omit<GlobalIndex, "id">[];
 }
 
 const LOCAL_INDEXES_MAX = 5;
 
-/** Throws ValidationException. Everything about attributes comes first, as the service has it. */
+/**
+ * Validates and returns the table's key and indexes. As in DynamoDB, attribute checks come first. Throws
+ * ValidationException.
+ */
 export function checkedKeys(spec: TableSpec, mode: BillingMode): TableKeys {
   const { AttributeDefinitions: definitions } = spec;
   const local = spec.LocalSecondaryIndexes ?? [];

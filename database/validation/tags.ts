@@ -1,19 +1,19 @@
-/** Tags of a table, with the service's own messages for them. */
+/** Validates table tags, using DynamoDB's error messages. */
 import { validationError } from "../../core/errors.js";
 import type { Tag } from "../tables/table-definition.js";
 
 const TAGS_MAX = 50;
-/** In UTF-16 units. */
+/** In UTF-16 code units. */
 const KEY_LENGTH_MAX = 128;
 const VALUE_LENGTH_MAX = 256;
-/** Letters, separators and numbers of any script, and these signs. */
+/** Allows Unicode letters, separators and numbers, plus the listed symbols. */
 const TEXT = /^[\p{L}\p{Z}\p{N}_.:/=+\-@]*$/u;
 const RESERVED_PREFIX = /^aws:/i;
 
-/** A tag as it is asked for, whose members may be absent. */
+/** An unvalidated tag from a request. */
 export type TagInput = Partial<Tag>;
 
-/** Throws ValidationException for a tag that is invalid, and for two with one key. */
+/** Validates and returns the tags. Throws ValidationException for an invalid tag or a duplicate key. */
 export function checkTags(tags: readonly TagInput[]): readonly Tag[] {
   const keys = new Set<string>();
   for (const { Key: key, Value: value } of tags) {
@@ -33,13 +33,13 @@ export function checkTags(tags: readonly TagInput[]): readonly Tag[] {
   return (tags as readonly Tag[]).map(({ Key, Value }) => ({ Key, Value }));
 }
 
-/** Throws ValidationException. */
+/** Throws ValidationException if the key is missing or invalid. */
 export function checkTagKey(key: string | undefined): asserts key is string {
   if (key !== undefined && key !== "" && key.length <= KEY_LENGTH_MAX && TEXT.test(key)) return;
   throw validationError(`The Tag Key provided is invalid, Key: ${key ?? "null"}`);
 }
 
-/** Throws ValidationException when a table would have too many. */
+/** Throws ValidationException if there are too many tags for one table. */
 export function checkTagCount(tags: readonly unknown[]): void {
   if (tags.length <= TAGS_MAX) return;
   throw validationError("Number of Tags exceed the current limit for the provided ResourceArn");

@@ -1,6 +1,6 @@
 /**
- * The JSON types of a request, with the service's SerializationException messages. Members that are null count as absent,
- * and are made undefined, so that nobody after this has to tell null from undefined.
+ * Checks the JSON types of a request, using DynamoDB's SerializationException messages. Null members are treated as
+ * absent and set to undefined, so later code does not need to handle null.
  */
 import { serializationError } from "../../core/errors.js";
 import {
@@ -18,20 +18,26 @@ const INTEGER_MAX: Readonly<Record<IntegerShape["javaType"], number>> = {
   Long: Number.MAX_SAFE_INTEGER,
 };
 
-/** Code that all operations share reads these. Where a shape lacks one, it is ignored, as the service ignores unknown members. */
+/**
+ * Members read by code that all operations share. They are cleared if the shape does not list them, because DynamoDB
+ * ignores unknown members.
+ */
 const SHARED_MEMBER =
   /Expression|Filter$|^(Expected|ConditionalOperator|AttributeUpdates|AttributesToGet|KeyConditions)$/;
 
-/** Where a structure stands: the service words its errors differently for members and for elements of lists and maps. */
+/** DynamoDB words its errors differently for structure members than for list or map elements. */
 type Place = "member" | "element";
 
-/** Checks everything but attribute values: those are checked as they are read, or by `checkAttributeTypes`. */
+/** Checks all types except attribute values, which are checked during parsing or by `checkAttributeTypes`. */
 export function checkTypes(shape: StructureShape, input: unknown): Record<string, unknown> {
   checkStructure(shape, input, "element", false);
   return input as Record<string, unknown>;
 }
 
-/** Checks attribute values too. Run when a request is refused: the service checks all types before anything else. */
+/**
+ * Checks all types, including attribute values. Called when a request is rejected, because DynamoDB reports type errors
+ * before any others.
+ */
 export function checkAttributeTypes(shape: StructureShape, input: unknown): void {
   checkStructure(shape, input, "element", true);
 }
@@ -118,7 +124,7 @@ function checkMap(shape: MapShape, value: unknown, deep: boolean): void {
   }
 }
 
-/** The service reads a number as Java would: without its fraction, and only when it fits. */
+/** Converts a number the way DynamoDB's Java code does: truncates the fraction and rejects values out of range. */
 function integer(shape: IntegerShape, value: unknown): number {
   if (typeof value === "number" && Math.abs(value) <= INTEGER_MAX[shape.javaType]) return Math.trunc(value);
   if (typeof value === "string")

@@ -1,4 +1,7 @@
-/** Features that Covey does not have yet: asking for one is refused clearly, never ignored. */
+/**
+ * Builds the error for a feature that Covey does not support yet. Such requests are always rejected, never silently
+ * ignored.
+ */
 import { validationError, type CoveyError } from "../../core/errors.js";
 
 export function unsupported(feature: string): CoveyError {

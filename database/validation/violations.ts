@@ -1,25 +1,25 @@
 /**
- * Which of a request's violated constraints are reported, and how, as of mid-2026. The service has two ways. The older
- * one lists them all, each with its value; table operations have it, and every request without a required member. The
- * newer one, of the item operations, looks at the members in steps, reports the first step that finds something, and leaves
- * `Select` and `ConditionalOperator` to the checks of what they go with.
+ * Decides which constraint violations are reported and how, matching DynamoDB as of mid-2026. DynamoDB has two styles.
+ * The older one lists every violation with its value. It applies to table operations and to any request that lacks a
+ * required member. Item operations use the newer one, which checks members in steps, reports only the first step that
+ * fails, and defers `Select` and `ConditionalOperator` to later checks.
  */
 import { CoveyError, validationError } from "../../core/errors.js";
 import { renderValue } from "./render.js";
 import type { Shape, Steps } from "./shape.js";
 
 export interface Violation {
-  /** Names of members, numbers of list elements (from 1) and keys of maps; the last two are followed by "member". */
+  /** Member names, 1-based list positions and map keys. Each position or key is followed by "member". */
   readonly path: readonly string[];
   readonly shape: Shape;
   /** `null` when a required member is absent. */
   readonly value: unknown;
   readonly constraint: string;
-  /** Without the value, and with the member's name as the request has it. */
+  /** If true, the message omits the value and spells the member name as in the request. */
   readonly terse: boolean;
 }
 
-/** Whatever the constraint says, its spelling included. */
+/** DynamoDB's fixed message for ReturnValues, including its UPDATE_NEW typo. */
 const RETURN_VALUES =
   "Failed to satisfy constraint: Member must satisfy enum value set: [ALL_OLD, UPDATED_OLD, ALL_NEW, UPDATE_NEW, NONE]";
 const LATER: readonly string[] = ["Select", "ConditionalOperator"];
@@ -29,7 +29,10 @@ const ENUMS: readonly string[] = [
   "ReturnItemCollectionMetrics",
   "ReturnValuesOnConditionCheckFailure",
 ];
-/** UpdateItem reports one of them: the first in this order, two of them without counting it. */
+/**
+ * UpdateItem reports only the first violation in this order. Those in `UNCOUNTED` have no "1 validation error detected"
+ * prefix.
+ */
 const UPDATE_ENUMS: readonly string[] = [
   "ReturnValues",
   "ReturnValuesOnConditionCheckFailure",
@@ -38,7 +41,10 @@ const UPDATE_ENUMS: readonly string[] = [
 ];
 const UNCOUNTED: readonly string[] = ["ReturnValuesOnConditionCheckFailure", "ReturnConsumedCapacity"];
 
-/** The error for what was found; `undefined` when none of it is reported now. `steps`: those of a newer operation. */
+/**
+ * Returns the error to report, or `undefined` if all violations are deferred. `steps` is undefined for operations that
+ * use the older style.
+ */
 export function violationError(
   violations: readonly Violation[],
   steps: Steps | undefined,
@@ -67,8 +73,8 @@ export function violationError(
 }
 
 /**
- * Runs the checks of a write's request that follow those of its shape, up to the look at its table. The service counts what
- * they find as a violation, too.
+ * Runs the checks between a write's shape check and its table lookup. DynamoDB counts these errors as violations too,
+ * so they get the "1 validation error detected" prefix.
  */
 export function countingViolations<T>(check: () => T): T {
   try {
@@ -95,13 +101,13 @@ function listed(sentences: readonly string[]): CoveyError {
   );
 }
 
-/** Lengths and bounds of the request's own members, and a table name that is empty. */
+/** Whether this is a length or range violation on a top-level member, or an empty table name. */
 function isBound({ path, shape, value }: Violation): boolean {
   if (path.length > 1) return false;
   return shape.kind === "integer" || shape.kind === "list" || (shape.kind === "tableName" && value === "");
 }
 
-/** Those of `members` first, in their order. */
+/** Sorts violations by their member's position in `members`. Unlisted members come last. */
 function inOrder(violations: readonly Violation[], members: readonly string[]): readonly Violation[] {
   const rankOf = (violation: Violation): number => {
     const rank = members.indexOf(memberOf(violation));
@@ -118,7 +124,7 @@ function newSentenceOf(violation: Violation): string {
   return memberOf(violation) === "ReturnValues" ? RETURN_VALUES : sentenceOf(violation);
 }
 
-/** The operations on streams show no values. */
+/** Stream operations omit the value from their messages. */
 function streamsSentenceOf({ path, constraint }: Violation): string {
   return `Value at '${namesIn(path)}' failed to satisfy constraint: ${constraint}`;
 }
@@ -133,7 +139,9 @@ function namesIn(path: Violation["path"]): string {
   return path.map((part, i) => (isMemberName(path, i) ? lowerFirst(part) : part)).join(".");
 }
 
-/** Whether a part of a path is a member of a structure, and not a number or a key followed by "member". */
+/**
+ * Whether a path segment is a structure member, as opposed to a list position, a map key or the "member" after them.
+ */
 function isMemberName(path: readonly string[], i: number): boolean {
   return path[i + 1] !== "member" && path[i] !== "member";
 }

@@ -1,7 +1,7 @@
 /**
- * The parameters that came before condition, filter and key condition expressions: `Expected`, `QueryFilter`,
- * `ScanFilter` and `KeyConditions`. Their members have been checked for shape and for known operators; here they are
- * checked for sense, in the service's order, and become the same conditions that expressions become.
+ * Handles the legacy condition parameters `Expected`, `QueryFilter`, `ScanFilter` and `KeyConditions`. Their shape and
+ * operator names have already been checked. This file runs the semantic checks, in DynamoDB's order, and converts them
+ * to the same bound conditions as expressions.
  */
 import { typeOf, type AttributeType, type AttributeValue } from "../../../core/items/attribute-value.js";
 import { validationError } from "../../../core/errors.js";
@@ -30,14 +30,14 @@ const INVALID = "One or more parameter values were invalid: ";
 const ALL: readonly AttributeType[] = ["S", "N", "B", "BOOL", "NULL", "M", "L", "SS", "NS", "BS"];
 const ORDERED: readonly AttributeType[] = ["S", "N", "B"];
 
-/** How many values an operator takes, and of which types. */
+/** The number and types of values that an operator accepts. */
 interface OperandRule {
   readonly min: number;
   readonly max: number;
   readonly types: readonly AttributeType[];
 }
 
-/** In the order in which the service lists operators. */
+/** Ordered the way DynamoDB lists the operators. */
 const OPERANDS = {
   IN: { min: 1, max: Infinity, types: ORDERED },
   NULL: { min: 0, max: 0, types: [] },
@@ -57,7 +57,7 @@ export const COMPARISON_OPERATORS: readonly string[] = Object.keys(OPERANDS);
 
 const COMPARATORS = { EQ: "=", NE: "<>", LE: "<=", LT: "<", GE: ">=", GT: ">" } as const;
 
-/** `expected` is a map of conditions by attribute; `conditionalOperator` is OR, or AND, which is the default. */
+/** Converts `Expected`, a map of conditions keyed by attribute. `conditionalOperator` is OR or AND (the default). */
 export function conditionFromExpected(expected: unknown, conditionalOperator: unknown): BoundCondition {
   const conditions: [string, Condition][] = [];
   for (const [name, condition] of Object.entries(expected as Record<string, ExpectedCondition>)) {
@@ -67,7 +67,10 @@ export function conditionFromExpected(expected: unknown, conditionalOperator: un
   return combined("ConditionExpression", conditions, conditionalOperator);
 }
 
-/** `filter` is a map of conditions by attribute; an empty name is allowed here, and matches nothing. */
+/**
+ * Converts a legacy filter, a map of conditions keyed by attribute. An empty attribute name is allowed and matches
+ * nothing.
+ */
 export function conditionFromFilter(filter: unknown, conditionalOperator: unknown): BoundCondition {
   const conditions: [string, Condition][] = [];
   for (const [name, condition] of Object.entries(filter as Record<string, LegacyCondition>)) {
@@ -77,7 +80,10 @@ export function conditionFromFilter(filter: unknown, conditionalOperator: unknow
   return combined("FilterExpression", conditions, conditionalOperator);
 }
 
-/** The conditions by attribute. Throws ValidationException for what can be no key condition of any table. */
+/**
+ * Converts `KeyConditions` to one term per attribute. Throws ValidationException if it cannot be a valid key condition
+ * for any table.
+ */
 export function keyTermsFromConditions(keyConditions: unknown): KeyTerms {
   const terms = new Map<string, SortCondition | undefined>();
   for (const [name, condition] of Object.entries(keyConditions as Record<string, LegacyCondition>)) {
@@ -93,7 +99,7 @@ function combined(
   conditionalOperator: unknown,
 ): BoundCondition {
   const junction = conditionalOperator === "OR" ? "or" : "and";
-  // Their number has no limit and evaluation is recursive, so the tree must be balanced.
+  // Build a balanced tree, because the number of conditions is unlimited and evaluation is recursive.
   const join = (start: number, end: number): Condition => {
     if (end - start === 1) return conditions[start]![1];
     const middle = Math.ceil((start + end) / 2);
@@ -138,7 +144,7 @@ function expectedCondition(name: string, condition: ExpectedCondition): Conditio
   );
 }
 
-/** The oldest form: an attribute has this value, or there is none of its name. */
+/** Handles the oldest form, `Value` and `Exists`, which requires the attribute to equal a value or to be absent. */
 function existence(name: string, exists: boolean | undefined, value: unknown): Condition {
   if (exists === false) {
     if (value !== undefined) {
@@ -154,7 +160,7 @@ function existence(name: string, exists: boolean | undefined, value: unknown): C
   return conditionOn(name, "EQ", [canonicalValue(value)]);
 }
 
-/** The values of a condition, valid for its operator. */
+/** Validates a condition's values against its operator and returns them. */
 function operandsOf(condition: LegacyCondition): AttributeValue[] {
   const { ComparisonOperator: operator } = condition;
   const operands = (condition.AttributeValueList ?? []).map((value) => canonicalValue(value));
@@ -192,7 +198,7 @@ function conditionOn(name: string, operator: Operator, values: readonly Attribut
     case "CONTAINS":
       return { kind: "contains", operand, part: first! };
     case "NOT_CONTAINS": {
-      // Of an attribute that is not there, neither this nor its opposite holds.
+      // Both CONTAINS and NOT_CONTAINS are false for a missing attribute.
       const contains: Condition = { kind: "contains", operand, part: first! };
       return { kind: "and", left: exists, right: { kind: "not", condition: contains } };
     }
@@ -207,7 +213,7 @@ function conditionOn(name: string, operator: Operator, values: readonly Attribut
   }
 }
 
-/** `undefined`: an operator that no index can serve. */
+/** Returns `undefined` for an operator that no index can serve. */
 function sortCondition(operator: Operator, values: readonly AttributeValue[]): SortCondition | undefined {
   switch (operator) {
     case "EQ":

@@ -1,6 +1,6 @@
 /**
- * `AttributeUpdates` and `AttributesToGet`, the parameters that came before update and projection expressions, checked
- * in the service's order and brought into the forms that expressions are bound to. They know no paths, only attributes.
+ * Validates the legacy parameters `AttributeUpdates` and `AttributesToGet` in DynamoDB's order, and converts them to
+ * bound updates and projections. They support only top-level attributes, not paths.
  */
 import { typeOf, type AttributeType } from "../../../core/items/attribute-value.js";
 import { validationError } from "../../../core/errors.js";
@@ -15,18 +15,24 @@ interface AttributeUpdate {
 
 const INVALID = "One or more parameter values were invalid: ";
 const SETS: readonly AttributeType[] = ["SS", "NS", "BS"];
-/** Lists too: the legacy parameter appends to them, which ADD in an expression does not. */
+/** Includes lists, because the legacy ADD appends to a list, unlike ADD in an expression. */
 const ADDABLE: readonly AttributeType[] = [...SETS, "N", "L"];
 const MISMATCH = "Type mismatch for attribute to update";
 
-/** `attributeUpdates` is a map of updates by attribute, checked for shape. Throws ValidationException. */
+/**
+ * Converts `AttributeUpdates`, a map of updates keyed by attribute whose shape has already been checked. Throws
+ * ValidationException.
+ */
 export function updateFromAttributeUpdates(attributeUpdates: unknown): BoundUpdate {
   const updates = Object.entries(attributeUpdates as Record<string, AttributeUpdate>);
   const actions = updates.map(([name, update]) => actionOf(name, update));
   return { actions, paths: actions.map((action) => action.path), mismatch: MISMATCH };
 }
 
-/** `attributesToGet` is a list of attribute names, checked for shape. Throws ValidationException. */
+/**
+ * Converts `AttributesToGet`, a list of attribute names whose shape has already been checked. Throws
+ * ValidationException.
+ */
 export function projectionFromAttributesToGet(attributesToGet: unknown): BoundProjection {
   const names = attributesToGet as readonly string[];
   const seen = new Set<string>();

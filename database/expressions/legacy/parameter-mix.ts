@@ -1,13 +1,13 @@
-/** Expressions and the parameters before them say the same things, and no request may say them in both ways. */
+/** A request may use expressions or the legacy parameters they replaced, but not both. */
 import { validationError } from "../../../core/errors.js";
 
-/** Names of members, in the order in which the service lists them. */
+/** Parameter names, in the order that DynamoDB lists them. */
 export interface MixedParameters {
   readonly expressions: readonly string[];
   readonly legacy: readonly string[];
 }
 
-/** Throws ValidationException when the request has parameters of both sorts. */
+/** Throws ValidationException if the request has both expression and legacy parameters. */
 export function refuseMixedParameters(
   input: Readonly<Record<string, unknown>>,
   parameters: MixedParameters,
@@ -15,7 +15,7 @@ export function refuseMixedParameters(
   const isPresent = (name: string): boolean => input[name] !== undefined && input[name] !== null;
   const expressions = parameters.expressions.filter(isPresent);
   if (expressions.length === 0) return;
-  // KeyConditions goes with every expression but the one that replaced it.
+  // KeyConditions can be combined with any expression except KeyConditionExpression.
   const legacy = parameters.legacy.filter(
     (name) => isPresent(name) && (name !== "KeyConditions" || isPresent("KeyConditionExpression")),
   );

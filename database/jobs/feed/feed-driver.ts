@@ -1,6 +1,6 @@
 /**
- * Feeds global indexes from the outboxes of the partitions that this node proposes for, and sees to it that somebody proposes
- * where changes wait (X7). A partition whose outbox is empty costs nothing.
+ * Feeds global indexes from the outboxes of the partitions that this node leads, and makes sure that any partition with
+ * pending changes has a leader (X7). Partitions with empty outboxes cost nothing.
  */
 import { compareBytes } from "../../../core/bytes.js";
 import type { PartitionId } from "../../../core/ids.js";
@@ -14,20 +14,20 @@ import type { OutboxPressure } from "../../replica/outbox-bound.js";
 import { partitionTask, type Job, type JobContext, type JobHandle, type Task } from "../runner/job.js";
 import { SourceFeed, type FeedCounters } from "./source-feed.js";
 
-/** What may wait in one partition: for one target, and in all (X8). */
+/** Limits on a partition's pending outbox bytes, per target and in total (X8). */
 const TARGET_BYTES_MAX = 4 * 1024 * 1024;
 const OUTBOX_BYTES_MAX = 64 * 1024 * 1024;
 
 export interface FeedDriverOptions extends JobContext {
-  /** Bytes of index rows in one command; a larger run is split. Default: BATCH_BYTES_MAX. */
+  /** Maximum bytes of index rows per command; larger runs are split. Default: BATCH_BYTES_MAX. */
   readonly commandBytesMax?: number | undefined;
 }
 
-/** What waits in the outbox of a partition that this node feeds from. */
+/** The outbox backlog of a partition that this node leads. */
 export interface OutboxFigures {
   readonly partition: PartitionId;
   readonly bytes: number;
-  /** How long the slowest target has taken nothing. */
+  /** How long the slowest target has been stalled. */
   readonly ageMs: number;
 }
 
@@ -42,7 +42,7 @@ export class FeedDriver implements Job, OutboxPressure {
   readonly retry = "nextPoll";
   readonly counters: FeedCounters = { runs: 0, rows: 0 };
   readonly #options: FeedDriverOptions;
-  /** By partition that this node proposes for. */
+  /** The feed for each partition that this node leads. */
   readonly #sources = new Map<PartitionId, SourceFeed>();
   /** Partitions whose outbox may have rows: the first one as of the last poll, if there was one. */
   readonly #waiting = new Map<PartitionId, Uint8Array | undefined>();
@@ -89,7 +89,7 @@ export class FeedDriver implements Job, OutboxPressure {
     this.#waiting.delete(partition);
     const replica = this.#options.local.localPartition(partition);
     if (replica === undefined) return;
-    // Rows before the first one that was there are deleted, and cost time to pass.
+    // Start at the previous first row, because scanning past the deleted rows before it is slow.
     const range = { gte: firstRow ?? OUTBOX_RANGE.gte, lt: OUTBOX_RANGE.lt, limit: 1 };
     const [row] = await replica.view.scan(range).catch((error: unknown) => {
       replica.readFailed(error);
@@ -101,13 +101,13 @@ export class FeedDriver implements Job, OutboxPressure {
     if (isStuck) await this.#wake(partition);
   }
 
-  /** A replica of this node has new rows in its outbox: `added`, if they are known. */
+  /** Called when a local replica's outbox has new rows. `added` lists them, if they are known. */
   notice(partition: PartitionId, added?: readonly Row[]): void {
     if (this.#runner === undefined) return;
     if (!this.#waiting.has(partition)) this.#waiting.set(partition, undefined);
     const replica = this.#options.local.localPartition(partition);
     if (replica?.isProposing === true) this.#feed(replica, added);
-    // One that is left from an earlier time as proposer has not heard of these rows, and must not pass for idle.
+    // A feed left over from an earlier term as leader has missed these rows and would wrongly appear idle.
     else this.#drop(partition);
   }
 
@@ -119,7 +119,7 @@ export class FeedDriver implements Job, OutboxPressure {
     return Math.max(forTarget / TARGET_BYTES_MAX, feeder.waitingBytes / OUTBOX_BYTES_MAX);
   }
 
-  /** Of the partitions that this node feeds from and in which something waits. */
+  /** Returns the backlog of each partition that this node leads and that has pending changes. */
   figures(): OutboxFigures[] {
     const nowMs = this.#options.clock.monotonicMs();
     return Array.from(this.#sources, ([partition, { feeder }]) => ({
@@ -145,7 +145,7 @@ export class FeedDriver implements Job, OutboxPressure {
     this.#sources.delete(partition);
   }
 
-  /** Sends the partition a write, for which it needs a proposer. */
+  /** Sends a no-op write, which forces a replica to become the partition's leader. */
   async #wake(partition: PartitionId): Promise<void> {
     await this.#options.partitions.write(partition, encodeCommand({ kind: "sweep", keys: [] }), REPEATABLE);
   }

@@ -1,13 +1,15 @@
 /**
- * Which changes of a partition's outbox go to which target next (X4), and which rows of the outbox may be deleted (X6).
+ * Decides which of a partition's outbox changes to send to each target next (X4), and which outbox rows can be deleted
+ * (X6).
  *
- * The outbox is read from its beginning on, once. What is read waits here by target until the target has applied it. A
- * target that takes long must not fill the memory: rows for it are then passed over, and read again when it has
- * taken those before. Other targets go on meanwhile.
+ * The outbox is read once from the start, and rows are queued per target until the target has applied them. To keep a
+ * slow target from filling memory, its extra rows are skipped and re-read once its queue has drained. Other targets are
+ * not held up.
  *
- * Each run costs its target a log entry, and a page of a backfill has about one row for each target. So targets whose rows
- * can all wait take turns: one has a run in flight while rows gather for the others. This needs no timer, and runs are as
- * long on a slow cluster as on a fast one. A row that cannot wait leaves at once, with those before it.
+ * Each run costs its target a log entry, and a backfill page has only about one row per target. So targets with only
+ * deferrable rows take turns: one has a run in flight while rows accumulate for the others. This needs no timer, and
+ * runs are the same size on slow and fast clusters. An urgent row is sent immediately, along with the rows queued
+ * before it.
  */
 import { batchesOf } from "../../../core/batches.js";
 import type { PartitionId } from "../../../core/ids.js";
@@ -15,21 +17,27 @@ import { comparePositions, POSITION_NONE, type Position } from "../../../core/po
 import type { FedChange, FeedCommand } from "../../commands/feed-command.js";
 import { outboxKey } from "../../records/attachment-key.js";
 
-/** A run ends with the entry that reaches one of these. */
+/** A run ends with the entry that reaches either limit. */
 const RUN_CHANGES_MAX = 500;
 const RUN_BYTES_MAX = 256 * 1024;
-/** Of all targets together, above which a target gets no more than its minimum. */
+/** Once this many bytes are queued across all targets, each target is limited to its minimum. */
 const LOADED_BYTES_MAX = 1024 * 1024;
-/** What each target has room for, whatever others use. One that fails has no more, or a few would slow down all others. */
+/**
+ * Queue space guaranteed to each target. A failing target gets no more than this, so that a few failing targets cannot
+ * slow down the rest.
+ */
 const TARGET_BYTES_MIN = 16 * 1024;
-/** Of all targets that wait for their turn. Low enough that gathering does not cause rows to be read twice. */
+/**
+ * Total bytes that may accumulate for targets waiting their turn. Low enough that accumulating never forces rows to be
+ * re-read.
+ */
 const GATHERED_BYTES_MAX = LOADED_BYTES_MAX / 2;
 
 export interface OutboxRow extends FedChange {
   readonly target: PartitionId;
-  /** Of key and value. */
+  /** Combined size of the key and value. */
   readonly bytes: number;
-  /** Nobody can read its index yet. */
+  /** True if the row's index is not readable yet, so the row can be deferred. */
   readonly canWait: boolean;
 }
 
@@ -38,37 +46,40 @@ export interface OutboxPage {
   readonly after: Position;
   readonly upTo: Position;
   readonly rows: readonly OutboxRow[];
-  /** Nothing was left to read. */
+  /** True if the page reached the end of the outbox. */
   readonly isLast: boolean;
-  /** When it was read, on the monotonic clock. */
+  /** Monotonic time at which the page was read. */
   readonly nowMs: number;
 }
 
-/** What waits for one target. */
+/** The queue and delivery state for one target. */
 class Lane {
   readonly target: PartitionId;
-  /** Loaded and not acknowledged, oldest first. */
+  /** Loaded but unacknowledged rows, oldest first. */
   queue: OutboxRow[] = [];
   queuedBytes = 0;
   isInFlight = false;
-  /** Its last run was not acknowledged. */
+  /** True if the last run was not acknowledged. */
   hasFailed = false;
-  /** What comes after it has to be read again; undefined: everything that was read is in the queue. */
+  /** Rows after this position were skipped and must be re-read. Undefined if none were skipped. */
   loadedTo: Position | undefined;
-  /** What the target is known to have applied. */
+  /** Position up to which the target is known to have applied changes. */
   acknowledged: Position = POSITION_NONE;
-  /** Of the last row loaded that cannot wait. */
+  /** Position of the last urgent row that was loaded. */
   urgentTo: Position = POSITION_NONE;
-  /** In the whole outbox. */
+  /** Pending bytes for this target in the whole outbox, loaded or not. */
   waitingBytes = 0;
-  /** Since when something waits and the target has taken nothing. */
+  /** Start of the target's current stall. */
   sinceMs = 0;
 
   constructor(target: PartitionId) {
     this.target = target;
   }
 
-  /** Whether it waits for its turn. A full queue gains nothing by that, and a target that fails would hold up the others. */
+  /**
+   * Whether this lane waits for its turn. A lane with a full queue would gain nothing by waiting, and a failing lane
+   * would hold up the others.
+   */
   get isGathering(): boolean {
     const isUrgent = comparePositions(this.urgentTo, this.acknowledged) > 0;
     return !isUrgent && !this.hasFailed && this.loadedTo === undefined;
@@ -78,23 +89,23 @@ class Lane {
 export class Feeder {
   readonly #source: PartitionId;
   readonly #lanes = new Map<PartitionId, Lane>();
-  /** With something to send and nothing in flight; the one that has waited longest is first. */
+  /** Lanes with rows to send and no run in flight, longest-waiting first. */
   readonly #ready = new Set<Lane>();
-  /** The gathering lane whose run the others wait for. */
+  /** The gathering lane whose run is in flight. Other gathering lanes wait for it. */
   #turn: Lane | undefined;
-  /** Everything up to here has been read once. */
+  /** The outbox has been read at least once up to this position. */
   #readTo: Position = POSITION_NONE;
   #hasNews = true;
   #loadedBytes = 0;
   #waitingBytes = 0;
-  /** Keys of rows that were applied by their targets. */
+  /** Outbox keys of the rows that their targets have applied. */
   #done: Uint8Array[] = [];
 
   constructor(source: PartitionId) {
     this.#source = source;
   }
 
-  /** Of all rows that no target has acknowledged. */
+  /** Total size of all unacknowledged rows. */
   get waitingBytes(): number {
     return this.#waitingBytes;
   }
@@ -103,7 +114,7 @@ export class Feeder {
     return this.#lanes.get(target)?.waitingBytes ?? 0;
   }
 
-  /** Since when a target for which something waits has taken nothing, the slowest one; undefined: nothing waits. */
+  /** Start of the longest stall among targets with pending rows, or undefined if no rows are pending. */
   get waitingSinceMs(): number | undefined {
     let since: number | undefined;
     for (const lane of this.#lanes.values())
@@ -111,17 +122,17 @@ export class Feeder {
     return since;
   }
 
-  /** How far the outbox has been read, unless more rows wait for `nextRead`. */
+  /** The position that the outbox has been read up to, or undefined if it has unread rows. */
   get caughtUpTo(): Position | undefined {
     return this.#hasNews ? undefined : this.#readTo;
   }
 
-  /** The outbox has new rows. */
+  /** Signals that the outbox has new rows. */
   notice(): void {
     this.#hasNews = true;
   }
 
-  /** The position after which the outbox is to be read now; undefined: it need not be read. */
+  /** Returns the position after which to read the outbox next, or undefined if no read is needed. */
   nextRead(): Position | undefined {
     if (this.#hasNews) {
       this.#hasNews = false;
@@ -132,7 +143,7 @@ export class Feeder {
     return undefined;
   }
 
-  /** Takes what was read after the position that `nextRead` or `caughtUpTo` gave. */
+  /** Processes a page that starts after the position returned by `nextRead` or `caughtUpTo`. */
   read(page: OutboxPage): void {
     const before = this.#readTo;
     const readTo = later(before, page.upTo);
@@ -158,7 +169,7 @@ export class Feeder {
     if (!page.isLast && comparePositions(page.upTo, readTo) >= 0) this.#hasNews = true;
   }
 
-  /** What is to be sent now. Each run is answered by `acknowledged` or `failed`. */
+  /** Returns the runs to send now. The caller must report each outcome with `acknowledged` or `failed`. */
   takeRuns(): readonly { readonly target: PartitionId; readonly run: FeedCommand }[] {
     let gatheredBytes = 0;
     for (const lane of this.#ready) if (lane.isGathering) gatheredBytes += lane.queuedBytes;
@@ -175,7 +186,7 @@ export class Feeder {
     return runs;
   }
 
-  /** The target has applied everything up to `position`, for good. */
+  /** Records that the target has durably applied everything up to `position`. */
   acknowledged(target: PartitionId, position: Position, nowMs: number): void {
     const lane = this.#laneOf(target);
     lane.sinceMs = nowMs;
@@ -191,7 +202,7 @@ export class Feeder {
     this.#ended(lane);
   }
 
-  /** Nobody knows whether the run was applied: it is sent again. */
+  /** Records that a run's outcome is unknown, so that it is sent again. */
   failed(target: PartitionId): void {
     const lane = this.#laneOf(target);
     lane.hasFailed = true;
@@ -199,12 +210,12 @@ export class Feeder {
     this.#ended(lane);
   }
 
-  /** Keys of the outbox that may be deleted, at most `max`: the same ones until they are `deleted`. */
+  /** Returns up to `max` outbox keys that can be deleted. The same keys are returned until `deleted` is called. */
   deletable(max: number): readonly Uint8Array[] {
     return this.#done.slice(0, max);
   }
 
-  /** The first `count` that `deletable` gave are deleted. */
+  /** Records that the first `count` keys from `deletable` have been deleted. */
   deleted(count: number): void {
     this.#done = this.#done.slice(count);
   }
@@ -218,14 +229,14 @@ export class Feeder {
     return { kind: "feed", source: this.#source, upTo, changes: queue.slice(0, count) };
   }
 
-  /** One run at a time: whatever has come meanwhile goes with the next. */
+  /** Ends a lane's run. Only one run is in flight per lane, so rows that arrived in the meantime go in the next one. */
   #ended(lane: Lane): void {
     lane.isInFlight = false;
     if (this.#turn === lane) this.#turn = undefined;
     if (lane.queue.length > 0) this.#ready.add(lane);
   }
 
-  /** The first entry always has room, and one that has begun has it to its end. */
+  /** There is always room for the first entry, and for the rest of a partly loaded entry. */
   #hasRoom({ queue, queuedBytes, hasFailed }: Lane, row: OutboxRow): boolean {
     const last = queue.at(-1);
     if (last === undefined || comparePositions(last.position, row.position) === 0) return true;
@@ -233,7 +244,9 @@ export class Feeder {
     return !hasFailed && queuedBytes < RUN_BYTES_MAX && this.#loadedBytes < LOADED_BYTES_MAX;
   }
 
-  /** Drops what is above the minimum, in whole entries. It is read again once the target has taken the rest. */
+  /**
+   * Shrinks the queue to the minimum, keeping entries whole. The dropped rows are re-read once the queue has drained.
+   */
   #unload(lane: Lane): void {
     const { queue } = lane;
     const { count, bytes } = wholeEntries(queue, Infinity, TARGET_BYTES_MIN);
@@ -272,9 +285,10 @@ export class Feeder {
 }
 
 /**
- * A run as commands of at most `bytesMax` bytes, or of one row, to be sent one after another: one entry can have many copies
- * of a large item. Only the command with the last row of an entry moves the target past that entry (X4). Until then the
- * target applies the entry's rows whenever they arrive, which is harmless: it has no later change from this source.
+ * Splits a run into commands to send in sequence, each with at most `bytesMax` bytes or a single row. This is needed
+ * because one entry can contain many copies of a large item. Only the command with an entry's last row advances the
+ * target past that entry (X4). Until then the target also applies duplicates of the entry's rows, which is harmless
+ * because it has no later change from this source.
  */
 export function splitRun(run: FeedCommand, bytesMax: number): readonly FeedCommand[] {
   const batches = batchesOf(run.changes, ({ key, value }) => key.length + (value?.length ?? 0), bytesMax);
@@ -284,7 +298,10 @@ export function splitRun(run: FeedCommand, bytesMax: number): readonly FeedComma
   });
 }
 
-/** The first rows, to the end of the entry that reaches one of the limits: what is left of an entry would be skipped as old. */
+/**
+ * Measures the leading rows, through the end of the entry that reaches either limit. Entries are never split, because
+ * the target would skip the remainder as stale.
+ */
 function wholeEntries(
   rows: readonly OutboxRow[],
   countMax: number,
@@ -304,7 +321,7 @@ function later(a: Position, b: Position): Position {
   return comparePositions(a, b) >= 0 ? a : b;
 }
 
-/** Log indexes begin at 1. */
+/** Log indexes start at 1, so the result is never negative. */
 function justBefore({ era, index }: Position): Position {
   return { era, index: index - 1 };
 }

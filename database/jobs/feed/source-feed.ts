@@ -1,6 +1,6 @@
 /**
- * Feeds the outbox of one partition, for as long as this node proposes for it: reads the rows from the applied state, which
- * has committed changes only (X3), sends runs to their targets, and deletes what they have applied.
+ * Feeds one partition's outbox while this node leads the partition. Reads rows from the applied state, which contains
+ * only committed changes (X3), sends runs to their targets, and deletes the rows that the targets have applied.
  */
 import { compareBytes } from "../../../core/bytes.js";
 import type { Clock } from "../../../core/clock.js";
@@ -27,11 +27,11 @@ import type { TableLookup } from "../../tables/table-catalog.js";
 import type { JobHandle, Task } from "../runner/job.js";
 import { Feeder, splitRun, type OutboxPage, type OutboxRow } from "./feeder.js";
 
-/** Between a run that failed and the next to the same target. */
+/** Delay before retrying a target after a failed run. */
 const RETRY_MS = 500;
 const SWEEP_INTERVAL_MS = 1_000;
 const KEYS_PER_SWEEP = 2_000;
-/** Rows are read by number; their sizes are known only afterwards. */
+/** Target page size. Scans are limited by row count, so the count is estimated from the previous page. */
 const PAGE_BYTES = 1024 * 1024;
 const PAGE_ROWS_MIN = 4;
 const PAGE_ROWS_FIRST = 64;
@@ -60,7 +60,7 @@ export class SourceFeed {
   #pageRows = PAGE_ROWS_FIRST;
   #isReading = false;
   #isSweeping = false;
-  /** For good. */
+  /** A stopped feed never restarts. */
   isStopped = false;
 
   constructor(options: SourceFeedOptions) {
@@ -69,12 +69,12 @@ export class SourceFeed {
     this.feeder = new Feeder(options.replica.partition);
   }
 
-  /** Nothing waits, and nothing is left to delete. */
+  /** True if no rows are waiting to be sent or deleted. */
   get isIdle(): boolean {
     return !this.isStopped && !this.#isReading && !this.#isSweeping && this.feeder.waitingBytes === 0;
   }
 
-  /** The outbox has new rows: `added`, if they are known. */
+  /** Called when the outbox has new rows. `added` lists them, if they are known. */
   notice(added: readonly Row[] | undefined): void {
     const page = added && this.#pageOfAdded(added);
     if (page !== undefined) return this.#take(page);
@@ -82,7 +82,7 @@ export class SourceFeed {
     this.#read();
   }
 
-  /** What is under way ends by itself, and nothing comes after it. */
+  /** Stops starting new work. Requests in flight are left to finish. */
   stop(): void {
     this.isStopped = true;
     for (const cancel of this.#cancels) cancel();
@@ -97,7 +97,7 @@ export class SourceFeed {
     this.#readPage(after).then(
       (page) => {
         this.#isReading = false;
-        // A replica that is being replaced has lost rows: their absence says nothing.
+        // A replica that is being replaced may be missing rows, so the page cannot be trusted.
         if (!this.replica.isProposing) this.stop();
         if (!this.isStopped) this.#take(page);
       },
@@ -110,15 +110,15 @@ export class SourceFeed {
 
   #take(page: OutboxPage): void {
     this.feeder.read(page);
-    // Their targets had taken some of them before.
+    // The targets may have already applied some of these rows.
     if (this.feeder.deletable(1).length > 0) this.#sweepLater();
     this.#send();
     this.#read();
   }
 
   /**
-   * The page that `#readPage` would find, if it has just these rows. A scan of rows so new first has to wait until RocksDB has
-   * them (J5).
+   * Builds the page that `#readPage` would return, if it would contain exactly the added rows. This avoids a scan,
+   * which would have to wait for the new rows to reach RocksDB (J5).
    */
   #pageOfAdded(added: readonly Row[]): OutboxPage | undefined {
     const after = this.#isReading ? undefined : this.feeder.caughtUpTo;
@@ -128,7 +128,7 @@ export class SourceFeed {
     const rows = added
       .toSorted((a, b) => compareBytes(a.key, b.key))
       .filter(({ key }, i, all) => i === all.length - 1 || compareBytes(key, all[i + 1]!.key) !== 0)
-      // Copies: a small row that waits for its target must not keep a large log entry alive.
+      // Copy the bytes, so that a small queued row does not keep a large log entry in memory.
       .map(({ key, value }) => outboxRow(new Uint8Array(key), new Uint8Array(value), this.#options));
     const isInPage = ({ position }: OutboxRow): boolean =>
       comparePositions(position, after) > 0 && comparePositions(position, upTo) <= 0;
@@ -138,7 +138,7 @@ export class SourceFeed {
 
   async #readPage(after: Position): Promise<OutboxPage> {
     const { replica, clock } = this.#options;
-    // Everything up to here can be read; what comes later may be there in part.
+    // Entries up to this position are fully readable; later ones may be only partly visible.
     const { position } = replica;
     const gte = outboxPrefix(next(after)).key();
     const lt = outboxPrefix(next(position)).key();
@@ -150,7 +150,7 @@ export class SourceFeed {
         const upTo = comparePositions(position, after) > 0 ? position : after;
         return { after, upTo, rows, isLast: true, nowMs };
       }
-      // The last entry may go on behind the page: it is left to the next one.
+      // The last entry may continue past this page, so leave it for the next one.
       const last = rows.at(-1)!.position;
       const whole = rows.filter((row) => comparePositions(row.position, last) < 0);
       this.#pageRows = pageRows(rows);
@@ -233,7 +233,7 @@ function outboxRow(key: Uint8Array, value: Uint8Array, { partitions, tables }: S
   };
 }
 
-/** The catalog may be behind: that changes when a row is sent, never whether or in which order. */
+/** A stale catalog can only affect when a row is sent, never whether it is sent or in what order. */
 function isOfBackfillingIndex(rowKey: Uint8Array, tables: Pick<TableLookup, "byId">): boolean {
   const table = tables.byId(tableIdOfItemKey(rowKey));
   if (table === undefined) return false;
@@ -241,7 +241,7 @@ function isOfBackfillingIndex(rowKey: Uint8Array, tables: Pick<TableLookup, "byI
   return attachmentsOf(table).globalIndexes.some(({ id, state }) => id === indexId && state === "filling");
 }
 
-/** So many rows like these make a page. */
+/** Estimates how many rows of this average size fit in a page. */
 function pageRows(rows: readonly OutboxRow[]): number {
   const bytes = rows.reduce((sum, row) => sum + row.bytes, 0);
   const count = Math.floor((PAGE_BYTES * rows.length) / bytes);

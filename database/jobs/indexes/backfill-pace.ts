@@ -16,18 +16,18 @@ export class BackfillPace {
     this.#pause = pause;
   }
 
-  /** At least 1. */
+  /** Number of items for the next command, at least 1. */
   get size(): number {
     return this.#size;
   }
 
-  /** The partition has taken the first `count` items. */
+  /** Records that the partition accepted the first `count` items. */
   accepted(count: number): void {
     this.#size = Math.min(Math.max(2 * count, 1), ITEMS_MAX);
     this.#pauseMs = PAUSE_MS;
   }
 
-  /** Too much waits in the partition's outbox. Resolves when it is time to ask again, with one item. */
+  /** Backs off because the partition's outbox is too full. The next command has only one item. */
   async refused(): Promise<void> {
     this.#size = 1;
     await this.#pause(this.#pauseMs);

@@ -1,4 +1,4 @@
-/** Has the partitions of a table make the rows of a new attachment from the items that they have (X9). */
+/** Backfills a new index by asking each partition to build the index rows for its existing items (X9). */
 import { ByteReader } from "../../../core/byte-writer.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";

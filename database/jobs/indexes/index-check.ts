@@ -1,4 +1,4 @@
-/** Compares a global index with the items that it is made of. */
+/** Compares a global index with the items in its table. */
 import { compareBytes } from "../../../core/bytes.js";
 import { decodeItem } from "../../../core/items/item-codec.js";
 import type { PartitionId } from "../../../core/ids.js";
@@ -16,9 +16,9 @@ import { plainPartitionKey, storedPartitionKey } from "../../tables/partition-ke
 import type { GlobalIndex } from "../../tables/attachments.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 
-/** An item and a row that do not agree, as they are stored. */
+/** An item and an index row that do not match, both in stored form. */
 export interface Difference {
-  /** What was asked about: of the item, or of the row. */
+  /** The key that was checked, either an item key or a row key. */
   readonly key: Uint8Array;
   readonly item: Uint8Array | undefined;
   readonly row: Uint8Array | undefined;
@@ -35,7 +35,7 @@ export class IndexCheck {
     this.#index = index;
   }
 
-  /** Those of some items that have a row in the index which is not there, or is another one. */
+  /** Checks the given items and returns those whose index row is missing or wrong. */
   async itemsWithWrongRow(itemKeys: readonly Uint8Array[]): Promise<readonly Difference[]> {
     const items = await this.#readItems(itemKeys);
     const expected = this.#rowsOf(itemKeys, items);
@@ -50,7 +50,10 @@ export class IndexCheck {
     return wrong;
   }
 
-  /** Those of some rows that are there and whose item is gone or has another row. */
+  /**
+   * Checks the given index rows and returns those that still exist although their item is gone or now maps to a
+   * different row.
+   */
   async rowsWithoutItem(rowKeys: readonly Uint8Array[]): Promise<readonly Difference[]> {
     const itemKeys = rowKeys.map((key) => this.itemOf(key).key);
     const items = await this.#readItems(itemKeys);
@@ -64,7 +67,7 @@ export class IndexCheck {
       .filter(({ row }) => row !== undefined);
   }
 
-  /** The item that a row is made of. */
+  /** Returns the partition and key of the item that an index row was built from. */
   itemOf(rowKey: Uint8Array): { readonly source: PartitionId; readonly key: Uint8Array } {
     const { tableId, item } = addressOfGlobalIndexKey(rowKey, this.#index.sort.length);
     const { token } = storedPartitionKey(this.#table, plainPartitionKey(this.#table, item.partitionKey));
@@ -93,7 +96,7 @@ export class IndexCheck {
     return await this.#read(keys, tokenOfGlobalIndexKey);
   }
 
-  /** Items or rows as they are stored, in the order of `keys`, from wherever they are. */
+  /** Reads stored items or index rows from their partitions and returns them in the order of `keys`. */
   async #read(
     keys: readonly Uint8Array[],
     tokenOfKey: (key: Uint8Array) => number,
@@ -107,7 +110,7 @@ export class IndexCheck {
     });
     const stored = new Array<Uint8Array | undefined>(keys.length).fill(undefined);
     const read = async ([partition, there]: [PartitionId, number[]]): Promise<void> => {
-      // Large items take more than one result.
+      // Large items may not all fit in one result.
       for (let left = there; left.length > 0;) {
         const request = { kind: "get", keys: left.map((i) => keys[i]!), clauses: NO_CLAUSES } as const;
         const items = decodeFoundItems(

@@ -16,7 +16,7 @@ import { indexesOf, TableRepair } from "./table-repair.js";
 const SCRUB_INTERVAL_MS = 7 * 24 * 60 * 60 * 1_000;
 
 export interface IndexRepairOptions extends JobContext {
-  /** The epoch of the last unsafe recovery of any partition; 0: there was none. */
+  /** Returns the epoch of the latest unsafe recovery of any partition, or 0 if there has been none. */
   readonly lastRecovery: () => Epoch;
 }
 
@@ -27,7 +27,7 @@ export class IndexRepair implements Job<TableTask> {
   readonly concurrency = 2;
   readonly retry = "backoff";
   readonly #options: IndexRepairOptions;
-  /** By table: of repairs that are under way or have failed. */
+  /** Progress of running or failed repairs, keyed by table id. */
   readonly #progress = new Map<number, RepairProgress>();
   #runner: JobHandle<TableTask> | undefined;
   #wrongRows = 0;
@@ -62,12 +62,14 @@ export class IndexRepair implements Job<TableTask> {
   }
 
   async run({ tableId }: TableTask, attempt: Attempt): Promise<void> {
-    // Another node may have been quicker.
+    // Another node may have repaired the table already.
     const table = this.#options.tables.byId(tableId);
     if (table !== undefined && this.#isOutstanding(table)) await this.repair(tableId, attempt);
   }
 
-  /** Resolves when the table's indexes are what its items say. Rejects with CoveyError when it cannot be done now. */
+  /**
+   * Resolves once the table's indexes match its items. Rejects with CoveyError if the repair cannot finish right now.
+   */
   async repair(tableId: number, attempt: Attempt): Promise<void> {
     const { partitions, tables, clock, logger, lastRecovery } = this.#options;
     const table = tables.byId(tableId);
@@ -91,12 +93,15 @@ export class IndexRepair implements Job<TableTask> {
       const repaired = Math.max(epoch, attachments.repaired ?? 0);
       return { ...now, attachments: { ...attachments, repaired, repairedAtMs: clock.wallMs() } };
     });
-    // An index that this node had not heard of may have lost rows as well. What is done is not done again.
+    // An index that this node did not know about may have lost rows too. The second run skips the completed steps.
     if (changed.table.id === tableId && !isSame(changed.table)) return await this.repair(tableId, attempt);
     this.#progress.delete(tableId);
   }
 
-  /** Whether what partitions have of the table's attachments may be wrong since a log has lost its end. */
+  /**
+   * Returns true if the table's derived data may be wrong because it has not been repaired since the last unsafe
+   * recovery.
+   */
   #needsRepair(table: TableDefinition): boolean {
     const { repaired = 0 } = attachmentsOf(table);
     return table.attachments !== undefined && repaired < this.#options.lastRecovery();

@@ -19,10 +19,10 @@ import { attachmentsOf } from "../../tables/attachments.js";
 import { sweepRange } from "../../tables/range-sweep.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 
-/** Rows stay in an outbox for a second after they have arrived. */
+/** Rows stay in the outbox for a second after they are delivered. */
 const ARRIVAL_POLL_MS = 250;
 
-/** `forEachBounded` over all partitions; the results are by partition. */
+/** Runs `forEachBounded` over all partitions. The results are indexed by partition. */
 export async function forEachPartition<R>(
   { partitionCount }: Partitions,
   concurrency: number,
@@ -32,16 +32,16 @@ export async function forEachPartition<R>(
   return await forEachBounded(all, concurrency, work);
 }
 
-/** Resolves when every partition feeds the attachments that the table has now, or has later. */
+/** Resolves once every partition has adopted the table's current list of indexes and streams, or a newer one. */
 export async function adoptEverywhere(partitions: Partitions, table: TableDefinition): Promise<void> {
   const { revision } = attachmentsOf(table);
   const command = encodeCommand({ kind: "adopt", tableId: table.id, revision });
   const all = Array.from({ length: partitions.partitionCount }, (_, partition) => partition);
-  // All at once: the entries are small and share syncs of the disk.
+  // No concurrency limit is needed, because the entries are small and share disk syncs.
   await Promise.all(all.map((partition) => partitions.write(partition, command, REPEATABLE)));
 }
 
-/** Deletes what a partition has of attachments that it does not feed any more: those numbered from `id` to `lastId`. */
+/** Deletes a partition's rows for the dropped indexes numbered `id` through `lastId`. */
 export async function sweepAttachments(
   partitions: Partitions,
   partition: PartitionId,
@@ -58,7 +58,7 @@ export async function sweepAttachments(
     await sweepRange(partitions, partition, { gte, lt: last[i]!.lt });
 }
 
-/** Resolves when everything that a partition had in its outbox up to `position` has arrived at its targets. */
+/** Resolves once the partition has delivered everything in its outbox up to `position`. */
 export async function untilArrived(
   partitions: Partitions,
   partition: PartitionId,

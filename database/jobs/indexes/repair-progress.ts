@@ -1,19 +1,19 @@
-/** How far the repair of a table is: when a step fails, the next attempt goes on from there and not from the beginning. */
+/** Tracks the progress of a table's repair, so that a retry resumes where the last attempt failed. */
 import type { PartitionId } from "../../../core/ids.js";
 import { comparePositions, type Position } from "../../../core/position.js";
 
-/** A part of a repair in one partition. */
+/** Progress of one repair step in one partition. */
 export interface Step {
-  /** The last key that is done. */
+  /** The last key processed. */
   after?: Uint8Array | undefined;
   isDone?: boolean;
 }
 
 export class RepairProgress {
-  /** Why the table is repaired: for another reason, all is to be done again. */
+  /** Identifies the reason for the repair. If the reason changes, the repair starts over. */
   readonly cause: string;
   readonly isScrub: boolean;
-  /** The last position that was sent, by source. */
+  /** Position of the last change sent, keyed by source partition. */
   readonly sent = new Map<PartitionId, Position>();
   readonly #steps = new Map<string, Step>();
 

@@ -117,7 +117,10 @@ export class SchemaChanger implements Job<TableTask> {
     return isWanted();
   }
 
-  /** Changes the attachments if nobody else has since `seen`; partitions feed the same ones afterwards. */
+  /**
+   * Applies `change` unless the table's indexes or streams have changed since `seen`. The change must not alter which
+   * of them the partitions maintain.
+   */
   async #change(seen: TableDefinition, change: (attachments: Attachments) => Attachments): Promise<void> {
     await this.#context.tables.change(seen.name, ({ table }) => {
       const isSame = table.id === seen.id && attachmentsOf(table).revision === attachmentsOf(seen).revision;
@@ -157,7 +160,10 @@ function keptOf({ globalIndexes, expiry }: Attachments): readonly Kept[] {
   return expiry === undefined ? globalIndexes : [...globalIndexes, expiry];
 }
 
-/** Partitions adopt the attachments of a new table with their first items. */
+/**
+ * Revision 1 counts as adopted, because a partition adopts a new table's indexes and streams when it writes the table's
+ * first item.
+ */
 function isAdopted({ revision, adopted = 1 }: Attachments): boolean {
   return revision <= adopted;
 }

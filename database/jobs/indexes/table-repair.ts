@@ -35,9 +35,9 @@ import { adoptEverywhere, forEachPartition, sweepAttachments, untilArrived } fro
 import type { RepairProgress } from "./repair-progress.js";
 
 const PARTITION_CONCURRENCY = 4;
-/** The items of a page are read at once, and each may have 400 KB. */
+/** A page's items are read together, and each can be up to 400 KB. */
 const KEYS_PER_PAGE = 25;
-/** After each page, so that clients' requests come first. */
+/** Pause after each page to give client requests priority. */
 const PAGE_PAUSE_MS = 5;
 const SCRUB_PAGE_PAUSE_MS = 50;
 /** A change may be on its way to the index: a difference is checked again after this long. */
@@ -66,7 +66,7 @@ export class TableRepair {
     await adoptEverywhere(partitions, table);
     if (!progress.isScrub) await this.#restore();
     for (const index of indexesOf(table)) {
-      // Nothing is wrong with what is not there yet.
+      // An index that is still backfilling is expected to be incomplete.
       if (progress.isScrub && index.state === "filling") continue;
       await this.#fence(index);
       await this.#forward(index);
@@ -76,8 +76,8 @@ export class TableRepair {
   }
 
   /**
-   * With the end of its log, a partition may have lost that it had swept an attachment, or that it feeds one: then it has rows
-   * that nobody knows any more, and its expiry index is not that of its items.
+   * Redoes work that an unsafe recovery may have rolled back. A partition that lost a sweep has rows of an index that
+   * no longer exists, and one that lost an adoption has an expiry index that does not match its items.
    */
   async #restore(): Promise<void> {
     const { partitions, table } = this.#options;
@@ -109,7 +109,10 @@ export class TableRepair {
     });
   }
 
-  /** What a source has put into its outbox before this is at its targets, and they ignore it from now on (X5). */
+  /**
+   * Waits until every source has delivered its current outbox, then tells the targets to ignore late duplicates of
+   * those changes (X5).
+   */
   async #fence(index: GlobalIndex): Promise<void> {
     const { partitions, progress } = this.#options;
     const step = progress.step(`fence ${index.id}`, 0);
@@ -190,7 +193,7 @@ export class TableRepair {
     return second.map(({ key }) => key);
   }
 
-  /** Goes on after the last page of that step that was done. */
+  /** Runs `work` on each page of `range`, resuming after the last page that this step completed. */
   async #inPages(
     name: string,
     partition: PartitionId,
@@ -214,7 +217,7 @@ export class TableRepair {
     this.#options.progress.noteSent(source, await this.#backfill(source, index, items));
   }
 
-  /** Resolves to the position of the last entry that it took. */
+  /** Sends `fill` commands for the items and resolves to the position of the last log entry. */
   async #backfill(
     source: PartitionId,
     { id: attachmentId }: GlobalIndex | Expiry,

@@ -48,7 +48,7 @@ interface BatchGetItemRequest {
 const KEYS_MAX = 100;
 const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
 
-/** What one table of the batch is asked, validated. */
+/** The validated part of the batch for one table. */
 interface TableKeys {
   readonly tableName: string;
   readonly request: KeysAndAttributes;
@@ -57,7 +57,7 @@ interface TableKeys {
   readonly projection: BoundProjection | undefined;
 }
 
-/** The keys of one table that lie in one partition: one read. */
+/** A single read, covering one table's keys in one partition. */
 interface PartitionRead {
   readonly asked: TableKeys;
   readonly table: TableDefinition;
@@ -140,7 +140,7 @@ function validatedKeys(request: BatchGetItemRequest): readonly TableKeys[] {
   });
 }
 
-/** One table's expression beside another's legacy parameter is a mixture too. */
+/** Rejects a batch that uses an expression for one table and the legacy parameter for another. */
 function refuseMixedTables(requests: readonly KeysAndAttributes[]): void {
   const expression = requests.find((one) => one.ProjectionExpression !== undefined);
   const legacy = requests.find((one) => one.AttributesToGet !== undefined);
@@ -188,7 +188,7 @@ async function run(read: PartitionRead, context: RequestContext, services: Servi
   }
 }
 
-/** What a table's keys came to, by position; absent: not processed. */
+/** One table's results, keyed by the position of the key. Unprocessed keys have no entry. */
 type Found = ReadonlyMap<number, FoundItem | undefined>;
 
 function answer(
@@ -229,7 +229,7 @@ function answer(
   ]);
 }
 
-/** What would make the answer too big is left unprocessed, as the service does. */
+/** Like DynamoDB, leaves keys unprocessed if their items would make the response too large. */
 function dropBeyondLimit(found: ReadonlyMap<TableKeys, Map<number, FoundItem | undefined>>): void {
   let bytes = 0;
   for (const results of found.values()) {

@@ -1,4 +1,4 @@
-/** What the two batch operations have in common. */
+/** Helpers shared by BatchGetItem and BatchWriteItem. */
 import { createHash } from "node:crypto";
 import { CoveyError, isPassing, validationError } from "../../../core/errors.js";
 import { OPERATION_ID_LENGTH_MAX, type OperationId } from "../../../core/ids.js";
@@ -8,10 +8,10 @@ import type { MapShape, Shape } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import type { Tables } from "../operation.js";
 
-/** Partitions that one batch has requests at, at the same time. */
+/** Maximum concurrent partition requests per batch. */
 export const PARTITIONS_AT_ONCE = 16;
 
-/** `RequestItems`, by table. */
+/** Returns the shape of `RequestItems`, a map keyed by table. */
 export function requestItems(of: Shape, javaType: string, more: Partial<MapShape>): Shape {
   return {
     kind: "map",
@@ -28,19 +28,25 @@ export function tooManyItems(operation: string): CoveyError {
   return validationError(`Too many items requested for the ${operation} call`);
 }
 
-/** Each table has an item. Refusing early spares the validation and authorization of each. `input` is not validated yet. */
+/**
+ * Rejects a batch with more tables than the item limit, since each table needs at least one item. Checking this early
+ * avoids validating and authorizing every table. `input` is not validated yet.
+ */
 export function refuseTooManyTables(operation: string, input: unknown, itemsMax: number): void {
   const { RequestItems: tables } = (input ?? {}) as { readonly RequestItems?: unknown };
   if (typeof tables !== "object" || tables === null || Array.isArray(tables)) return;
   if (Object.keys(tables).length > itemsMax) throw tooManyItems(operation);
 }
 
-/** The tables of a batch, by the names that the request gives them. Throws ResourceNotFoundException. */
+/** Returns a batch's tables, keyed by the names used in the request. Throws ResourceNotFoundException. */
 export function tablesOf(tables: Tables, items: object): ReadonlyMap<string, TableDefinition> {
   return new Map(Object.keys(items).map((name) => [name, tables.usable(tableNameOf(name))]));
 }
 
-/** Whether a part of a batch may be handed back as unprocessed: it certainly had no effect, and may be repeated. */
+/**
+ * Whether a failed part of a batch can be returned as unprocessed, meaning that it definitely had no effect and can be
+ * retried.
+ */
 export function isUnprocessed(error: unknown): error is CoveyError {
   return (
     error instanceof CoveyError &&
@@ -49,7 +55,10 @@ export function isUnprocessed(error: unknown): error is CoveyError {
   );
 }
 
-/** Each write has an id of its own, the same one whenever the batch is repeated, and none that is too long. */
+/**
+ * Derives the operation id of the batch's `i`th write. The id is stable across retries and stays within the length
+ * limit.
+ */
 export function partOfOperation(batch: OperationId, i: number): OperationId {
   const id = `${batch}.${i}`;
   if (id.length <= OPERATION_ID_LENGTH_MAX) return id;

@@ -58,7 +58,7 @@ interface BatchWrite {
   readonly tableName: string;
   /** As the client sent it, for UnprocessedItems. */
   readonly request: WriteRequest;
-  /** The new item, or the key of the one to delete. */
+  /** The new item for a put, or the key for a delete. */
   readonly item: Item;
   readonly put: { readonly json: Uint8Array; readonly size: number } | undefined;
 }
@@ -173,10 +173,10 @@ function refuseDuplicates(writes: readonly PlacedWrite[]): void {
 
 interface BatchPart {
   readonly write: PlacedWrite;
-  /** Its position in a batch of `size` writes. */
+  /** The write's position in a batch of `size` writes. */
   readonly i: number;
   readonly size: number;
-  /** Of the catalog when the write was placed. */
+  /** The catalog generation that the write was checked against. */
   readonly generation: number;
 }
 
@@ -189,7 +189,7 @@ async function run(
   const part = { ...context, operationId: context.operationId && partOfOperation(context.operationId, i) };
   try {
     return await send(write, part, services).catch(async (error: unknown) => {
-      // Only this write runs again: others of the batch may have taken effect (F3).
+      // Retry only this write, because others in the batch may already have taken effect (F3).
       if (!(await wasCatalogStale(error, part, tables, generation))) throw error;
       return await send(place(write, tables.usable(tableNameOf(write.tableName)), context), part, services);
     });
@@ -206,7 +206,10 @@ async function send(write: PlacedWrite, context: RequestContext, services: Servi
   return { table: write.table, written: await writeItem(command, write, context, services) };
 }
 
-/** One write was refused for good. Others of its batch may have taken effect. */
+/**
+ * Converts one write's permanent failure to the batch's error. The outcome is unknown if other writes may have taken
+ * effect.
+ */
 function errorOfBatch(error: CoveyError, size: number): CoveyError {
   if (size === 1) return error;
   const { code, message, details } = error;

@@ -68,12 +68,12 @@ export const deleteItem: Operation<DeleteItemRequest> = {
     ),
 };
 
-/** The checks that need no table. Throws CoveyError. */
+/** Runs the checks that do not depend on the table. Throws CoveyError. */
 export function checkedDelete(request: DeleteItemRequest): CheckedWrite<Item> {
   return checkedWrite(request, CONDITION_PARAMETERS, () => canonicalAttributes(request.Key));
 }
 
-/** The checks against the table, in the service's order. Throws CoveyError. */
+/** Checks the request against the table, in DynamoDB's order, and builds the command. Throws CoveyError. */
 export function placeDelete(
   request: DeleteItemRequest,
   { subject: key, bound }: CheckedWrite<Item>,

@@ -59,7 +59,10 @@ export const getItem: Operation<GetItemRequest> = {
   run: (request, context, services) => runGetItem(request, context, services, responseOf),
 };
 
-/** Resolves to what `respond` makes of the item's JSON, which is undefined if there is no such item. Throws CoveyError. */
+/**
+ * Reads the item and resolves to the result of `respond`, which gets the item's JSON, or undefined if the item does not
+ * exist. Throws CoveyError.
+ */
 export async function runGetItem<T>(
   request: GetItemRequest,
   context: RequestContext,

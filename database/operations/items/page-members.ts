@@ -1,4 +1,4 @@
-/** What Query and Scan have in common: their members, what they check, and the shape of their answers. */
+/** Request members, validation and response building shared by Query and Scan. */
 import type { Item } from "../../../core/items/attribute-value.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { canonicalAttributes, NO_TYPE, TWO_TYPES } from "../../../core/items/item-codec.js";
@@ -17,7 +17,7 @@ import { SELECTS } from "../../validation/members.js";
 import type { ExpressionMembers } from "../../validation/request-clauses.js";
 import { countingViolations } from "../../validation/violations.js";
 
-/** A page ends with the row that reaches this many bytes, before any filter. */
+/** A page ends at the row that brings it to this size, measured before filtering. */
 export const PAGE_BYTES_MAX = 1024 * 1024;
 
 export interface PageMembers extends ExpressionMembers {
@@ -30,14 +30,14 @@ export interface PageMembers extends ExpressionMembers {
   readonly ReturnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
-/** What a Query or Scan reads from. */
+/** The table or index that a Query or Scan reads. */
 export interface ReadSource {
   readonly table: TableDefinition;
-  /** Absent: the table itself. */
+  /** Undefined when reading the table itself. */
   readonly index: TableIndex | undefined;
 }
 
-/** Throws ValidationException when Select is unknown, or when it and the projection contradict each other. */
+/** Throws ValidationException if Select is invalid or conflicts with the projection. */
 export function checkSelect(request: PageMembers): void {
   const projection =
     request.ProjectionExpression !== undefined
@@ -70,9 +70,9 @@ export function checkSelect(request: PageMembers): void {
 }
 
 /**
- * The starting key's values, still without a table to check them against. Throws ValidationException for one without a
- * type at once; what is wrong with a number, a set or a name is thrown by the function that is returned, because the
- * service looks at the request's expressions first.
+ * Parses ExclusiveStartKey without checking it against the table. Throws ValidationException immediately if a value
+ * does not have exactly one type. Errors in a number, set or name are deferred to the returned function, because
+ * DynamoDB validates the expressions first.
  */
 export function startKeyValues(request: PageMembers): () => Item | undefined {
   if (request.ExclusiveStartKey === undefined) return () => undefined;
@@ -105,7 +105,7 @@ export function pageAnswer(
   ]);
 }
 
-/** What a page consumed whose `steps` were read one by one: each costs at least the minimum. */
+/** Returns the capacity consumed by a page that was read in `steps`. Each step costs at least the minimum. */
 export function pageCapacity(
   request: Pick<PageMembers, "ConsistentRead" | "ReturnConsumedCapacity">,
   { table, index }: ReadSource,

@@ -1,7 +1,7 @@
 /**
- * Reads a page in steps, one after another, until a limit ends it or nothing is left. Many small steps would be a chain of
- * round trips for a few rows each, so steps ahead are read at the same time: twice as many after every round that found
- * little. A step that overshoots a limit is read again with what was left of it.
+ * Reads a page in consecutive steps until it hits a limit or runs out of rows. Reading many small steps serially would
+ * cost a round trip for every few rows, so steps are read concurrently, and the concurrency doubles after each round
+ * that finds few rows. A step that overshoots a limit is read again with the remaining budget.
  */
 import { REQUEST_WORK_MAX } from "../../../core/items/work-budget.js";
 import type { PageRequest } from "../../commands/read-request.js";
@@ -9,15 +9,15 @@ import type { Page } from "../../commands/read-result.js";
 import { PAGE_BYTES_MAX } from "./page-members.js";
 
 const STEPS_AT_ONCE_MAX = 16;
-/** A round is small when it found less than this share of what the page may still hold. */
+/** A round counts as small if it used less than this fraction of the page's remaining bytes. */
 const SMALL_SHARE = 1 / 4;
 
-/** What a page may still evaluate. */
+/** The page's remaining limits. */
 export type Budget = Pick<PageRequest, "limit" | "bytesMax" | "workMax">;
 
 export interface PageSteps {
   readonly count: number;
-  /** Rows to evaluate at most; 0 for no limit. */
+  /** Maximum rows to evaluate, or 0 for no limit. */
   readonly limit: number;
   read(step: number, budget: Budget): Promise<Page>;
 }
@@ -44,7 +44,7 @@ export async function readSteps({ count, limit, read }: PageSteps): Promise<Page
 
 export class PageOfSteps implements Page {
   readonly #limit: number;
-  /** The steps that were taken, in order. */
+  /** The results of the steps so far, in order. */
   readonly steps: Page[] = [];
   readonly items: Uint8Array[] = [];
   count = 0;
@@ -58,7 +58,7 @@ export class PageOfSteps implements Page {
     this.#limit = limit;
   }
 
-  /** `steps` that run at the same time share the work that is left. */
+  /** Returns the remaining budget. The work budget is split evenly among `steps` concurrent steps. */
   budget(steps = 1): Budget {
     return {
       workMax: Math.max(1, Math.floor((REQUEST_WORK_MAX - this.work) / steps)),
@@ -67,13 +67,13 @@ export class PageOfSteps implements Page {
     };
   }
 
-  /** Whether a page that was read with a larger budget reaches the end of the present one. */
+  /** Whether a page that was read with a larger budget reaches or exceeds the current one. */
   overshoots(page: Page): boolean {
     const { limit, bytesMax } = this.budget();
     return (limit > 0 && page.scannedCount >= limit) || page.bytes + page.fetchedBytes >= bytesMax;
   }
 
-  /** Takes a page in; answers whether it was the last one. */
+  /** Appends a step's result. Returns true if the page is now complete. */
   add(page: Page): boolean {
     this.steps.push(page);
     this.items.push(...page.items);

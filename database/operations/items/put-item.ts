@@ -69,12 +69,12 @@ export const putItem: Operation<PutItemRequest> = {
     ),
 };
 
-/** The checks that need no table. Throws CoveyError. */
+/** Runs the checks that do not depend on the table. Throws CoveyError. */
 export function checkedPut(request: PutItemRequest): CheckedWrite<CanonicalItem> {
   return checkedWrite(request, CONDITION_PARAMETERS, () => canonicalItem(request.Item));
 }
 
-/** The checks against the table, in the service's order. Throws CoveyError. */
+/** Checks the request against the table, in DynamoDB's order, and builds the command. Throws CoveyError. */
 export function placePut(
   request: PutItemRequest,
   { subject, bound }: CheckedWrite<CanonicalItem>,

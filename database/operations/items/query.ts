@@ -120,7 +120,7 @@ export const query: Operation<QueryRequest> = {
     const { partitions, localReads, meter } = services;
     const partition = partitionOfToken(range.token, partitions.partitionCount);
     const options = readOptions(request, context);
-    // Behind the only item that there can be, no client needs to look for more.
+    // At most one item can match, so omit the last key; there is no next page.
     const answer = (page: Page): Uint8Array =>
       pageAnswer(request, source, isOneItem ? { ...page, lastKey: undefined } : page, meter);
     return (
@@ -141,7 +141,7 @@ function termsOf(request: QueryRequest, keyCondition: BoundCondition | undefined
     : keyTermsOf(keyCondition);
 }
 
-/** What is left of the range behind the starting key. Throws ValidationException when that lies outside the range. */
+/** Returns the part of the range after the start key. Throws ValidationException if the key is outside the range. */
 function rangeBehind(
   from: StartKey,
   range: QueryRange,
@@ -158,7 +158,7 @@ function rangeBehind(
   return query.reverse ? { gte: range.gte, lt: storageKey } : { gte: keyAfter(storageKey), lt: range.lt };
 }
 
-/** Filters are for what the key condition cannot say. */
+/** Rejects filters on key attributes, which belong in the key condition. */
 function refuseKeysInFilter(
   request: QueryRequest,
   keys: readonly KeyAttribute[],

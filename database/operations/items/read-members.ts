@@ -1,4 +1,4 @@
-/** What the operations that read items have in common. */
+/** Helpers shared by the operations that read items. */
 import type { ReadOptions } from "../../../replication/partitions.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeFoundItems, type FoundItem } from "../../commands/read-result.js";
@@ -7,7 +7,7 @@ import type { ItemsRead } from "../../transactions/held-items.js";
 import type { ExpressionParameters } from "../../validation/request-clauses.js";
 import type { Services } from "../operation.js";
 
-/** Of GetItem and BatchGetItem. */
+/** The expression parameters of GetItem and BatchGetItem. */
 export const PROJECTION_PARAMETERS: ExpressionParameters = {
   expressions: ["ProjectionExpression"],
   legacy: ["AttributesToGet"],
@@ -21,8 +21,8 @@ export function readOptions(
 }
 
 /**
- * The items with these keys, in one partition: at least the first, and no more than fit in one result. Strong reads respect
- * transactions that hold one of them (T14).
+ * Reads items by key from one partition. Returns as many as fit in one result, and always at least the first. Strong
+ * reads respect transaction locks on the items (T14).
  */
 export async function readItems(
   read: ItemsRead,

@@ -1,4 +1,4 @@
-/** What a Query or Scan reads from: a table, or one of its indexes. */
+/** Resolves the table or index that a Query or Scan reads. */
 import { CoveyError, validationError } from "../../../core/errors.js";
 import type { BoundCondition, BoundProjection, Path } from "../../expressions/expressions.js";
 import { globalIndexNamed } from "../../tables/attachments.js";
@@ -14,8 +14,8 @@ import type { Services } from "../operation.js";
 import type { PageMembers, ReadSource } from "./page-members.js";
 
 /**
- * Throws CoveyError when there is no such table or index, or none that can be read so. An index may have become readable a
- * moment ago on another node's word, so this one asks for what it has missed before it says no.
+ * Returns the table and index to read. Throws CoveyError if either does not exist or cannot be read as requested.
+ * Another node may have just reported the index as ready, so this refreshes the catalog before rejecting it.
  */
 export async function readSource(request: PageMembers, { tables }: Services): Promise<ReadSource> {
   const { TableName: tableName, IndexName: name } = request;
@@ -45,7 +45,7 @@ function readableIndex(table: TableDefinition, name: string): TableIndex | Covey
   return index;
 }
 
-/** A global index has no more than it projects. Throws ValidationException when the request asks for other attributes. */
+/** Throws ValidationException if the request asks a global index for attributes that it does not project. */
 export function checkProjected(
   request: PageMembers,
   { table, index }: ReadSource,
@@ -64,7 +64,10 @@ export function checkProjected(
   }
 }
 
-/** Of a Query only: a Scan finds nothing under such names. Throws ValidationException. */
+/**
+ * Throws ValidationException if a Query filters on attributes that the index does not project. A Scan just treats them
+ * as missing.
+ */
 export function refuseUnprojectedFilter(
   { table, index }: ReadSource,
   filter: BoundCondition | undefined,
@@ -77,7 +80,10 @@ export function refuseUnprojectedFilter(
   );
 }
 
-/** Whether the rows of a local index lack something that the request asks for, so that items must be fetched from the table. */
+/**
+ * Whether the request needs attributes that a local index does not project, so that items must be fetched from the
+ * table.
+ */
 export function needsItems(
   request: PageMembers,
   { table, index }: ReadSource,
@@ -87,7 +93,7 @@ export function needsItems(
   return request.Select === "ALL_ATTRIBUTES" || unprojected(table, index, projection?.paths).length > 0;
 }
 
-/** The attributes among `paths` that the rows of the index do not have, as often as they are named. */
+/** Returns the attributes in `paths` that the index does not project, including duplicates. */
 function unprojected(
   table: TableDefinition,
   index: TableIndex,

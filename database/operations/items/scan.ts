@@ -134,7 +134,9 @@ function segmentTokens({ Segment: segment = 0, TotalSegments: total = 1 }: ScanR
   return { first: firstOf(segment), last: firstOf(segment + 1) - 1 };
 }
 
-/** The service says more about the starting key of a Scan than about that of a Query, if it scans no index. */
+/**
+ * For a table Scan, DynamoDB gives a more specific error about the start key than it does for a Query or an index Scan.
+ */
 function refuseOtherAttributes({ key }: TableDefinition, startKey: Item | undefined): void {
   if (startKey === undefined || Object.keys(startKey).length === keyNames(key).length) return;
   throw invalidStartKey(keyMismatch().message);

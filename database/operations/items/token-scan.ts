@@ -1,4 +1,4 @@
-/** Reads a range of tokens, partition after partition in token order. */
+/** Scans a token range one partition at a time, in token order. */
 import { partitionOfToken } from "../../../core/token.js";
 import type { Partitions, ReadOptions } from "../../../replication/partitions.js";
 import { encodeReadRequest, type PageRequest } from "../../commands/read-request.js";
@@ -9,9 +9,9 @@ import { readSteps } from "./page-steps.js";
 export interface TokenScan {
   readonly firstToken: number;
   readonly lastToken: number;
-  /** The storage keys of those tokens, less what lies before the starting key. */
+  /** The storage key range of those tokens, beginning after the start key if there is one. */
   readonly range: KeyRange;
-  /** Rows to evaluate at most; 0 for no limit. */
+  /** Maximum rows to evaluate, or 0 for no limit. */
   readonly limit: number;
   readonly request: Pick<PageRequest, "countOnly" | "fetchItems" | "clauses">;
   readonly options: ReadOptions;

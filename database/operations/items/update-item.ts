@@ -76,12 +76,12 @@ export const updateItem: Operation<UpdateItemRequest> = {
     ),
 };
 
-/** The checks that need no table. Throws CoveyError. */
+/** Runs the checks that do not depend on the table. Throws CoveyError. */
 export function checkedUpdate(request: UpdateItemRequest): CheckedWrite<Item> {
   return checkedWrite(request, PARAMETERS, () => canonicalAttributes(request.Key));
 }
 
-/** The checks against the table, in the service's order. Throws CoveyError. */
+/** Checks the request against the table, in DynamoDB's order, and builds the command. Throws CoveyError. */
 export function placeUpdate(
   request: UpdateItemRequest,
   { subject: key, bound }: CheckedWrite<Item>,

@@ -1,4 +1,4 @@
-/** What the operations that write one item have in common. */
+/** Helpers shared by the single-item write operations. */
 import { validationError } from "../../../core/errors.js";
 import { partitionOfToken } from "../../../core/token.js";
 import type { Item } from "../../../core/items/attribute-value.js";
@@ -29,19 +29,19 @@ export interface WriteRequest extends ExpressionMembers, WriteAnswerMembers {
   readonly ReturnValuesOnConditionCheckFailure?: string;
 }
 
-/** Of PutItem and DeleteItem. */
+/** The expression parameters of PutItem and DeleteItem. */
 export const CONDITION_PARAMETERS: ExpressionParameters = {
   expressions: ["ConditionExpression"],
   legacy: ["Expected", "ConditionalOperator"],
 };
 
-/** Not one flat object: putting it together by spreading took half as long as the rest of a PutItem. */
+/** Nested on purpose. Spreading these into one flat object added about 50% to the time of a PutItem. */
 export interface CheckedWrite<Subject> {
   readonly subject: Subject;
   readonly bound: RequestClauses;
 }
 
-/** What is checked without the table, in the service's order. `read` reads the request's item or key. */
+/** Runs the checks that do not depend on the table, in DynamoDB's order. `read` parses the request's item or key. */
 export function checkedWrite<Subject>(
   request: WriteRequest,
   parameters: ExpressionParameters,
@@ -53,22 +53,22 @@ export function checkedWrite<Subject>(
   return { subject, bound: bindRequestClauses(request) };
 }
 
-/** Only an update answers what it has made. */
+/** Only UpdateItem supports the other ReturnValues options. */
 function refuseNewReturns(returns: Returns = "NONE"): void {
   if (returns === "NONE" || returns === "ALL_OLD") return;
   throw validationError("ReturnValues can only be ALL_OLD or NONE");
 }
 
-/** A write whose request was checked, and where it goes. */
+/** A validated write and its destination. */
 export interface PlacedWrite {
   readonly table: TableDefinition;
   readonly address: ItemAddress;
-  /** The new item, or the key of the one that is changed. */
+  /** The new item, or the key of the item to change. */
   readonly item: Item;
   readonly command: ItemWriteCommand;
 }
 
-/** Runs one write for its own operation. */
+/** Runs a standalone write and builds its response. */
 export async function runWrite(
   request: WriteRequest,
   { table, address, item, command }: PlacedWrite,
@@ -79,7 +79,7 @@ export async function runWrite(
   return itemWriteAnswer(request, table, item, written, services.meter);
 }
 
-/** Runs the write in the partition of its item. Throws CoveyError when it did not happen. */
+/** Runs the write in the item's partition. Throws CoveyError if it fails. */
 export async function writeItem(
   command: ItemWriteCommand,
   { table, address }: Pick<PlacedWrite, "table" | "address">,

@@ -1,7 +1,7 @@
 /**
- * The gate (P2). What a request needs depends on its tables: their keys, tags and policies. These can change whenever an
- * operation waits, or refreshes the catalog. So operations see the catalog through this class, which asks again before it
- * shows them anything newer than what the request was allowed on.
+ * Enforces authorization on catalog access (P2). The permissions that a request requires depend on its tables' keys,
+ * tags and policies, which can change whenever an operation awaits or refreshes the catalog. Operations therefore read
+ * the catalog through this class, which reauthorizes the request before exposing a newer generation.
  */
 import type { Authorize } from "../../../access/need.js";
 import type { CatalogEntry, TableStatus } from "../../tables/table-catalog.js";
@@ -21,8 +21,9 @@ export class AuthorizedTables implements Tables {
   }
 
   /**
-   * Throws AccessDeniedException. Returns a promise only if the request names something that this node does not know yet,
-   * whose policy or tags may allow it.
+   * Authorizes the request, or throws AccessDeniedException. Returns a promise only if the request names a resource
+   * that this node does not know yet. The catalog is then refreshed first, because that resource's policy or tags may
+   * allow the request.
    */
   admit(): Promise<void> | undefined {
     const needs = this.#needs();

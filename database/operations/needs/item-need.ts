@@ -1,9 +1,9 @@
 /**
- * The condition keys of requests for items. Their values come from the functions that the operations use themselves, and only
- * when a policy asks.
+ * The policy condition keys of item requests. Their values are computed lazily, by the same functions that the
+ * operations use.
  *
- * A request may carry members that its operation ignores, such as `Select` in a GetItem or `Key` in a PutItem. So each
- * operation says which members count.
+ * A request may include members that its operation ignores, such as `Select` in a GetItem or `Key` in a PutItem, so
+ * each operation specifies which members apply.
  */
 import type { ConditionValue } from "../../../access/need.js";
 import { CoveyError } from "../../../core/errors.js";
@@ -16,21 +16,21 @@ import { bindRequestClauses, type ExpressionMembers } from "../../validation/req
 import type { OperationNeed } from "../operation.js";
 import { needOn, type Action, type Target } from "./table-need.js";
 
-/** For each partition key, the values of its attributes in canonical form. Null: they cannot be told. */
+/** The canonical attribute values of each partition key, or null if they cannot be determined. */
 export type PartitionKeys = readonly (readonly AttributeValue[])[] | null;
 
-/** What all parts of a request share. */
+/** Values shared by all parts of a request. */
 export interface Envelope {
   readonly capacity: ReturnConsumedCapacity;
   /** The operation's name, if it is a transaction. */
   readonly transaction?: string;
 }
 
-/** What a request does with items. The functions may throw CoveyError if the request is invalid. */
+/** Describes how a request accesses items. The functions may throw CoveyError if the request is invalid. */
 export interface ItemUse {
   /** Absent in a Scan (P4). */
   readonly partitionKeys?: ((table: TableDefinition) => PartitionKeys) | undefined;
-  /** The top-level attributes that it names. */
+  /** Returns the top-level attributes that the request names. */
   readonly attributes: (table: TableDefinition) => readonly string[];
   readonly select?: string | undefined;
   readonly returns?: ConditionValue;
@@ -74,7 +74,7 @@ export function itemNeed(
   });
 }
 
-/** Reads the items with these keys. */
+/** Describes a read of the items with these keys. */
 export function reading(request: ExpressionMembers, keys: readonly unknown[]): ItemUse {
   return {
     partitionKeys: (table) => partitionKeysOf(table, keys),
@@ -83,7 +83,7 @@ export function reading(request: ExpressionMembers, keys: readonly unknown[]): I
   };
 }
 
-/** Writes or checks these items, or the items with these keys. */
+/** Describes a write or condition check. `items` holds whole items or just their keys. */
 export function writing(request: WriteMembers, items: readonly unknown[]): ItemUse {
   return {
     partitionKeys: (table) => partitionKeysOf(table, items),
@@ -92,7 +92,7 @@ export function writing(request: WriteMembers, items: readonly unknown[]): ItemU
   };
 }
 
-/** Of Query and Scan. */
+/** Describes a Query or Scan. */
 export function paging(request: SelectMembers, partitionKeys?: ItemUse["partitionKeys"]): ItemUse {
   return {
     partitionKeys,
@@ -101,7 +101,7 @@ export function paging(request: SelectMembers, partitionKeys?: ItemUse["partitio
   };
 }
 
-/** What a read selects unless it says otherwise (P5). */
+/** Returns a read's default Select value (P5). */
 export function selectOf(isProjected: boolean, indexName: string | undefined): string {
   if (isProjected) return "SPECIFIC_ATTRIBUTES";
   return indexName === undefined ? "ALL_ATTRIBUTES" : "ALL_PROJECTED_ATTRIBUTES";
@@ -113,7 +113,10 @@ export function returnsOf(onSuccess: string | undefined, onFailure: string | und
   return onSuccess === "ALL_NEW" ? [onSuccess, onFailure] : onFailure;
 }
 
-/** Runs `compute` at most once. Null for a missing target or an invalid request: the error would tell about the table (P6). */
+/**
+ * Memoizes `compute`. The value is null for a missing target or an invalid request, because throwing would leak
+ * information about the table (P6).
+ */
 function lazily<T>(
   { table, isMissing }: Target,
   compute: ((table: TableDefinition) => T) | undefined,
@@ -144,7 +147,7 @@ function keyTexts(keys: PartitionKeys | undefined, position: number): ConditionV
   return texts;
 }
 
-/** Nobody has checked `items` yet. */
+/** `items` has not been validated yet. */
 function partitionKeysOf({ key }: TableDefinition, items: readonly unknown[]): PartitionKeys {
   const values = items.map((item) => attributeOf(asItem(item), key.partition.name));
   return values.every(Boolean) ? values.map((value) => [canonicalValue(value)]) : null;
@@ -160,7 +163,7 @@ function attributesOf(request: ExpressionMembers, items: readonly unknown[]): re
   return [...names];
 }
 
-/** `SET shown = hidden` reads an attribute that it does not change. */
+/** Returns the paths that a SET value reads. For example, `SET shown = hidden` reads `hidden` without changing it. */
 function pathsRead(value: UpdateValue): readonly Path[] {
   switch (value.kind) {
     case "value":

@@ -1,6 +1,6 @@
 /**
- * Needs on tables, indexes and streams. The resource is always the ARN under which this cluster knows what the operation will
- * use, whatever account or region the request names.
+ * Permissions on tables, indexes and streams. The resource is always this cluster's own ARN for the target, regardless
+ * of the account or region in the request.
  */
 import type { Need } from "../../../access/need.js";
 import { attachmentsOf, globalIndexNamed } from "../../tables/attachments.js";
@@ -23,11 +23,11 @@ export interface Target {
   readonly arn: string;
   readonly table: TableDefinition | undefined;
   readonly index: TableIndex | undefined;
-  /** This node does not know the table, or the index. */
+  /** True if this node does not know the table or index. */
   readonly isMissing: boolean;
 }
 
-/** A new string for each request would have to be hashed again to find its statements (P3). */
+/** Cached because a new ARN string for each request would have to be rehashed to look up its policy statements (P3). */
 const TABLE_TARGETS = new WeakMap<TableDefinition, Target>();
 
 export function targetOf({ tables, config }: Services, nameOrArn: string, indexName?: string): Target {
@@ -50,7 +50,7 @@ export function targetOf({ tables, config }: Services, nameOrArn: string, indexN
   return target;
 }
 
-/** An index has the policy and the tags of its table. */
+/** Returns the permission for `action` on a target. An index inherits its table's policy and tags. */
 export function needOn(
   action: Action,
   { arn, table, isMissing }: Target,
@@ -66,21 +66,24 @@ export function needOn(
   };
 }
 
-/** The `needs` of an operation on one table as a whole. */
+/** Builds the `needs` function for an operation on a whole table. */
 export function onTable(
   action: Action,
 ): (request: { readonly TableName: string }, services: Services) => readonly OperationNeed[] {
   return (request, services) => [needOn(action, targetOf(services, request.TableName))];
 }
 
-/** The `needs` of lists and limits. */
+/** Builds the `needs` function for an operation that is not about one table, such as ListTables or DescribeLimits. */
 export function onAllTables(
   action: Action,
 ): (request: unknown, services: Services) => readonly OperationNeed[] {
   return (_request, { config }) => [{ action, resource: tableArn(config, "*") }];
 }
 
-/** A stream has its own policy, and no tags. Throws ValidationException for what is no stream's ARN. */
+/**
+ * Returns the permission for `action` on a stream, which has its own policy and no tags. Throws ValidationException if
+ * the stream ARN is invalid.
+ */
 export function streamNeed(action: Action, streamArn: string | undefined, services: Services): OperationNeed {
   const { tableName, label } = partsOfStreamArn(streamArn);
   const { arn, table } = targetOf(services, tableName);
@@ -94,7 +97,7 @@ export function streamNeed(action: Action, streamArn: string | undefined, servic
   };
 }
 
-/** Incomplete and repeated tags do not matter here: operations refuse them. */
+/** Converts tags to a map. Incomplete and duplicate tags are tolerated here because the operations reject them. */
 export function tagMap(tags: readonly Partial<Tag>[] = []): ReadonlyMap<string, string> {
   return new Map(tags.map(({ Key: key = "", Value: value = "" }) => [key, value]));
 }

@@ -6,7 +6,7 @@ import { policyNeed, policyNotFound, policyPlace, RESOURCE_ARN } from "./policy-
 
 const NAME = "GetResourcePolicy";
 
-/** Eventually consistent, as in DynamoDB: it shows the policy that this node enforces. */
+/** Returns the policy that this node currently enforces. Eventually consistent, as in DynamoDB. */
 export const getResourcePolicy: Operation<{ readonly ResourceArn: string }> = {
   name: NAME,
   describesCatalog: true,

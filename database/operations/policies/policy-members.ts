@@ -1,4 +1,4 @@
-/** What the operations on the resource policies of tables and streams have in common. */
+/** Helpers shared by the operations on table and stream resource policies. */
 import {
   bindPrincipals,
   missingPrincipalProblem,
@@ -24,9 +24,9 @@ import { tableNameOfArn } from "../resource-arn.js";
 export const RESOURCE_ARN: Shape = { kind: "string", required: true, lengthMin: 1, lengthMax: 1283 };
 export const REVISION_ID: Shape = { kind: "string", lengthMin: 1, lengthMax: 255 };
 
-/** White space counts. */
+/** Includes whitespace. */
 const POLICY_BYTES_MAX = 20 * 1024;
-/** Of a table and its streams, which share one record of the catalog. */
+/** Combined limit for a table and its streams, which share one catalog record. */
 const POLICIES_MAX = 8;
 
 export interface PolicyChange {
@@ -34,14 +34,14 @@ export interface PolicyChange {
   readonly ExpectedRevisionId?: string;
 }
 
-/** Throws ValidationException for what is neither a table's ARN nor a stream's. */
+/** Returns the permission for a policy operation. Throws ValidationException unless `arn` is a table or stream ARN. */
 export function policyNeed(operation: string, arn: string, services: Services): OperationNeed {
   const action = `dynamodb:${operation}` as const;
   if (isStreamArn(arn)) return streamNeed(action, arn, services);
   return needOn(action, targetOf(services, tableNameOfArn(arn, operation, services).name));
 }
 
-/** The table that keeps the resource's policy, and the key in its `policies`. Throws CoveyError. */
+/** Returns the table that stores the resource's policy, and the policy's key in its `policies`. Throws CoveyError. */
 export function policyPlace(
   operation: string,
   arn: string,
@@ -56,7 +56,10 @@ export function policyPlace(
   return { table: found.table, key: streamLabel(found.stream) };
 }
 
-/** Checks all but the existence of principals. `arn` is that of the table or stream. Throws ValidationException. */
+/**
+ * Validates a policy for the table or stream `arn`, without checking that its principals exist. Throws
+ * ValidationException.
+ */
 export function checkPolicy(json: string, arn: string, services: Services): void {
   if (Buffer.byteLength(json) > POLICY_BYTES_MAX)
     throw invalid(`Maximum policy size of ${POLICY_BYTES_MAX} bytes exceeded`);
@@ -64,9 +67,12 @@ export function checkPolicy(json: string, arn: string, services: Services): void
   if (problem !== undefined) throw invalidPolicy(problem);
 }
 
-/** A checked policy as it is stored, with the ids of the principals that have its ARNs now (P8). Throws CoveyError. */
+/**
+ * Converts a validated policy to its stored form, binding each principal ARN to that principal's current id (P8).
+ * Throws CoveyError.
+ */
 export async function boundPolicy(json: string, services: Services): Promise<string> {
-  // A principal may just have been created, or created again, through another node.
+  // A principal may have just been created or recreated through another node.
   if (namesPrincipals(json)) await services.tables.refresh();
   const account = services.account();
   const problem = missingPrincipalProblem(json, account);
@@ -78,7 +84,10 @@ function invalidPolicy(problem: string): CoveyError {
   return invalid(`Invalid policy document: ${problem}`);
 }
 
-/** Its revision looks like DynamoDB's, a time, but does not depend on the clock to differ from earlier ones. */
+/**
+ * Creates a policy record. The revision id looks like a timestamp, as in DynamoDB, but its uniqueness does not depend
+ * on the clock.
+ */
 export function newPolicy(
   json: string,
   { createdAtMs, revision }: Pick<TableProperties, "createdAtMs" | "revision">,
@@ -86,7 +95,7 @@ export function newPolicy(
   return { json, revisionId: String(createdAtMs + revision) };
 }
 
-/** Sets the policy, or deletes it if `json` is undefined. Resolves to the revision of that policy. Throws CoveyError. */
+/** Sets the policy, or deletes it if `json` is undefined. Resolves to that policy's revision id. Throws CoveyError. */
 export async function changePolicy(
   operation: string,
   { ResourceArn: arn, ExpectedRevisionId: expected }: PolicyChange,
@@ -132,7 +141,7 @@ function revisionMismatch(table: string, expected: string, actual: string | unde
   return `Requested update for policy with revision id ${expected}, but ${found}.`;
 }
 
-/** `detail`: the resource's ARN, or why its policy is not the expected one. */
+/** `detail` is the resource's ARN or a description of the revision mismatch. */
 export function policyNotFound(detail: string): CoveyError {
   return new CoveyError(
     "PolicyNotFoundException",

@@ -38,9 +38,9 @@ export const putResourcePolicy: Operation<PutResourcePolicyRequest> = {
   needs(request, services) {
     const need = policyNeed(NAME, request.ResourceArn, services);
     if (request.ConfirmRemoveSelfResourceAccess === true) return [need];
-    // A malformed policy would be reported as one that locks its author out.
+    // Validate first, or a malformed policy would be reported as locking out its author.
     checkPolicy(request.Policy, need.resource, services);
-    // Missing principals are reported later: a caller without permission must not learn who exists.
+    // Missing principals are reported later, so that an unauthorized caller cannot learn which ones exist.
     const resourcePolicy = bindPrincipals(request.Policy, services.account());
     return [need, { ...need, resourcePolicy, refusal: LOCKS_OUT }];
   },

@@ -45,22 +45,22 @@ interface BatchExecuteStatementRequest {
   readonly ReturnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
-/** A statement as far as it has come. A failed one does not keep the others from running. */
+/** A statement after planning. One that fails does not stop the others. */
 type Planned =
   | { readonly kind: "failed"; readonly error: CoveyError }
   | { readonly kind: "read"; readonly table: string; readonly read: SelectRequest }
   | { readonly kind: "write"; readonly table: string; readonly write: PlannedWrite };
 
 interface Outcome {
-  /** Absent: the statement was refused before it reached its table. */
+  /** Absent if the statement was rejected before it reached its table. */
   readonly table?: string;
-  /** Of the item. */
+  /** The item's JSON. */
   readonly json?: Uint8Array | undefined;
   readonly capacity?: ConsumedCapacity | undefined;
   readonly error?: CoveyError;
 }
 
-/** Other errors are told as InternalServerError. */
+/** All other errors are reported as InternalServerError. */
 const CODES: Readonly<Partial<Record<ErrorCode, string>>> = {
   ValidationException: "ValidationError",
   ResourceNotFoundException: "ResourceNotFound",
@@ -118,14 +118,14 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
       const part = { ...partOf(context, i), sharedBy: planned.length };
       const outcome = await run(one, capacity, part, services);
       if (one.kind === "failed") return outcome;
-      // Only this statement runs again: others may have taken effect (F3).
+      // Retry only this statement, because others may already have taken effect (F3).
       const isStale = await outcomeOf(() => wasCatalogStale(outcome.error, part, tables, generation));
       if (isStale instanceof CoveyError) return { ...outcome, error: isStale };
       return isStale
         ? await run(await plan(statements[i]!, capacity, services), capacity, part, services)
         : outcome;
     });
-    // Nothing happened, and the client repeats whole requests by itself.
+    // Nothing took effect, so fail the whole request. The client retries that automatically.
     if (outcomes.every(({ error }) => isUnprocessed(error))) throw outcomes[0]!.error!;
     const capacities = mergeCapacities(outcomes.map(({ capacity }) => capacity));
     const responses: Uint8Array[] = [];
@@ -166,7 +166,10 @@ async function plan(
   return planned instanceof CoveyError ? { kind: "failed", error: planned } : planned;
 }
 
-/** Looks only at the statements' text, as the operation's `effect` does: a statement counts even if it would fail on its own. */
+/**
+ * Rejects a batch that mixes reads and writes. Like the operation's `effect`, it considers only the statement text, so
+ * even a statement that would fail counts.
+ */
 function refuseMixed({ Statements: statements }: BatchExecuteStatementRequest): void {
   const kinds = validStatements(statements.map(({ Statement: text }) => text)).map(({ kind }) => kind);
   if (!kinds.includes("select") || kinds.every((kind) => kind === "select" || kind === "exists")) return;

@@ -44,7 +44,7 @@ interface ExecuteTransactionRequest {
   readonly ReturnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
-/** A statement that was parsed, and whose table was found. */
+/** A parsed statement and its table. */
 interface Resolved extends TransactStatement {
   readonly parsed: ParsedStatement;
   readonly table: TableDefinition;
@@ -52,7 +52,7 @@ interface Resolved extends TransactStatement {
 
 const NO_TABLE: CancellationReason = { Code: "ResourceNotFound", Message: "Requested resource not found" };
 
-/** Statements as one transaction: all of them read, or all of them write or check. */
+/** Runs statements as one transaction. They must be either all reads, or all writes and condition checks. */
 export const executeTransaction: Operation<ExecuteTransactionRequest> = {
   name: "ExecuteTransaction",
   api: "DynamoDB",
@@ -159,7 +159,7 @@ function place(
   return checkAction(action, context, services)();
 }
 
-/** An INSERT only fails because the item is there. */
+/** An INSERT's condition can only fail because the item already exists. */
 function inPartiqlTerms(reason: CancellationReason, { parsed }: Resolved): CancellationReason {
   if (parsed.statement.kind !== "insert" || reason.Code !== "ConditionalCheckFailed") return reason;
   return { ...reason, Code: "DuplicateItem", Message: "Duplicate primary key exists in table" };

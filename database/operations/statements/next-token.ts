@@ -1,6 +1,7 @@
 /**
- * Where a SELECT goes on: a digest of its statement and parameters, then the storage key of the last row that was read, in
- * base64url. The token serves no other statement. What a forged one can do is begin elsewhere in the same rows.
+ * The pagination token of a SELECT. It is the base64url encoding of a digest of the statement and parameters, followed
+ * by the storage key of the last row read. The token is invalid for any other statement. A forged token can only change
+ * the starting point within the same rows.
  */
 import { createHash } from "node:crypto";
 import type { AttributeValue } from "../../../core/items/attribute-value.js";
@@ -19,7 +20,7 @@ export function encodeNextToken(owner: TokenOwner, lastKey: Uint8Array): string 
   return Buffer.concat([digestOf(owner), lastKey]).toString("base64url");
 }
 
-/** The storage key. Throws ValidationException when the token is none, or that of another statement. */
+/** Returns the storage key. Throws ValidationException if the token is malformed or belongs to another statement. */
 export function decodeNextToken(owner: TokenOwner, token: string): Uint8Array {
   const bytes = Buffer.from(token, "base64url");
   if (bytes.length <= DIGEST_BYTES || bytes.toString("base64url") !== token) {

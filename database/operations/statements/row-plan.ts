@@ -1,4 +1,7 @@
-/** The rows that a SELECT reads, in order: ranges of partition keys that it names, or all rows of a table or index. */
+/**
+ * Plans which rows a SELECT reads, and in what order: either ranges within the partition keys it names, or a whole
+ * table or index.
+ */
 import { compareBytes } from "../../../core/bytes.js";
 import { partitionOfToken } from "../../../core/token.js";
 import type { Partitions, ReadOptions } from "../../../replication/partitions.js";
@@ -15,9 +18,9 @@ const TOKEN_MAX = 0xffffffff;
 const TOKEN_BYTES = 4;
 
 export interface RowPlan {
-  /** Of a scan: one, whose token is its first. */
+  /** A scan has a single range, and its `token` is the first token to read. */
   readonly ranges: readonly QueryRange[];
-  /** Of a scan: where the token is in the keys of its rows. */
+  /** Offset of the token in each row key. Set only for a scan. */
   readonly tokenAt?: number;
   readonly reverse: boolean;
 }
@@ -27,7 +30,7 @@ export function allRows({ table, index }: ReadSource): RowPlan {
   return { ranges: [range], tokenAt: range.gte.length - TOKEN_BYTES, reverse: false };
 }
 
-/** What is left behind the row `key`. Throws ValidationException when the plan does not have it. */
+/** Returns the rest of the plan after the row `key`. Throws ValidationException if the key is outside the plan. */
 export function rowsBehind(plan: RowPlan, key: Uint8Array): RowPlan {
   const { ranges, tokenAt, reverse } = plan;
   const at = ranges.findIndex(({ gte, lt }) => compareBytes(key, gte) >= 0 && compareBytes(key, lt) < 0);
@@ -45,14 +48,14 @@ function tokenOfRow(key: Uint8Array, tokenAt: number): number {
 }
 
 export interface RowReads {
-  /** Rows to evaluate at most; 0 for no limit. */
+  /** Maximum rows to evaluate, or 0 for no limit. */
   readonly limit: number;
   readonly request: Pick<PageRequest, "countOnly" | "fetchItems" | "clauses">;
   readonly options: ReadOptions;
 }
 
 export interface RowPage extends Page {
-  /** What was read one by one, and counts so. */
+  /** The individual reads, each of which consumes capacity separately. */
   readonly steps: readonly Page[];
 }
 

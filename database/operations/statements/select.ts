@@ -1,6 +1,6 @@
 /**
- * Runs SELECT. A statement that names an item is a GetItem; one that names partition keys reads ranges of them, as a Query
- * does; every other one reads all rows, as a Scan does. Conditions that the ranges do not cover filter the rows.
+ * Runs SELECT. A statement that names one item runs as a GetItem. One that names partition keys reads key ranges, like
+ * a Query. Any other reads all rows, like a Scan. Conditions that the ranges do not cover become a filter.
  */
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
 import { compareBytes } from "../../../core/bytes.js";
@@ -43,7 +43,7 @@ export interface SelectRequest extends Pick<PageMembers, "ConsistentRead" | "Ret
   readonly nextToken?: string | undefined;
 }
 
-/** Resolves to the JSON of the answer. */
+/** Runs a SELECT and resolves to the response JSON. */
 export async function select(
   request: SelectRequest,
   context: RequestContext,
@@ -103,8 +103,8 @@ export async function select(
 }
 
 /**
- * Reads of ranges ignore locks. So where a range is one whole key, as with `id IN (…)` or a key and another condition, a
- * strong read first applies any decided transaction that still holds the item (T14).
+ * Range reads ignore locks. So if a range is a single key, as with `id IN (…)` or a key plus another condition, a
+ * strong read first applies any decided transaction that still locks the item (T14).
  */
 async function finishDecidedTransactions(
   { ranges }: RowPlan,
@@ -121,12 +121,12 @@ async function finishDecidedTransactions(
 }
 
 export interface SelectedItem {
-  /** Absent: there is no such item. */
+  /** Absent if the item does not exist. */
   readonly json?: Uint8Array | undefined;
   readonly capacity?: ConsumedCapacity | undefined;
 }
 
-/** For a batch, in which a SELECT must name an item and say nothing else. */
+/** Runs a SELECT in a batch. It must specify a full primary key and no other conditions. */
 export async function selectItem(
   request: SelectRequest,
   context: RequestContext,
@@ -141,12 +141,12 @@ export async function selectItem(
   );
 }
 
-/** A SELECT of one item as a request of that item. */
+/** A single-item SELECT expressed as a Get request. */
 type ItemGet = ExpressionMembers & { readonly TableName: string; readonly Key: Item };
 
 /**
- * For a transaction, in which a SELECT must name an item and say nothing else. There, as in DynamoDB, selected paths keep
- * their places in the item.
+ * Converts a SELECT in a transaction to a Get. It must specify a full primary key and no other conditions. As in
+ * DynamoDB, selected paths stay nested in the result instead of becoming top-level attributes.
  */
 export function transactionGetOf(
   parsed: ParsedStatement<SelectStatement>,
@@ -162,7 +162,7 @@ export function transactionGetOf(
   );
 }
 
-/** `undefined`: the statement does not name exactly one item. */
+/** Returns `undefined` unless the statement names exactly one item. */
 function getOf(
   table: TableDefinition,
   { where, values }: CheckedSelect,
@@ -180,7 +180,7 @@ function getOf(
   };
 }
 
-/** `undefined`: the statement does not name exactly one item. */
+/** Resolves to `undefined` unless the statement names exactly one item. */
 async function selectNamedItem(
   request: SelectRequest,
   source: ReadSource,
@@ -222,13 +222,13 @@ interface CheckedSelect {
   readonly where: ConditionNode | undefined;
   readonly values: StatementValues;
   readonly paths: SelectedPaths | undefined;
-  /** What WHERE joins by AND, parsed and bound. */
+  /** The AND-ed terms of the WHERE clause. `conditions` holds their bound forms. */
   readonly conjuncts: readonly ConditionNode[];
   readonly conditions: readonly Condition[];
   readonly conditionPaths: readonly Path[];
 }
 
-/** What is checked without the table. */
+/** Runs the checks that do not depend on the table. */
 export function checkedSelect(
   parsed: ParsedStatement<SelectStatement>,
   parameters: readonly AttributeValue[],
@@ -259,13 +259,13 @@ function boundClauses(
 }
 
 interface Directions {
-  /** Of partition keys. */
+  /** Whether partition keys are read in descending order. */
   readonly reversePartitions: boolean;
-  /** Of sort keys. */
+  /** Whether sort keys are read in descending order. */
   readonly reverse: boolean;
 }
 
-/** Rows can only be had in the order of their keys. Throws ValidationException for every other one. */
+/** Rows can only be returned in key order. Throws ValidationException for any other ORDER BY. */
 function directionsOf(
   { order, where }: SelectStatement,
   { table, index }: ReadSource,
@@ -303,7 +303,7 @@ function keyedRows({ partitions }: KeyRanges, { reversePartitions, reverse }: Di
   return { ranges, reverse };
 }
 
-/** Each of `pieces` is the JSON of one or more items, joined by commas. */
+/** Applies `show` to every item. Each piece holds the comma-separated JSON of one or more items. */
 async function shownItems(
   pieces: readonly Uint8Array[],
   show: (item: Item) => Item,

@@ -1,9 +1,9 @@
 /**
- * What SELECT shows of an item. Each path becomes an attribute of its own, named after the last name in it: `m.a` is shown as
- * `a`, and `m.l[0]` as `l[0]`.
+ * Builds the output items of a SELECT. Each path becomes a top-level attribute named after its last name: `m.a` is
+ * returned as `a`, and `m.l[0]` as `l[0]`.
  *
- * The replica projects the item as for other operations, which leaves maps in place and closes the gaps in lists. So it is
- * asked for whole lists, and the elements are picked here.
+ * The replica applies the usual projection, which keeps maps nested and compacts lists. We therefore request whole
+ * lists and pick the elements here.
  */
 import { setAttribute, type Item, type MutableItem } from "../../../core/items/attribute-value.js";
 import { validationError } from "../../../core/errors.js";
@@ -12,9 +12,9 @@ import { valueAt, type Path } from "../../expressions/path.js";
 import type { PathNode } from "../../expressions/syntax.js";
 
 export interface SelectedPaths {
-  /** To be projected by the replica: none overlap. */
+  /** Non-overlapping paths for the replica to project. */
   readonly projected: readonly PathNode[];
-  /** Makes the shown item of a projected one; `undefined`: they are the same. */
+  /** Converts a projected item to the output item. Undefined if no conversion is needed. */
   readonly show: ((item: Item) => Item) | undefined;
 }
 

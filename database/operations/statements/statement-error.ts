@@ -1,6 +1,6 @@
 /**
- * Statements run as requests of other operations, whose messages name expressions that the client never wrote. PartiQL has
- * the same sentences without them.
+ * Statements run as other operations, whose error messages mention expressions that the client never wrote. These rules
+ * convert them to PartiQL's messages.
  */
 import { CoveyError } from "../../../core/errors.js";
 import { NOT_NUMERIC } from "../../../core/items/decimal.js";
@@ -17,7 +17,7 @@ const REWRITTEN: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** Runs a statement. Throws its ValidationExceptions in PartiQL's words. */
+/** Runs a statement and rewrites any ValidationException in PartiQL's wording. */
 export async function inPartiqlWords<T>(run: () => Promise<T>): Promise<T> {
   try {
     return await run();
@@ -26,13 +26,13 @@ export async function inPartiqlWords<T>(run: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Checks the statement at `position` (from 0) of a transaction. Its ValidationExceptions name the position. */
+/** Runs `check` for a transaction's statement, and adds its zero-based `position` to any ValidationException. */
 export function atStatement<T>(position: number, check: () => T): T {
   try {
     return check();
   } catch (error) {
     if (error instanceof UnfitItemError) throw error;
-    // DynamoDB reads the numbers in parameters before it looks at any statement.
+    // DynamoDB parses numeric parameters before any statement, so this error has no position.
     if (error instanceof CoveyError && error.message.startsWith(NOT_NUMERIC)) throw error;
     throw reworded(error, `Validation failed in TransactStatements[${position}]: `);
   }

@@ -1,4 +1,4 @@
-/** What the operations that run PartiQL have in common. */
+/** Helpers shared by the PartiQL operations. */
 import type { AttributeValue } from "../../../core/items/attribute-value.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
 import { NumberRangeError } from "../../../core/items/decimal.js";
@@ -20,7 +20,7 @@ export const STATEMENT: Shape = {
 };
 export const PARAMETERS: Shape = { kind: "list", of: { kind: "value" }, lengthMin: 1 };
 
-/** Throws ValidationException. */
+/** Returns the parameters in canonical form. Throws ValidationException. */
 export function canonicalParameters(parameters: readonly unknown[] = []): readonly AttributeValue[] {
   try {
     return parameters.map(canonicalValue);
@@ -40,7 +40,10 @@ function validStatement(text: unknown): Statement | undefined {
   }
 }
 
-/** The valid ones among `texts`. Also for refused requests, so it parses no more than a request may have. */
+/**
+ * Parses `texts` and returns the valid statements. This also runs on rejected requests, so it stops at the per-request
+ * statement limit.
+ */
 export function validStatements(texts: readonly unknown[]): readonly Statement[] {
   return texts.slice(0, ACTIONS_MAX).flatMap((text) => validStatement(text) ?? []);
 }
@@ -49,14 +52,14 @@ export function tablesOfStatements(texts: readonly unknown[]): readonly string[]
   return [...new Set(validStatements(texts).map(({ table }) => table))];
 }
 
-/** One SELECT makes the request a read, because a request that mixes reads and writes is refused as a whole. */
+/** A single SELECT makes the request a read, because a request that mixes reads and writes is rejected entirely. */
 export function effectOfStatements(requests: readonly (RawInput | null)[]): "read" | "write" {
   const isSelect = (request: RawInput | null): boolean =>
     validStatement(request?.["Statement"])?.kind === "select";
   return requests.slice(0, ACTIONS_MAX).some(isSelect) ? "read" : "write";
 }
 
-/** For batches and transactions, where a statement returns one item at most. */
+/** Returns the maximum result size of a batch or transaction, where each statement returns at most one item. */
 export function resultBytesOfStatements(requests: readonly (RawInput | null)[]): number {
   const returning = requests.slice(0, ACTIONS_MAX).filter((request) => {
     const statement = validStatement(request?.["Statement"]);

@@ -1,4 +1,4 @@
-/** What a PartiQL statement needs, whether it runs alone, in a batch or in a transaction. */
+/** The permissions that a PartiQL statement requires, whether it runs alone, in a batch or in a transaction. */
 import { CoveyError } from "../../../core/errors.js";
 import { keyRangesOf } from "../../partiql/key-ranges.js";
 import { parseStatement } from "../../partiql/parser.js";
@@ -49,7 +49,7 @@ export function statementNeeds(
     try {
       parsed = parseStatement(request.Statement);
     } catch (error) {
-      // It cannot run either, and the operation says why.
+      // The statement cannot run anyway, and the operation will report the parse error.
       if (error instanceof CoveyError) return [];
       throw error;
     }
@@ -67,7 +67,10 @@ export function statementNeeds(
   });
 }
 
-/** Unlike Scan, a SELECT that scans has no action of its own to withhold. So its keys are unknown, not absent (P4). */
+/**
+ * Unlike Scan, a scanning SELECT has no separate action that a policy could deny, so its keys are unknown rather than
+ * absent (P4).
+ */
 function selecting(
   parsed: ParsedStatement<SelectStatement>,
   request: StatementRequest,
@@ -106,7 +109,7 @@ function acting(
     partitionKeys: (table) => asWrite(table).partitionKeys!(table),
     attributes: (table) => asWrite(table).attributes(table),
     returns: returnsOf("returns" in statement ? statement.returns : undefined, onFailure),
-    // EXISTS is allowed as a SELECT, and can return the whole item when it fails.
+    // EXISTS is authorized as a SELECT, and can return the whole item when it fails.
     select: isCheck ? selectOf(onFailure !== "ALL_OLD", undefined) : undefined,
     isFullScan: () => false,
   };

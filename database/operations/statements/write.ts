@@ -1,4 +1,4 @@
-/** Runs INSERT, UPDATE and DELETE: each as the write operation that it stands for. */
+/** Runs INSERT, UPDATE and DELETE as the equivalent write operations. */
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { ConsumedCapacity, ReturnConsumedCapacity } from "../../answers/capacity.js";
@@ -12,14 +12,14 @@ import { putItem } from "../items/put-item.js";
 import { updateItem } from "../items/update-item.js";
 import type { Services } from "../operation.js";
 
-/** A statement that is ready to run: it names an item of a table that exists. */
+/** A write statement that is ready to run. It targets one item in an existing table. */
 export interface PlannedWrite {
   readonly action: WriteAction;
   readonly returns: Returns;
 }
 
 export interface Written {
-  /** What RETURNING asked for, if there is any. */
+  /** The result of the RETURNING clause, if any. */
   readonly item?: Item | undefined;
   readonly capacity?: ConsumedCapacity | undefined;
 }
@@ -32,7 +32,7 @@ function isWriteStatement(statement: Statement): statement is WriteStatement {
   return statement.kind !== "select" && statement.kind !== "exists";
 }
 
-/** Throws CoveyError. */
+/** Converts a write statement to an action on its table. Throws CoveyError. */
 export function planWrite(
   parsed: ParsedStatement<WriteStatement>,
   options: { readonly parameters: readonly AttributeValue[]; readonly onFailure?: string | undefined },
@@ -43,7 +43,7 @@ export function planWrite(
   return { action, returns: statement.kind === "insert" ? "NONE" : statement.returns };
 }
 
-/** Throws CoveyError when it did not happen. */
+/** Runs a planned write. Throws CoveyError if it fails. */
 export async function runWriteStatement(
   { action, returns }: PlannedWrite,
   asked: ReturnConsumedCapacity,

@@ -61,7 +61,7 @@ export const describeStream: Operation<DescribeStreamRequest> = {
       );
     }
     const { table, stream, arn } = found;
-    // No shard has a parent.
+    // Shards have no children, so a CHILD_SHARDS filter matches nothing.
     const shardCount = filter === undefined ? services.partitions.partitionCount : 0;
     const ids = Array.from({ length: shardCount }, (_, i) => shardId(stream, i)).filter((id) => id > start);
     const page = ids.slice(0, limit);
@@ -84,7 +84,7 @@ export const describeStream: Operation<DescribeStreamRequest> = {
   },
 };
 
-/** A change of a stream is under way until every member knows of it and every partition has adopted it. */
+/** A stream change is in progress until every member knows about it and every partition has adopted it. */
 function statusOf(table: TableDefinition, stream: TableStream, { tables }: Services): string {
   const isKnown = tables.statusOf(tables.described(table.name)) === "ACTIVE";
   const isDone = isKnown && isStreamSettled(attachmentsOf(table), stream);

@@ -42,7 +42,7 @@ export const getRecords: Operation<GetRecordsRequest> = {
   ),
 
   needs(request, services) {
-    // Anyone can make up an iterator, so having one proves nothing.
+    // Iterators can be forged, so authorize against the stream on every call.
     const { arn } = decodeShardIterator(request.ShardIterator, services.clock.wallMs());
     return [streamNeed("dynamodb:GetRecords", arn, services)];
   },
@@ -79,7 +79,7 @@ export const getRecords: Operation<GetRecordsRequest> = {
     const last = page.records.at(-1);
     if (last !== undefined)
       meter.streamed(table.name, clock.wallMs() - decodeStreamRecordHead(last.head).timeMs);
-    // Behind the last record returned, never where some replica's stream ends (X14).
+    // Continue after the last record returned, never from the end of one replica's copy of the stream (X14).
     const next = last === undefined ? from : pointAfter(last.point);
     let isOver = stream.disabledAtMs !== undefined && page.isAtEnd && !page.isFed;
     if (isOver) {

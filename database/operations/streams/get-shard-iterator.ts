@@ -78,7 +78,7 @@ function checkPlace(request: GetShardIteratorRequest, nowMs: number): void {
   if (timestamp !== undefined && timestamp * 1000 > nowMs) throw invalid("Timestamp cannot be in the future");
 }
 
-/** `ask` answers the first record of a time or later, or the place behind the last one. */
+/** `ask` returns the position of the first record at or after a time, or the end of the shard if no time is given. */
 async function startOf(
   request: GetShardIteratorRequest,
   ask: (timeMs?: number) => Promise<StreamPlace>,
@@ -93,7 +93,7 @@ async function startOf(
   }
   const number = request.SequenceNumber!;
   const point = pointOfSequenceNumber(number);
-  // The shard's own first number, which it has for as long as it lives.
+  // The shard's starting sequence number stays valid even after records are trimmed.
   if (number === FIRST_SEQUENCE_NUMBER) return STREAM_START;
   const isAfter = request.ShardIteratorType === "AFTER_SEQUENCE_NUMBER" && number !== LAST_SEQUENCE_NUMBER;
   const from = isAfter ? pointAfter(point) : point;
@@ -102,7 +102,7 @@ async function startOf(
   return from;
 }
 
-/** Read from the proposer: no record that was written before the request is behind it. */
+/** Reads from the leader, so that the result reflects every record written before the request. */
 async function placeAt(
   asked: { readonly found: FoundStream; readonly partition: number; readonly timeMs: number | undefined },
   { deadlineMs, session, trace }: RequestContext,

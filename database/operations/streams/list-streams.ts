@@ -15,7 +15,7 @@ interface ListStreamsRequest {
 
 const LIMIT_MAX = 100;
 
-/** Tables by name, and the streams of each from the newest to the oldest. */
+/** Lists streams ordered by table name, and newest first within each table. */
 export const listStreams: Operation<ListStreamsRequest> = {
   name: "ListStreams",
   describesCatalog: true,

@@ -1,4 +1,4 @@
-/** Stream records as clients get them, spliced from the images as they were stored. */
+/** Builds the JSON of stream records by splicing in the stored item images. */
 import { createHash } from "node:crypto";
 import { encodeItem } from "../../../core/items/item-codec.js";
 import { itemSize } from "../../../core/items/item-size.js";
@@ -13,7 +13,7 @@ import { sequenceNumberOf } from "./sequence-number.js";
 import type { FoundStream } from "./stream-lookup.js";
 
 const EVENT_ID_LENGTH = 32;
-/** Who deletes items that have expired. */
+/** The identity reported for deletions of expired items. */
 const SERVICE = `,"userIdentity":{"PrincipalId":"dynamodb.amazonaws.com","Type":"Service"}`;
 
 export interface Shard extends FoundStream {
@@ -21,7 +21,7 @@ export interface Shard extends FoundStream {
   readonly config: DatabaseConfig;
 }
 
-/** A JSON array, in pieces. */
+/** Returns the records as a JSON array, split into chunks. */
 export function recordsJson(records: readonly StreamPageRecord[], shard: Shard): readonly Uint8Array[] {
   const pieces: Uint8Array[] = [];
   let text = "[";
@@ -58,7 +58,7 @@ export function recordsJson(records: readonly StreamPageRecord[], shard: Shard):
   return pieces;
 }
 
-/** The same whenever and wherever the record is read. */
+/** Deterministic, so a record has the same id on every read and every node. */
 function eventId({ arn, shard }: Shard, sequenceNumber: string): string {
   const hash = createHash("sha256").update(`${arn} ${shard} ${sequenceNumber}`).digest("hex");
   return hash.slice(0, EVENT_ID_LENGTH);

@@ -1,15 +1,15 @@
 /**
- * Sequence numbers: 1, era (10 digits), log index (15), number within the entry (3). Where a shard begins and ends is said
- * without asking its partition.
+ * A sequence number is the digit 1, the recovery epoch (10 digits), the log index (15) and the record's number within
+ * the entry (3). A shard's first and last numbers are constants, so reporting them needs no partition read.
  */
 import { validationError } from "../../../core/errors.js";
 import { STREAM_END, STREAM_START, type StreamPoint } from "../../records/stream-record.js";
 
 const FORM = /^1(\d{10})(\d{15})(\d{3})$/;
 
-/** Of every shard: no record has it. */
+/** The starting sequence number of every shard. No record uses it. */
 export const FIRST_SEQUENCE_NUMBER = sequenceNumberOf(STREAM_START);
-/** Of every closed shard. */
+/** The ending sequence number of every closed shard. */
 export const LAST_SEQUENCE_NUMBER = "9".repeat(FIRST_SEQUENCE_NUMBER.length);
 
 export function sequenceNumberOf({ position, number }: StreamPoint): string {
@@ -17,7 +17,7 @@ export function sequenceNumberOf({ position, number }: StreamPoint): string {
   return `1${digits(position.era, 10)}${digits(position.index, 15)}${digits(number, 3)}`;
 }
 
-/** Throws ValidationException for a number that no shard has. */
+/** Parses a sequence number. Throws ValidationException if it is malformed or out of range. */
 export function pointOfSequenceNumber(text: string): StreamPoint {
   if (text === LAST_SEQUENCE_NUMBER) return STREAM_END;
   const [era, index, number] = (FORM.exec(text) ?? []).slice(1).map(Number);

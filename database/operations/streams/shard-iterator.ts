@@ -1,6 +1,6 @@
 /**
- * Shard iterators: the stream's ARN, a version, and in base64url the partition (4 bytes), the place from which to read
- * (12 bytes) and the time of issue (6 bytes).
+ * A shard iterator consists of the stream ARN, a version, and a base64url payload with the partition (4 bytes), the
+ * read position (12 bytes) and the issue time (6 bytes).
  */
 import { ByteReader, ByteWriter } from "../../../core/byte-writer.js";
 import { CoveyError, validationError } from "../../../core/errors.js";
@@ -21,19 +21,21 @@ export function encodeShardIterator({ arn, partition, from }: ShardIterator, now
   return arn + SEPARATOR + bytes.toString("base64url");
 }
 
-/** Throws ValidationException, or ExpiredIteratorException when it was issued too long ago. */
+/**
+ * Decodes an iterator. Throws ValidationException if it is malformed, or ExpiredIteratorException if it has expired.
+ */
 export function decodeShardIterator(text: string, nowMs: number): ShardIterator {
   const { issuedMs, ...iterator } = decode(text);
   if (nowMs - issuedMs < LIFETIME_MS) return iterator;
   throw new CoveyError("ExpiredIteratorException", "Shard iterator has expired");
 }
 
-/** An iterator for the same place that is valid from now on, whenever `text` was issued. Throws ValidationException. */
+/** Returns a fresh iterator for the same position, even if `text` has expired. Throws ValidationException. */
 export function renewedShardIterator(text: string, nowMs: number): string {
   return encodeShardIterator(decode(text), nowMs);
 }
 
-/** Throws ValidationException. */
+/** Returns the iterator's partition. Throws ValidationException. */
 export function partitionOfIterator(text: string): number {
   return decode(text).partition;
 }

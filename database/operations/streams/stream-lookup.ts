@@ -1,4 +1,4 @@
-/** From the ARNs and shard ids of requests to a table's stream and its partitions. */
+/** Resolves the stream ARNs and shard ids in requests to streams and partitions. */
 import { CoveyError } from "../../../core/errors.js";
 import { attachmentsOf, type TableStream } from "../../tables/attachments.js";
 import { streamArn } from "../../tables/table-description.js";
@@ -15,7 +15,7 @@ export interface FoundStream {
   readonly arn: string;
 }
 
-/** Newest first. */
+/** Returns a table's streams, newest first. */
 export function streamsOf(tableName: string, services: Services): readonly FoundStream[] {
   const table = services.tables.byName(tableName)?.table;
   if (table === undefined || table.deletedAtMs !== undefined) return [];
@@ -24,7 +24,7 @@ export function streamsOf(tableName: string, services: Services): readonly Found
     .reverse();
 }
 
-/** Throws ValidationException for what is no stream's ARN. */
+/** Returns the stream, or undefined if it does not exist. Throws ValidationException if the ARN is invalid. */
 export function streamOfArn(arn: string | undefined, services: Services): FoundStream | undefined {
   const { tableName } = partsOfStreamArn(arn);
   return streamsOf(tableName, services).find((found) => found.arn === arn);
@@ -41,7 +41,7 @@ export function trimmed(): CoveyError {
   );
 }
 
-/** Every partition of the table is a shard, for as long as the stream lives. */
+/** Returns a partition's shard id. Each partition is one shard for the lifetime of the stream. */
 export function shardId({ createdAtMs }: TableStream, partition: number): string {
   return `shardId-${String(createdAtMs).padStart(20, "0")}-${String(partition).padStart(8, "0")}`;
 }

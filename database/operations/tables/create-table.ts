@@ -25,7 +25,7 @@ interface CreateTableRequest extends TableSpec, TableSettings {
   readonly ResourcePolicy?: string;
 }
 
-/** Per cluster, as the service's default per account and region. Tables created at the same moment may exceed it. */
+/** Per-cluster limit, matching DynamoDB's default per account and region. Concurrent creates may exceed it. */
 const TABLES_MAX = 2_500;
 const VALID_NAME = /^[\w.-]{3,255}$/;
 
@@ -57,7 +57,7 @@ export const createTable: Operation<CreateTableRequest> = {
     const actions = ["dynamodb:CreateTable"];
     if (request.Tags?.length) actions.push("dynamodb:TagResource");
     if (request.ResourcePolicy !== undefined) actions.push("dynamodb:PutResourcePolicy");
-    // The new table's policy and tags cannot allow its own creation.
+    // Ignore the new table's policy and tags, which must not be able to authorize its creation.
     const resource = tableArn(services.config, request.TableName);
     return actions.map((action) => ({ action, resource, requestTags: () => tagMap(request.Tags) }));
   },
@@ -76,7 +76,7 @@ export const createTable: Operation<CreateTableRequest> = {
     const tags = checkTags(request.Tags ?? []);
 
     const name = request.TableName;
-    // The shape lets any ARN through, and a name with a slash would pass for an index or a stream in policies.
+    // The shape check accepts any ARN, and policies would mistake a name with a slash for an index or stream.
     if (!VALID_NAME.test(name)) throw validationError(`Invalid table name in ARN: ${name}`);
     if ((await services.tables.names()).length >= TABLES_MAX) {
       throw new CoveyError(
@@ -91,7 +91,7 @@ export const createTable: Operation<CreateTableRequest> = {
   },
 };
 
-/** The one member whose absence the service words in another way. */
+/** Rejects a missing TableName, for which DynamoDB uses a different message than for other members. */
 export function refuseMissingName(input: unknown): void {
   const name = (input as Readonly<Record<string, unknown>> | null)?.["TableName"];
   if (name !== undefined && name !== null) return;

@@ -8,7 +8,7 @@ import { refuseMissingName } from "./create-table.js";
 import { onTable } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
-/** What DynamoDB leaves out of this response. */
+/** Members that DynamoDB omits from this response. */
 const OMITTED: ReadonlySet<string> = new Set([
   "CreationDateTime",
   "KeySchema",

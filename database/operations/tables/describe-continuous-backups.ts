@@ -5,7 +5,7 @@ import { structure } from "../../validation/shape.js";
 import { onTable } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
-/** There are no backups yet, and there is no way to ask for them: every table's answer is the same. */
+/** Backups are not implemented yet, so every table reports them as disabled. */
 export const describeContinuousBackups: Operation<{ readonly TableName: string }> = {
   name: "DescribeContinuousBackups",
   describesCatalog: true,

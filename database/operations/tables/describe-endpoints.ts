@@ -5,7 +5,7 @@ import type { Operation } from "../operation.js";
 
 const CACHE_MINUTES = 1440;
 
-/** Every node answers every request, so the one that was asked is as good an endpoint as any. */
+/** Returns this node's own endpoint, since any node can serve any request. */
 export const describeEndpoints: Operation = {
   name: "DescribeEndpoints",
   api: "DynamoDB",

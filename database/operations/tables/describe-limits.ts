@@ -3,7 +3,7 @@ import { structure } from "../../validation/shape.js";
 import { onAllTables } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
-/** The service's default quotas. Covey enforces no throughput; its own limits are bounds on queues. */
+/** DynamoDB's default quotas. Covey does not enforce throughput limits; it only bounds its queues. */
 const LIMITS = {
   AccountMaxReadCapacityUnits: 80_000,
   AccountMaxWriteCapacityUnits: 80_000,

@@ -7,7 +7,7 @@ import { onTable } from "../needs/table-need.js";
 import type { Operation } from "../operation.js";
 
 const STATUS: Readonly<Record<AttachmentState, string>> = {
-  // As in DynamoDB, it is enabled at once. Existing items expire as the backfill reaches them.
+  // As in DynamoDB, TTL is reported as enabled immediately. Existing items expire as the backfill reaches them.
   filling: "ENABLED",
   active: "ENABLED",
   closing: "DISABLING",

@@ -1,4 +1,7 @@
-/** GlobalSecondaryIndexUpdates of UpdateTable: one index comes or goes at a time, the throughput of any may change. */
+/**
+ * Handles GlobalSecondaryIndexUpdates in UpdateTable. Only one index can be created or deleted at a time, but any
+ * number can change their throughput.
+ */
 import { CoveyError, validationError } from "../../../core/errors.js";
 import type { KeyAttribute } from "../../expressions/expressions.js";
 import {
@@ -44,7 +47,10 @@ export interface IndexUpdates {
 
 const IN_USE = "Attempt to change a resource which is still in use: ";
 
-/** What can be said without the table. Throws ValidationException, or LimitExceededException for several new or deleted indexes. */
+/**
+ * Runs the checks that do not depend on the table. Throws ValidationException, or LimitExceededException if more than
+ * one index is created or deleted.
+ */
 export function checkIndexUpdates({ GlobalSecondaryIndexUpdates: updates }: IndexUpdates): void {
   if (updates === undefined) return;
   if (updates.length === 0) throw invalid("List of GlobalSecondaryIndexUpdates is empty");
@@ -75,7 +81,8 @@ export function checkIndexUpdates({ GlobalSecondaryIndexUpdates: updates }: Inde
 }
 
 /**
- * `table`, with its new billing mode already, after the updates. Throws CoveyError. `before` is the table as it is.
+ * Returns `table` with the index updates applied. `before` is the stored definition, and `table` already has the new
+ * billing mode. Throws CoveyError.
  */
 export function withIndexUpdates(
   before: TableDefinition,
@@ -96,7 +103,7 @@ export function withIndexUpdates(
     if (create !== undefined) return withNewIndex(table, attachments, create, request.AttributeDefinitions);
     if (remove !== undefined) return withClosedIndex(table, attachments, remove.IndexName);
   }
-  // What partitions feed stays the same, and so does the revision that they have adopted.
+  // Partitions still maintain the same indexes, so the revision that they have adopted does not change.
   return { ...table, attachments };
 }
 
@@ -144,7 +151,7 @@ function mergedAttributes(table: TableDefinition, index: IndexKey): KeyAttribute
 
 type IndexKey = Pick<GlobalIndex, "partition" | "sort">;
 
-/** The first key, of the table or of an index, that uses the attribute. */
+/** Returns the first table or index key that uses the attribute. */
 function keyWith(table: TableDefinition, attribute: string): IndexKey {
   const { partition, sort } = table.key;
   const keys: readonly IndexKey[] = [
@@ -230,7 +237,10 @@ function updatedThroughput(
   };
 }
 
-/** A table that becomes provisioned must say what each index gets; on demand, none has any throughput. */
+/**
+ * Applies a billing mode change to the indexes. Switching to provisioned requires a throughput for every index.
+ * Switching to on-demand clears it.
+ */
 function withNewBilling(
   table: TableDefinition,
   attachments: Attachments,

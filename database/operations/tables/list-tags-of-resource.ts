@@ -9,7 +9,7 @@ interface ListTagsOfResourceRequest {
   readonly ResourceArn?: string;
 }
 
-/** All tags at once: there are at most fifty, so no answer has a NextToken, and none is ever asked for. */
+/** Returns all tags in one response. There are at most 50, so NextToken is never returned or accepted. */
 export const listTagsOfResource: Operation<ListTagsOfResourceRequest> = {
   name: "ListTagsOfResource",
   describesCatalog: true,

@@ -1,4 +1,4 @@
-/** The settings of a table that CreateTable and UpdateTable both take. */
+/** Table settings shared by CreateTable and UpdateTable. */
 import { validationError } from "../../../core/errors.js";
 import type { BillingMode, TableDefinition } from "../../tables/table-definition.js";
 import {
@@ -9,7 +9,7 @@ import {
 import type { StreamSpecification } from "../../validation/stream-specification.js";
 import { unsupported } from "../../validation/unsupported.js";
 
-/** Means the same as naming no key. */
+/** Equivalent to specifying no key. */
 const DEFAULT_KEY = "alias/aws/dynamodb";
 
 export interface TableSettings {
@@ -29,7 +29,7 @@ interface SseSpecification {
   readonly KMSMasterKeyId?: string;
 }
 
-/** What the settings come to. `table` is the one that they change. */
+/** Converts the request's settings to table properties. `table` is the existing table, if this is an update. */
 export function definedSettings(
   request: TableSettings,
   isEncrypted: boolean,
@@ -46,7 +46,10 @@ export function definedSettings(
   };
 }
 
-/** Whether a table is encrypted does not depend on the request. Throws ValidationException if it asks for what is not so. */
+/**
+ * Whether the table's description should show encryption. The request cannot turn encryption on or off. Throws
+ * ValidationException if it asks for a KMS key, or for encryption that the table does not have.
+ */
 function showsEncryption(
   { Enabled: isAsked, KMSMasterKeyId: key }: SseSpecification,
   isEncrypted: boolean,

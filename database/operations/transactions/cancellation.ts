@@ -1,4 +1,4 @@
-/** How a transaction that did not happen says why: one reason for each action, in the order of the request. */
+/** Cancellation reasons. A canceled transaction reports one reason per action, in request order. */
 import { CoveyError, type ErrorCode } from "../../../core/errors.js";
 import { decodeItem } from "../../../core/items/item-codec.js";
 import { decodeWriteResult } from "../../commands/write-result.js";
@@ -7,13 +7,13 @@ import { UnfitItemError } from "../../tables/unfit-item.js";
 export interface CancellationReason {
   readonly Code: string;
   readonly Message?: string;
-  /** The item whose condition failed, if the action asked for it. */
+  /** The item that failed its condition, if the action requested it. */
   readonly Item?: unknown;
 }
 
 export const NO_REASON: CancellationReason = { Code: "None" };
 
-/** The service names reasons differently from the errors of single operations. */
+/** DynamoDB's reason codes differ from the error codes of single-item operations. */
 const CODES: Partial<Record<ErrorCode, string>> = {
   ValidationException: "ValidationError",
   TransactionConflictException: "TransactionConflict",
@@ -35,7 +35,10 @@ export function canceled(reasons: readonly CancellationReason[]): CoveyError {
   );
 }
 
-/** Checks every action with `place`. Throws its errors, but TransactionCanceledException for those that are UnfitItemError. */
+/**
+ * Runs `place` on every action. An UnfitItemError becomes a reason in a TransactionCanceledException. Other errors
+ * propagate.
+ */
 export function placeOrCancel<Action, Placed>(
   actions: readonly Action[],
   place: (action: Action, position: number) => Placed,
@@ -54,7 +57,10 @@ export function placeOrCancel<Action, Placed>(
   return placed;
 }
 
-/** `result`: see write-result.ts; empty when it is not known. Throws CoveyError when it concerns the whole request. */
+/**
+ * Converts an action's encoded result (see write-result.ts) to a cancellation reason. `result` is empty if unknown.
+ * Throws CoveyError if the failure applies to the whole request.
+ */
 export function reasonOf(result: Uint8Array): CancellationReason {
   if (result.length === 0) return NO_REASON;
   const decoded = decodeWriteResult(result);

@@ -45,7 +45,7 @@ interface TransactGetItemsRequest {
   readonly ReturnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
-/** One item that is asked for. */
+/** A validated read of one item. */
 export interface TransactionGet extends ItemsRead {
   readonly table: TableDefinition;
 }

@@ -68,9 +68,9 @@ interface TransactionAnswer {
   readonly ItemCollectionMetrics?: Readonly<Record<string, readonly ItemCollectionMetrics[]>>;
 }
 
-/** One action of a transaction, checked. */
+/** A validated transaction action. */
 export interface TransactionWrite extends PlacedWrite {
-  /** Only its condition counts. */
+  /** If true, the condition is evaluated but nothing is written. */
   readonly isCheck: boolean;
 }
 
@@ -138,7 +138,7 @@ export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
   },
 };
 
-/** Does all writes or none, once for a token. Throws CoveyError. */
+/** Applies all writes atomically, at most once per client token. Throws CoveyError. */
 export async function runTransaction(
   request: TransactionMembers,
   writes: readonly TransactionWrite[],
@@ -184,7 +184,7 @@ export function checkAction(
   return () => ({ ...placeDelete(request, checked, context, services), isCheck: check !== undefined });
 }
 
-/** What must be the same when a token is used again. */
+/** Returns the parts of an action that must match when a client token is reused. */
 function identityOf({ table, isCheck, item, command }: TransactionWrite): unknown {
   const identity = sortedByName([
     table.name,
@@ -194,11 +194,11 @@ function identityOf({ table, isCheck, item, command }: TransactionWrite): unknow
     item,
     command.clauses,
   ]);
-  // Its hash is stored, and must not confirm a guess (E3).
+  // Use a keyed digest, because the hash is stored and must not let an attacker confirm a guess (E3).
   return table.keyring?.lookup.digest(JSON.stringify(identity)) ?? identity;
 }
 
-/** A copy of JSON data. Some SDKs, such as Go's, send the members of a map in another order each time. */
+/** Copies JSON data with its keys sorted. Some SDKs, such as Go's, send map members in a different order each time. */
 function sortedByName(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(sortedByName);
@@ -206,7 +206,7 @@ function sortedByName(value: unknown): unknown {
   return Object.fromEntries(entries.map(([name, member]) => [name, sortedByName(member)]));
 }
 
-/** Counts what the request carries: new items, keys and the values of expressions. */
+/** Enforces the payload limit, which counts new items, keys and expression values. */
 function refuseTooLarge(writes: readonly TransactionWrite[]): void {
   let bytes = 0;
   for (const { item, command } of writes)
@@ -216,7 +216,7 @@ function refuseTooLarge(writes: readonly TransactionWrite[]): void {
     throw validationError(`Transaction payload size cannot exceed 4MB. Payload Size: ${bytes}`);
 }
 
-/** `written` is `undefined` when the token says that the transaction was done before. */
+/** Builds the response. `written` is `undefined` if the token shows that the transaction had already committed. */
 function answer(
   request: TransactionMembers,
   writes: readonly TransactionWrite[],
@@ -232,7 +232,7 @@ function answer(
     const tableUnits =
       UNITS_FACTOR * (done?.reduce((sum, one) => sum + writtenUnits(one), 0) ?? positions.length);
     const indexUnits = mergeIndexUnits(done?.map((one) => one.indexUnits) ?? []);
-    // A transaction that was done before is charged for reading its items.
+    // A replayed transaction is charged for reading its items.
     const count = written === undefined ? meter.read : meter.wrote;
     const capacity = consumedCapacity(
       request.ReturnConsumedCapacity,
@@ -241,7 +241,7 @@ function answer(
     );
     if (capacity !== undefined)
       capacities.push(withKindOfUnits(capacity, written === undefined ? "Read" : "Write"));
-    // The last action in a collection knows its size.
+    // The last action in each item collection reports the final size.
     const collections = new Map<string, ItemCollectionMetrics>();
     for (const i of positions) {
       const { item: key, address } = writes[i]!;
@@ -257,7 +257,7 @@ function answer(
   };
 }
 
-/** How many actions return their item if their condition fails. */
+/** Counts the actions that return their item if their condition fails. */
 function returningCount(items: unknown): number {
   const isReturning = (action: unknown): boolean =>
     (action as RawInput | null | undefined)?.["ReturnValuesOnConditionCheckFailure"] === "ALL_OLD";

@@ -1,4 +1,4 @@
-/** What the operations that run transactions have in common. */
+/** Helpers shared by the transaction operations. */
 import { bytesToMapKey } from "../../../core/bytes.js";
 import { validationError } from "../../../core/errors.js";
 import type { Shape, StructureShape } from "../../validation/shape.js";
@@ -6,12 +6,12 @@ import { tableNameOf } from "../../validation/table-name.js";
 
 export const ACTIONS_MAX = 100;
 export const TRANSACTION_BYTES_MAX = 4 * 1024 * 1024;
-/** An item costs twice as much as in a single write or a strong read. */
+/** Transactions consume twice the capacity of a plain write or strong read. */
 export const UNITS_FACTOR = 2;
 
 export const CLIENT_REQUEST_TOKEN: Shape = { kind: "string", lengthMin: 1, lengthMax: 36 };
 
-/** The tables of a transaction's actions, each once. `items` may be anything: nobody has checked it. */
+/** Returns the distinct table names in a transaction's actions. `items` has not been validated. */
 export function tablesOfActions(items: unknown): readonly string[] {
   if (!Array.isArray(items)) return [];
   const names = items
@@ -25,8 +25,8 @@ export function tablesOfActions(items: unknown): readonly string[] {
 }
 
 /**
- * An action as a request of the single-item operation. That operation knows more members, such as `Expected`: they are left out,
- * since nobody has checked them.
+ * Converts an action to a request for the matching single-item operation. Members outside the action's shape, such as
+ * `Expected`, are dropped because they have not been validated.
  */
 export function requestOf<Action extends { readonly TableName: string }>(
   action: Action,
@@ -38,7 +38,7 @@ export function requestOf<Action extends { readonly TableName: string }>(
   return request as Action;
 }
 
-/** `keys` are storage keys. Throws ValidationException. */
+/** Throws ValidationException if any storage key appears twice. */
 export function refuseRepeatedItems(keys: readonly Uint8Array[]): void {
   if (new Set(keys.map((key) => bytesToMapKey(key))).size === keys.length) return;
   throw validationError("Transaction request cannot include multiple operations on one item");
