@@ -1,27 +1,27 @@
-/** One attempt of a client at an operation, as far as it decides what a refusal by this node is worth. */
+/** One client attempt at an operation. Has the fields needed to decide whether a refusal by this node is definite. */
 import { refusalOfRetry, type CoveyError } from "../core/errors.js";
 import type { OperationId } from "../core/ids.js";
 import { effectOf } from "../database/operations/index.js";
 
 export interface RequestAttempt {
-  /** `undefined`: none that this node knows. */
+  /** Undefined if this node does not know the operation. */
   readonly operation: string | undefined;
-  /** The same over all attempts at one operation. */
+  /** Identical for all attempts at the same operation. */
   readonly operationId: OperationId | undefined;
-  /** An earlier attempt may have taken effect, or be under way. */
+  /** True if an earlier attempt may have taken effect or may still be in flight. */
   readonly retry: boolean;
-  /** The request as JSON; absent until it is parsed. */
+  /** The parsed JSON request. Absent before parsing. */
   readonly input?: unknown;
 }
 
-/** Whether it is a write that nodes recognise by its id (R11). */
+/** Returns true for a write that nodes deduplicate by operation id (R11). */
 export function isWrite({ operation, operationId, input }: RequestAttempt): boolean {
   return operationId !== undefined && effectOf(operation, input) === "write";
 }
 
 /**
- * What the client is told about an attempt that failed with `error`. A limit of this node may refuse the retry of a write
- * whose first attempt is still under way: then the outcome is unknown.
+ * Returns the error to report to the client for an attempt that failed with `error`. If a limit on this node rejects a
+ * retried write, the first attempt may still be in flight, so the outcome is reported as unknown.
  */
 export function errorOfAttempt(attempt: RequestAttempt, error: CoveyError): CoveyError {
   return attempt.retry && isWrite(attempt) ? refusalOfRetry(error) : error;

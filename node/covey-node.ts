@@ -1,9 +1,9 @@
 /**
- * The composition root: builds every part of a node, in order, by hand, and starts and stops them. Nothing else in the
- * product knows more than its own layer.
+ * The composition root. It constructs every part of a node by hand, and starts and stops them in order. All other code
+ * knows only its own layer.
  *
- * A node's life: open the data directory (who am I), open the listeners, join gossip, find, join or found the cluster,
- * open the store, serve.
+ * At startup, a node opens the data directory (which holds its identity), opens the listeners, joins gossip, loads,
+ * joins or bootstraps the cluster, opens the store, and starts serving.
  */
 import type { Clock } from "../core/clock.js";
 import type { NodeId } from "../core/ids.js";
@@ -51,10 +51,13 @@ import { readStoredTopology } from "../cluster/topology/topology-record.js";
 
 export const VERSION = "0.1.0";
 
-/** How long a node that knows its cluster waits for its seeds before it serves: one may tell that it was removed. */
+/** How long a restarted member waits for its seeds before serving, in case one reports that it was removed. */
 const SEEDS_MS = 3_000;
 
-/** Resolves when the listeners are open; joining or founding a cluster goes on in the background (`/readyz` tells). */
+/**
+ * Starts a node and resolves when its listeners are open. Join or bootstrap continues in the background, and `/readyz`
+ * reports the progress.
+ */
 export async function startNode(config: NodeConfig, logger: Logger): Promise<RunningNode> {
   const directory = await openDirectory(config);
   const node = await makeNode(config, logger, directory);
@@ -67,7 +70,7 @@ export async function startNode(config: NodeConfig, logger: Logger): Promise<Run
   return node;
 }
 
-/** A refusal that is not repeated for so long does not hold any more. */
+/** A name conflict expires if it is not reported again within this time. */
 const NAME_TAKEN_MS = 60_000;
 
 class CoveyNode implements RunningNode {
@@ -95,19 +98,19 @@ class CoveyNode implements RunningNode {
   #store: CachedStore | undefined;
   /** The newest topology that this node knows. */
   #topology: Topology | undefined;
-  /** Of the members in it. */
+  /** Node ids of the members of `#topology`. */
   #memberIds: ReadonlySet<NodeId> = new Set();
-  /** Present once it has read its replicas. */
+  /** Set once the replicas are loaded. */
   #participant: Participant | undefined;
-  /** How each started part ends, in the order of their start. */
+  /** Cleanups for the started parts, in start order. */
   readonly #endings: (() => Promise<void>)[] = [];
   #serving: Promise<void> | undefined;
   #ready = false;
-  /** The node knows its cluster and waits for its seeds to say that it still belongs to it. */
+  /** True while a restarted member waits for its seeds to confirm that it still belongs to the cluster. */
   #askingSeeds = false;
-  /** Gossip's last refusal of this node for its name, and when it was. */
+  /** The latest name conflict reported by gossip, and its time. */
   #nameTaken: { readonly what: string; readonly atMs: number } | undefined;
-  /** Why it has no part in it any more; "" while it has. */
+  /** Why the node no longer takes part in the cluster, or "" if it still does. */
   #endedBecause = "";
   #stopping = false;
 
@@ -213,7 +216,7 @@ class CoveyNode implements RunningNode {
     this.#endings.push(async () => await this.#context.secretKeeper?.stop());
     this.#endings.push(() => this.#endpoints.stop());
     const ports = await this.#endpoints.start();
-    // Before gossip: it may turn out that this start has to count as a later one.
+    // Open the store before starting gossip, because opening it may raise the boot count.
     const { cluster } = this.#directory;
     if (cluster !== undefined) await this.#openStore(cluster.partitionCount);
     await this.#startGossip(ports);
@@ -221,10 +224,7 @@ class CoveyNode implements RunningNode {
     this.#logger.info({ nodeId: this.#directory.nodeId, ...ports }, "listening");
   }
 
-  /**
-   * Clients first: others lead what this node led, requests in flight are answered, and only then do replication, store
-   * and gossip end.
-   */
+  /** Hands over leadership and finishes requests in flight before stopping replication, the store and gossip. */
   async stop(): Promise<void> {
     this.#stopping = true;
     this.#ready = false;
@@ -234,7 +234,7 @@ class CoveyNode implements RunningNode {
     for (const end of this.#endings.reverse()) await end();
   }
 
-  /** Resolves when clients are answered, or when their requests wait for nothing because all other members are gone. */
+  /** Resolves when requests in flight have finished, or cannot finish because all other members are unreachable. */
   #finishRequests(): Promise<void> {
     const hasOthers = (this.#topology?.members.length ?? 1) > 1;
     return this.#endpoints.drain(() => hasOthers && !this.#transport.links().some(({ up }) => up));
@@ -253,7 +253,7 @@ class CoveyNode implements RunningNode {
     if (this.#endedBecause !== "") return this.#endedBecause;
     if (this.#askingSeeds) return "waiting for the seeds to reply";
     if (this.#topology !== undefined) return "reading the store";
-    // Who knows others was admitted after all: it is up to them what it waits for.
+    // If gossip has peers, the name conflict is over.
     const isAlone = this.#members().length <= 1;
     const taken = this.#nameTaken;
     if (isAlone && taken !== undefined && this.#clock.monotonicMs() - taken.atMs < NAME_TAKEN_MS)
@@ -271,7 +271,7 @@ class CoveyNode implements RunningNode {
     this.#disk = new DiskWatch(heartbeat, this.#config);
   }
 
-  // Into the cluster.
+  // Entering the cluster.
 
   async #startGossip(ports: Ports): Promise<void> {
     const gossip = await startGossip({
@@ -300,7 +300,10 @@ class CoveyNode implements RunningNode {
     if (kind === "joined" || kind === "returned") this.#transport.peerAlive(member.nodeId);
   }
 
-  /** A node that was asked says that this one's store was fenced (R16). Gossip knows nodes that are no members: not by them. */
+  /**
+   * Handles a report that this node's store is fenced (R16). Gossip also includes non-members, so only reports from
+   * seeds and members are trusted.
+   */
   #onFenced({ name, nodeId, bySeed }: StoreFencedEvent): void {
     if (!bySeed && !this.#memberIds.has(nodeId)) return;
     this.#end(
@@ -309,7 +312,7 @@ class CoveyNode implements RunningNode {
     );
   }
 
-  /** What this store has promised is not all that its node has promised (R16). */
+  /** Stops the node, because another copy of its data directory may have made promises that this store lacks (R16). */
   #onCopied({ bootCount, address }: IdentityConflictEvent): void {
     const { name, dataDirectory } = this.#config;
     this.#refuseToGoOn(
@@ -318,7 +321,7 @@ class CoveyNode implements RunningNode {
     );
   }
 
-  /** This node has no part in its cluster any more. */
+  /** Stops a node that no longer belongs to its cluster. */
   #end(problem: "store-fenced" | "removed", why: string): void {
     const { name, dataDirectory } = this.#config;
     this.#refuseToGoOn(
@@ -327,7 +330,10 @@ class CoveyNode implements RunningNode {
     );
   }
 
-  /** It was decommissioned, and would only be started again if it ended. Its directory is emptied by the next start. */
+  /**
+   * Keeps a decommissioned node idle, because its supervisor would restart it if it exited. The next start empties its
+   * data directory.
+   */
   #retire(): void {
     this.#ready = false;
     this.#endedBecause = "decommissioned, waiting to be stopped";
@@ -338,7 +344,7 @@ class CoveyNode implements RunningNode {
   }
 
   #refuseToGoOn(problem: StartProblem, message: string): void {
-    // The others refuse a node that has left: it knows.
+    // Peers also refuse a node that has already left, so ignore later reports.
     if (this.#endedBecause !== "") return;
     this.#ready = false;
     this.#endedBecause = "the node cannot continue, see its log";
@@ -346,12 +352,12 @@ class CoveyNode implements RunningNode {
     this.#refuse(new StartError(problem, message));
   }
 
-  /** Serves at once when the node knows its cluster; else founds one with others or joins the one that is there. */
+  /** Resumes the stored cluster if there is one. Otherwise bootstraps a cluster or joins an existing one. */
   async #startMembership(): Promise<void> {
     const stored = this.#store && (await readStoredTopology(this.#store));
     this.#endings.push(() => this.#membership.stop());
     if (stored === undefined) return this.#membership.start(stored);
-    // It may have been removed while it was away. Whoever can be reached shall tell it before it serves anybody.
+    // The node may have been removed while it was down. Ask the reachable seeds before serving any request.
     this.#askingSeeds = true;
     const cancel = this.#clock.after(SEEDS_MS, () => this.#startAgain(stored));
     void this.#gossip!.seedsTried.then(() => {
@@ -389,7 +395,7 @@ class CoveyNode implements RunningNode {
     return (this.#store = store);
   }
 
-  /** The node belongs to a cluster: opens what it holds of it and begins to serve. */
+  /** Opens this node's replicas and starts serving. Called once the node belongs to a cluster. */
   async #serve(topology: Topology): Promise<void> {
     const { clusterId, partitionCount } = topology;
     this.#know(topology);
@@ -403,7 +409,7 @@ class CoveyNode implements RunningNode {
     this.#gossip!.setClusterId(clusterId);
     this.#links.refresh();
     const store = this.#store ?? (await this.#openStore(partitionCount));
-    // Gossip may know members that the store does not, or where they are now.
+    // Gossip may know members, or newer addresses, that the store does not.
     await this.#nodeStore.consult(this.#storePeers());
     const participant = new Participant({
       ...this.#context,
@@ -422,7 +428,8 @@ class CoveyNode implements RunningNode {
     await participant.start();
     this.#participant = participant;
     this.#gossip!.updateSelf({ status: { formatted: true, epoch: participant.topology.topology.epoch } });
-    // Links come up from here on. Sooner, what peers say first would reach nobody, and they say it once.
+    // This enables links. It must come after the services have started, because peers send their initial messages only
+    // once.
     this.#transport.setClusterId(clusterId);
     this.#nodeStore.watch(participant.replication, () => this.#storePeers());
     registerParticipantMetrics(this.#metrics.registry, participant, this.#transport);
@@ -431,7 +438,7 @@ class CoveyNode implements RunningNode {
     this.#logger.info("ready");
   }
 
-  // In the cluster.
+  // Running in the cluster.
 
   #storePeers(): StorePeer[] {
     return storePeersOf(this.#directory.nodeId, this.#members(), this.#topology!);
@@ -449,7 +456,7 @@ class CoveyNode implements RunningNode {
 
   #onMessage(from: NodeId, message: PeerMessage): void {
     if (message.kind === "control") this.#control.receive(from, message);
-    // Newcomers are linked to ask for admission, and for nothing else.
+    // Non-members are linked only so that they can ask to join.
     else if (this.#memberIds.has(from)) this.#participant?.replication.onMessage(from, message);
   }
 
@@ -462,8 +469,8 @@ class CoveyNode implements RunningNode {
   }
 
   /**
-   * Something that must not be survived: a failed sync, a broken invariant (R15). The process ends as it would on any
-   * uncaught error; what was acknowledged is on other disks or on this one.
+   * Handles a fatal error, such as a failed sync or a broken invariant (R15), by rethrowing it as an uncaught
+   * exception. Acknowledged writes are already on disk, here or on other nodes.
    */
   #crash(error: unknown): void {
     if (this.#stopping && !(error instanceof FailedAssertion)) {
@@ -478,7 +485,7 @@ class CoveyNode implements RunningNode {
   }
 }
 
-/** Closes the directory when the node cannot be made. */
+/** Closes the directory if construction fails. */
 async function makeNode(config: NodeConfig, logger: Logger, directory: DataDirectory): Promise<CoveyNode> {
   try {
     const { context, storeFilesMax } = await createContext(config, logger, directory);

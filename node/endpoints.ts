@@ -1,4 +1,4 @@
-/** The doors of a node: gRPC (which carries the peers' streams too), the DynamoDB endpoint and the operator's port. */
+/** A node's three servers: gRPC (which also carries peer streams), the DynamoDB endpoint and the admin port. */
 import { IamApi } from "../access/iam/iam-api.js";
 import type { Database } from "../database/database.js";
 import { createAdminHandlers } from "./admin/admin-handlers.js";
@@ -36,29 +36,29 @@ export interface EndpointsOptions extends ProcessContext {
   readonly database: Pick<Database, "operations" | "execute">;
   readonly status: NodeStatus;
   readonly transport: PeerTransport;
-  /** Answers what other nodes ask about stores. */
+  /** Serves other nodes' queries about stores. */
   readonly stores: GrpcService;
-  /** Why the process should be started anew; empty while it should not. */
+  /** Returns the reason to restart the process, or "" if it is healthy. */
   readonly livenessError: () => string;
   readonly drain: Drain;
-  /** Absent until the node belongs to a cluster. */
+  /** Returns undefined until the node belongs to a cluster. */
   readonly participant: () => Participant | undefined;
-  /** Absent until the node belongs to a cluster. */
+  /** Returns undefined until the node belongs to a cluster. */
   readonly topology: () => TopologyAdmin | undefined;
 }
 
-/** How often a drain looks whether gRPC's requests have ended. Milliseconds. */
+/** Poll interval while waiting for gRPC requests to finish. */
 const DRAIN_LOOK_MS = 20;
-/** How often it looks whether it is pointless. Milliseconds. */
+/** Poll interval for abandoning the drain. */
 const POINTLESS_LOOK_MS = 50;
 
 export class Endpoints {
   readonly #options: EndpointsOptions;
   readonly #drains: (() => Promise<void>)[] = [];
-  /** How each started part ends, in the order of their start. */
+  /** Cleanups for the started parts, in start order. */
   readonly #endings: (() => Promise<void>)[] = [];
 
-  /** What all clients speak to. */
+  /** Shared by the HTTP and gRPC servers. */
   readonly #database: BoundedReads;
   readonly #arrivals: Arrivals;
 
@@ -68,7 +68,10 @@ export class Endpoints {
     this.#arrivals = new Arrivals(options.clock);
   }
 
-  /** Resolves to the ports that were bound. Rejects with StartError; `stop` ends what was started by then. */
+  /**
+   * Starts the servers and resolves to the bound ports. Rejects with StartError, after which `stop` cleans up the parts
+   * already started.
+   */
   async start(): Promise<Ports> {
     const stopWatching = this.#options.tls?.operator?.watch(this.#options.clock);
     this.#endings.push(async () => stopWatching?.());
@@ -83,13 +86,13 @@ export class Endpoints {
   }
 
   /**
-   * Takes no more clients, and resolves when those that are there have been answered, or after the grace period, or when
-   * `isPointless` says that they wait for nothing. Peers, and the operator's port, go on.
+   * Stops accepting client requests. Resolves when requests in flight have finished, the grace period expires, or
+   * `isPointless` returns true. Peer streams and the admin port stay open.
    */
   async drain(isPointless: () => boolean): Promise<void> {
     let isDrained = false;
     const drained = Promise.all(this.#drains.map((drain) => drain())).then(() => (isDrained = true));
-    // Should it fail after this has returned: the endings hear of it too.
+    // A failure after this method returns is reported by the cleanups instead.
     drained.catch(() => undefined);
     while (!isDrained && !isPointless()) {
       const look = pause(this.#options.clock, POINTLESS_LOOK_MS);
@@ -209,7 +212,7 @@ export class Endpoints {
       tls: this.#options.tls,
       clock,
       logger,
-      // A page that may read and write data is not thereby one that may remove nodes.
+      // `allowedOrigins` grants web pages access to data only, not to admin operations such as removing nodes.
       pageGuard: new PageGuard({ hosts: hostsOf(config), origins: [] }),
       gate,
       handlers,

@@ -1,23 +1,23 @@
 /**
- * The host names that a node answers to. Without this check DNS rebinding opens it to web pages: a page of evil.example
- * points that name at 127.0.0.1, and the browser then takes the node for the page's own server, so that no rule about
- * origins applies. The `Host` header still says evil.example.
+ * The host names that a node accepts. This check prevents DNS rebinding: a page on evil.example points that name at
+ * 127.0.0.1, the browser treats the node as the page's own server, and no cross-origin rule applies. The `Host` header
+ * still says evil.example, which gives the attack away.
  *
- * Any IP address is accepted: a page cannot rebind an address, only a name. So is a name without a dot, such as that of a
- * Docker Compose or Kubernetes service: it has no place in the public DNS, where pages get their names.
+ * Any IP address is accepted, because only names can be rebound. Names without a dot, such as Docker Compose or
+ * Kubernetes services, are accepted too, because an attacker cannot register them in public DNS.
  */
 import { isIP } from "node:net";
 import { hostname } from "node:os";
 
-/** What an entry of the setting looks like. */
+/** Matches one entry of the `allowedHosts` setting. */
 export const HOST_PATTERN = /^(?:\*|(?:\*\.)?[a-z0-9_](?:[a-z0-9._-]{0,251}[a-z0-9_])?)$/i;
 
-/** A name or an address, and perhaps a port. */
+/** Matches a host name or address with an optional port. */
 const HOST_HEADER = /^(?:\[([0-9a-f:.]+)\]|([^:[\]]+))(?::\d*)?$/i;
 
 type HostSettings = Readonly<Record<"name" | "advertiseHost" | "httpHost" | "adminHost", string>>;
 
-/** The names under which clients may ask for a node with these settings. */
+/** Returns the host names that clients may use for a node with these settings. */
 export function hostsOf(config: HostSettings & { readonly allowedHosts: readonly string[] }): string[] {
   const { name, advertiseHost, httpHost, adminHost, allowedHosts } = config;
   return [name, hostname(), advertiseHost, httpHost, adminHost, ...allowedHosts];
@@ -25,13 +25,13 @@ export function hostsOf(config: HostSettings & { readonly allowedHosts: readonly
 
 export class KnownHosts {
   readonly #names = new Set<string>();
-  /** With the dot before them. */
+  /** Wildcard suffixes, including the leading dot. */
   readonly #suffixes: string[] = [];
   readonly #any: boolean;
-  /** The header accepted last: clients of a node mostly send the same one. */
+  /** Caches the last accepted header, because most clients send the same one. */
   #last: string | undefined;
 
-  /** Host names; `*.` before one stands for all names below it, and `*` for any host. */
+  /** `entries` are host names. A `*.` prefix matches all subdomains, and `*` matches any host. */
   constructor(entries: readonly string[]) {
     this.#any = entries.includes("*");
     for (const entry of ["localhost", "*.localhost", ...entries]) {
@@ -41,7 +41,7 @@ export class KnownHosts {
     }
   }
 
-  /** `header` is the value of `Host`. A request without one comes from no browser. */
+  /** Returns true if the `Host` header is allowed. A missing header is allowed, because browsers always send one. */
   accepts(header: string | undefined): boolean {
     if (header === this.#last || header === undefined || header === "" || this.#any) return true;
     const [, address, host = ""] = HOST_HEADER.exec(header) ?? [];

@@ -1,6 +1,6 @@
 /**
- * Opening and closing of the TCP listeners of a node's HTTP servers: one place that turns what the operating system says
- * into one clear line, and one place that ends a server without cutting off answers or waiting for ever.
+ * Opens and closes the TCP listeners of a node's HTTP servers. It turns OS errors into clear one-line messages, and
+ * stops a server without cutting off responses or waiting forever.
  */
 import {
   createServer,
@@ -25,7 +25,10 @@ export interface ListenAddress {
   readonly host: string;
   /** 0 lets the operating system choose. */
   readonly port: number;
-  /** What listens there, and the setting that moves it, for the message: "the DynamoDB endpoint", "--http-port". */
+  /**
+   * Used in error messages: the listener's name and the flag that sets its port, such as "the DynamoDB endpoint" and
+   * "--http-port".
+   */
   readonly purpose: string;
   readonly flag: string;
 }
@@ -33,7 +36,10 @@ export interface ListenAddress {
 const UNANSWERED_MAX = 32;
 const unanswered = new WeakMap<Socket, number>();
 
-/** Counts here, not in a listener, because `node:http` answers some requests by itself. */
+/**
+ * Counts each connection's pending responses. A request listener would miss some, because `node:http` responds to
+ * certain requests itself.
+ */
 class CountedResponse<Request extends IncomingMessage> extends ServerResponse<Request> {
   // `node:http` passes more arguments than its types say.
   constructor(...parameters: [Request]) {
@@ -46,7 +52,7 @@ class CountedResponse<Request extends IncomingMessage> extends ServerResponse<Re
   }
 }
 
-/** With two of one of these, a proxy might act on one and the node on the other (RFC 9112, section 3.2). */
+/** If one of these headers is repeated, a proxy and the node might act on different values (RFC 9112, section 3.2). */
 const SINGLE_HEADERS: ReadonlySet<string> = new Set([
   "host",
   "authorization",
@@ -74,8 +80,8 @@ function mayRepeatSingleHeader({ rawHeaders }: IncomingMessage): boolean {
 }
 
 /**
- * A server that refuses a request with two of a header that must be unique, and closes a connection with too many
- * pipelined requests (W7). `node:http` would start them all at once.
+ * Creates a server that rejects requests with duplicates of a unique header. It also closes connections with too many
+ * pipelined requests, which `node:http` would run concurrently (W7).
  */
 export function createHttpServer(options: ServerOptions, handle: RequestListener): Server {
   return createServer({ ...options, ServerResponse: CountedResponse }, (request, response) => {
@@ -86,7 +92,7 @@ export function createHttpServer(options: ServerOptions, handle: RequestListener
   });
 }
 
-/** Resolves to the port bound. Rejects with StartError when the address cannot be had. */
+/** Starts listening and resolves to the bound port. Rejects with StartError if the address cannot be bound. */
 export function listen(server: Server, address: ListenAddress): Promise<number> {
   return new Promise((resolve, reject) => {
     const onError = (error: NodeJS.ErrnoException) => reject(listenProblem(error, address));
@@ -98,7 +104,7 @@ export function listen(server: Server, address: ListenAddress): Promise<number> 
   });
 }
 
-/** What to tell the operator about a socket that could not be bound. */
+/** Converts a bind error into a StartError with a message for the operator. */
 export function listenProblem(error: NodeJS.ErrnoException, address: ListenAddress): StartError {
   const { host, port, purpose, flag } = address;
   return new StartError(
@@ -124,8 +130,8 @@ function reasonOf({ code, message }: NodeJS.ErrnoException, flag: string): strin
 }
 
 /**
- * Stops accepting, closes idle connections at once and the others when their answers are out; what is still open after
- * `graceMs` is cut, by `cut` as well. Resolves when no connection is left.
+ * Stops accepting connections, closes idle ones immediately, and closes the others once their responses are sent. After
+ * `graceMs`, it destroys the remaining connections and calls `cut`. Resolves when all are closed.
  */
 export function closeServer(
   server: Server,

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** The program behind `npm start`: a whole cluster on this machine. Needs the build, because every node is a process. */
+/**
+ * The program behind `npm start`, which runs a whole cluster on this machine. It requires a build, because each node is
+ * a separate process.
+ */
 import { fileURLToPath } from "node:url";
 import { launch } from "../cli/local-cluster/launch.js";
 import { createLauncherProgram } from "../cli/local-cluster/options.js";
@@ -9,7 +12,7 @@ import { V8_FLAGS } from "./v8-flags.js";
 
 const main = fileURLToPath(new URL("main.js", import.meta.url));
 
-// A terminal that is gone takes no more lines; the nodes are to be stopped all the same.
+// Ignore write errors, so that the nodes are still stopped after the terminal has closed.
 process.stdout.on("error", () => undefined);
 
 await createLauncherProgram(async (options) => {

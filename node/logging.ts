@@ -1,6 +1,6 @@
 /**
- * The node's log: one JSON object a line on standard output, for whatever collects it. Request paths do not log, so the
- * writes are synchronous and nothing is lost when the process ends.
+ * The node's log: one JSON object per line on standard output. Request paths do not log, so writes can be synchronous
+ * and nothing is lost when the process exits.
  */
 import { pino, type DestinationStream, type Logger } from "pino";
 
@@ -8,7 +8,10 @@ export type { Logger } from "pino";
 
 export type LogLevel = "trace" | "debug" | "info" | "warn" | "error" | "fatal" | "silent";
 
-/** `node` stands in every line. `destination` is standard output unless a test says otherwise. */
+/**
+ * Creates a logger that includes `node` in every line. `destination` defaults to standard output and is overridden in
+ * tests.
+ */
 export function createLogger(
   options: { level: LogLevel; node: string },
   destination?: DestinationStream,

@@ -3,10 +3,10 @@
 import { Buffer } from "node:buffer";
 import { createProgram } from "../cli/program.js";
 
-// Records, keys and frames are small and many: larger pools mean fewer of them to allocate and to collect.
+// Records, keys and frames are small and numerous. Larger pools reduce allocation and garbage collection.
 Buffer.poolSize = 64 * 1024;
 
-// Other commands start faster without the node's parts.
+// Import the node lazily, so that other commands start faster.
 await createProgram(async (config, logger) => {
   const { startNode } = await import("./covey-node.js");
   return startNode(config, logger);

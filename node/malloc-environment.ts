@@ -1,11 +1,12 @@
 /**
- * Variables that every node is to be started with, by whatever starts it: glibc reads them before the program begins, and
- * other C libraries ignore them.
+ * Environment variables that every launcher must set for a node. glibc reads them before the program starts, and other
+ * C libraries ignore them.
  *
- * By itself glibc takes freed pieces of up to 32 MiB into its heap, as soon as one of that size was freed, and gives nothing
- * of it back that lies below a piece in use. With a fixed bound each piece from 2 MiB on is a mapping of its own and goes
- * back to the operating system when it is freed. A lower bound gives back more, and costs page faults: with 128 KiB a Query
- * of 1 MB takes twice as long. The end of the heap is kept up to 16 MiB, or it would come and go.
+ * By default, once a large block has been freed, glibc serves blocks up to that size (at most 32 MiB) from its heap,
+ * and never returns heap memory that lies below a block in use. With a fixed threshold, each block of 2 MiB or more
+ * gets its own mapping, which goes back to the OS when freed. A lower threshold returns more memory but causes page
+ * faults: at 128 KiB, a 1 MB Query takes twice as long. Up to 16 MiB stays at the top of the heap, so that the heap
+ * does not repeatedly shrink and grow.
  */
 export const MALLOC_ENVIRONMENT: Readonly<Record<string, string>> = {
   MALLOC_MMAP_THRESHOLD_: "2097152",

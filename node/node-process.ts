@@ -1,11 +1,12 @@
 /**
- * A node as an operating-system process: starts it, ends it on a signal, and turns whatever goes wrong into an exit code and
- * a line that says why.
+ * Runs a node as an OS process: starts it, stops it on a signal, and turns any failure into an exit code and a one-line
+ * explanation.
  *
- *     0    stopped cleanly, or left its cluster as it was told to
- *     1    could not start or go on, for a reason that was printed
- *     70   a bug                  130  ended by a second signal, without waiting
- *     74   the disk failed, in a way that was printed; start it again when that is put right (R15)
+ *     0    stopped cleanly, or left its cluster as requested
+ *     1    could not start or continue; the reason was printed
+ *     70   a bug
+ *     74   the disk failed; the reason was printed; restart after fixing it (R15)
+ *     130  ended immediately by a second signal
  */
 import type { Readable, Writable } from "node:stream";
 import type { Clock } from "../core/clock.js";
@@ -21,25 +22,25 @@ export const EXIT_BUG = 70;
 export const EXIT_DISK = 74;
 export const EXIT_FORCED = 130;
 
-/** How long after its grace period a stop may take to close what is left, such as the storage. */
+/** Extra time after the grace period for closing the remaining parts, such as the store. */
 const STOP_REST_MS = 20_000;
 
-/** `npm` and some shells pass a terminal's one Ctrl-C on twice; a person does not press it twice as fast. */
+/** Signals within this interval count as one, because `npm` and some shells deliver a single Ctrl-C twice. */
 const SAME_SIGNAL_MS = 500;
 
 const ASSERTION_FAILED = "stopping to protect the data; please report this bug in Covey";
 
 export interface RunningNode {
-  /** Resolves when the node cannot go on for a reason that its operator can put right; else never. */
+  /** Resolves only if the node cannot continue because of a problem that the operator can fix. */
   readonly refused: Promise<StartError>;
-  /** Resolves when nothing of the node is left running. */
+  /** Resolves when the node has stopped completely. */
   stop(): Promise<void>;
 }
 
-/** Resolves when the node's listeners are open. Rejects with StartError for what the operator can put right. */
+/** Resolves when the node's listeners are open. Rejects with StartError for problems that the operator can fix. */
 export type StartNode = (config: NodeConfig, logger: Logger) => Promise<RunningNode>;
 
-/** The part of `process` that is used, so that a test can stand in for it. */
+/** The subset of `process` that is used, so that tests can fake it. */
 export interface ProcessHost {
   readonly stdin: Pick<Readable, "on" | "resume">;
   readonly stderr: Pick<Writable, "write">;
@@ -53,11 +54,11 @@ export interface NodeProcessOptions {
   readonly config: NodeConfig;
   readonly logger: Logger;
   readonly startNode: StartNode;
-  /** Whether to stop when standard input ends, which it does when the process at its other end is gone. */
+  /** Whether to stop when standard input closes, which happens when the parent process exits. */
   readonly stopWithParent: boolean;
 }
 
-/** Ends the process in the end; resolves when the node has started or could not. */
+/** Starts the node and exits the process when the node stops. Resolves once startup has succeeded or failed. */
 export async function runNodeProcess(options: NodeProcessOptions): Promise<void> {
   const { host, clock, config, logger, startNode } = options;
   host.on("uncaughtException", (error) => endOnFailure(options, error, "uncaught exception"));
@@ -86,7 +87,7 @@ export async function runNodeProcess(options: NodeProcessOptions): Promise<void>
     void refused.then(({ message, problem }) => {
       if (stopAskedAtMs !== undefined) return;
       host.stderr.write(`covey: ${message}\n`);
-      // Who was told to leave, and has left, has done what was asked.
+      // A node that was removed on request exits successfully.
       stop(message, problem === "removed" ? EXIT_STOPPED : EXIT_CANNOT_START);
     });
   } catch (error) {
@@ -130,8 +131,8 @@ async function stopNode(
 }
 
 /**
- * The state of the process is unknown, or its disk cannot be trusted with another byte: nothing is saved or closed, as
- * after a power cut, which the storage survives.
+ * Exits without saving or closing anything, because the process state is unknown or the disk is unsafe to write to. The
+ * store recovers as it would after a power cut.
  */
 function endOnFailure(options: NodeProcessOptions, error: unknown, message: string): void {
   const { host, logger, config } = options;

@@ -1,33 +1,34 @@
 /**
- * Who may open how many files. Sockets and the store's table files come out of one limit of the process, and a store that
- * cannot open a file ends the node: so the store has its part, and connections are refused past theirs.
+ * Divides the process's open file limit between connections and the store. Failing to open a table file would crash the
+ * node, so the store gets a reserved share, and connections beyond their own share are refused.
  *
- * Node.js raises the soft limit to the hard one when it starts: what counts is what the process sees.
+ * Node.js raises the soft limit to the hard limit at startup, so this module uses the limit that the running process
+ * sees.
  */
 import type { NodeConfig } from "./config/settings.js";
 import { StartError } from "../core/start-error.js";
 import { GOSSIP_CONNECTIONS_MAX } from "../gossip/sockets.js";
 
-/** A handful of probes and scrapers, never clients. */
+/** The admin port serves only a few probes and scrapers, never database clients. */
 export const ADMIN_CONNECTIONS_MAX = 100;
-/** Logs, listeners, streams to peers: nearly all of them are there once, whatever the load. */
+/** Reserve for logs, listeners and peer streams, whose number hardly depends on load. */
 const OWN_FILES = 128;
-/** What must remain: enough for the store to work, slowly, and for some connections. */
+/** Minimum number of files left over, enough for the store to run slowly and for some connections. */
 const SHARED_FILES_MIN = 256;
 
 type Connections = Pick<NodeConfig, "httpConnectionsMax" | "grpcConnectionsMax">;
 
 export interface Wanted extends Connections {
-  /** RocksDB keeps the directory open once for each. */
+  /** RocksDB keeps one directory handle open per partition. */
   readonly partitions: number;
 }
 
 export interface OpenFiles extends Connections {
-  /** Of table files; past it the store closes some to open others. */
+  /** Maximum number of open table files. At the limit, the store closes some to open others. */
   readonly storeFilesMax: number;
 }
 
-/** Of this process; infinite where there is none. */
+/** Returns this process's open file limit, or Infinity if it has none. */
 export function openFilesLimit(): number {
   const { userLimits } = process.report.getReport() as {
     userLimits?: { open_files?: { soft: number | "unlimited" } };
@@ -37,8 +38,8 @@ export function openFilesLimit(): number {
 }
 
 /**
- * Connections get what is configured, and at most two thirds of what there is. Throws StartError when the limit is too low
- * for any node.
+ * Divides the limit. Connections get their configured number, capped at two thirds of the available files. Throws
+ * StartError if the limit is too low to run a node.
  */
 export function shareOpenFiles(limit: number, wanted: Wanted): OpenFiles {
   const { httpConnectionsMax: http, grpcConnectionsMax: grpc, partitions } = wanted;

@@ -1,6 +1,6 @@
 /**
- * Runs client requests against the database, for HTTP and gRPC alike. It limits how many run at once and for how long,
- * builds their context and audits changes to tables. Each server has its own runner, and so its own limit.
+ * Runs client requests against the database, for both HTTP and gRPC. It limits concurrency and duration, builds the
+ * request context and audits changes to tables. Each server has its own runner, and therefore its own limit.
  */
 import { CoveyError, throttled } from "../core/errors.js";
 import type { TracePart } from "../core/request-trace.js";
@@ -13,9 +13,12 @@ import { audited, type Pass } from "./security/pass.js";
 
 export interface OperationRunnerOptions {
   readonly database: Pick<Database, "operations" | "execute">;
-  /** The longest that a request may take, in milliseconds, whatever its client allows. */
+  /** Upper bound on a request's duration, regardless of the client's timeout. */
   readonly requestTimeoutMs: number;
-  /** How many requests may run at once over all connections; further ones are refused with ThrottlingException. */
+  /**
+   * Maximum number of concurrent requests across all connections. Further requests are refused with
+   * ThrottlingException.
+   */
   readonly requestsInFlightMax: number;
 }
 
@@ -25,7 +28,7 @@ export interface OperationRequest extends RequestAttempt {
   readonly input: unknown;
   /** Undefined if the server has no gate. */
   readonly pass: Pass | undefined;
-  /** When the request was complete, on the monotonic clock. */
+  /** Monotonic time at which the request was fully received. */
   readonly arrivedMs: number;
   /** The client's own timeout in milliseconds; undefined or 0 if it has none. */
   readonly timeoutMs: number | undefined;
@@ -76,7 +79,10 @@ export class OperationRunner {
 const INTERNAL_MESSAGE =
   "The request processing has failed because of an unknown error, exception or failure.";
 
-/** Anything but a CoveyError is our own bug: it is logged with `fields`, and the client gets no details. */
+/**
+ * Returns the error to send to the client. Anything other than a CoveyError is a bug, so it is logged with `fields` and
+ * the client gets no details.
+ */
 export function errorForClient(thrown: unknown, logger: Logger, fields: object): CoveyError {
   if (thrown instanceof CoveyError) return thrown;
   logger.error({ err: thrown, ...fields }, "unhandled error in request");

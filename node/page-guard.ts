@@ -1,13 +1,13 @@
 /**
- * Keeps web pages from a node that their reader's browser can reach. Signatures do not: on loopback they are not verified. A page is
- * told from other clients by what browsers add to its requests and do not let it change: `Origin` (on every POST to another
- * origin, also those without a preflight), `Sec-Fetch-Site`, and `Host` (known-hosts.ts). SDKs and tools send neither of the
- * first two.
+ * Blocks requests from web pages to a node that the user's browser can reach. Signatures do not help, because they are
+ * not verified on loopback. Pages are recognized by headers that browsers set and scripts cannot change: `Origin` (on
+ * every cross-origin POST, with or without a preflight), `Sec-Fetch-Site`, and `Host` (known-hosts.ts). SDKs and tools
+ * send neither of the first two.
  */
 import { quoted } from "../core/errors.js";
 import { KnownHosts } from "./known-hosts.js";
 
-/** The headers that tell where a request comes from. */
+/** The headers that identify the source of a request. */
 export interface RequestSource {
   readonly host?: string | undefined;
   readonly origin?: string | undefined;
@@ -16,9 +16,9 @@ export interface RequestSource {
 }
 
 export interface PageGuardOptions {
-  /** Beside those of loopback and all addresses (see KnownHosts). */
+  /** Allowed host names, in addition to localhost and IP addresses (see KnownHosts). */
   readonly hosts: readonly string[];
-  /** Exactly as browsers send them; `*` stands for all. */
+  /** Allowed origins, exactly as browsers send them. `*` allows all. */
   readonly origins: readonly string[];
 }
 
@@ -31,7 +31,7 @@ export class PageGuard {
     this.#origins = new Set(origins);
   }
 
-  /** Why the request is refused; undefined when it is not. */
+  /** Returns the reason to refuse the request, or undefined if it is allowed. */
   refusal({ host, origin, fetchSite }: RequestSource): string | undefined {
     if (!this.#hosts.accepts(host))
       return `unknown host name ${quoted(host!.replace(/:\d*$/, ""))}: if clients use it, add it to the setting allowedHosts`;
@@ -39,20 +39,20 @@ export class PageGuard {
       if (this.allowedOrigin(origin) !== undefined) return undefined;
       return `web pages of origin ${quoted(origin)} have no access: to allow them on the DynamoDB endpoint, add the origin to the setting allowedOrigins`;
     }
-    // A port is part of the origin, not of the site: a page on another port of this machine is of the same site.
+    // Refuse "same-site" too, because a page on another port of this machine has a different origin but the same site.
     if (fetchSite === "cross-site" || fetchSite === "same-site")
       return "web pages of other origins have no access";
     return undefined;
   }
 
-  /** What `Access-Control-Allow-Origin` says to pages of `origin`; undefined when they have no access. */
+  /** Returns the `Access-Control-Allow-Origin` value for `origin`, or undefined if it is not allowed. */
   allowedOrigin(origin: string): string | undefined {
     if (this.#origins.has("*")) return "*";
     return this.#origins.has(origin) ? origin : undefined;
   }
 }
 
-/** Whether a browser could send this as `Origin`, or it is `*`. `null` is what any page can have itself called. */
+/** Returns true for `*` or a well-formed `Origin` value. `null` is rejected, because any page can send it. */
 export function isOrigin(value: string): boolean {
   if (value === "*") return true;
   if (!/^[a-z][a-z0-9+.-]*:\/\/[^/?#@\s]+$/.test(value) || !URL.canParse(value)) return false;

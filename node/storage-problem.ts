@@ -1,4 +1,3 @@
-/** What storage refuses at the start, in words for the operator. */
 import { StartError } from "../core/start-error.js";
 import {
   DirectoryInUseError,
@@ -8,7 +7,7 @@ import {
   StoreCorruptError,
 } from "../storage/errors.js";
 
-/** What the storage refused, as a problem of the start; undefined for what is no such refusal. */
+/** Converts a storage error at startup into a StartError for the operator. Returns undefined for any other error. */
 export function storageProblem(error: unknown): StartError | undefined {
   if (!(error instanceof StorageError)) return undefined;
   const problem =

@@ -1,11 +1,12 @@
 /**
- * Flags of V8 that every node is to be started with, by whatever starts it. A node's live heap is small and its garbage
- * plentiful; sizes in MiB, and a node's memory grows by up to as much.
+ * V8 flags that every launcher must pass to a node. A node has a small live heap and produces a lot of garbage. Sizes
+ * are in MiB, and a node's memory use grows by up to these amounts.
  *
- * Without the first, V8 collects the whole heap whenever it has doubled since the last time: every three seconds, for a
- * tenth of what a write costs. With the others the young objects are collected every quarter of a second under full load
- * instead of twenty times a second: fewer requests are caught in the middle, copied and grown old. They have two halves of the
- * least size while a node has little to do, and of the greatest after a few seconds of load: one step, not four.
+ * Without the first flag, V8 runs a full collection whenever the heap has doubled. That happens every three seconds and
+ * accounts for a tenth of the cost of a write. With the other flags, the young generation is collected four times a
+ * second under full load instead of twenty, so fewer objects of in-flight requests are copied and promoted. The two
+ * semi-spaces stay at the minimum size while the node is mostly idle, and after a few seconds of load grow to the
+ * maximum in one step instead of four.
  */
 export const V8_FLAGS: readonly string[] = [
   "--initial-old-space-size=256",

@@ -26,7 +26,7 @@ export interface AdminServerOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly handlers: AdminHandlers;
-  /** Absent: plaintext. */
+  /** If absent, the port uses plaintext. */
   readonly tls?: NodeTls | undefined;
   readonly pageGuard: PageGuard;
   /** Absent: no route needs a signature. */
@@ -34,7 +34,7 @@ export interface AdminServerOptions {
 }
 
 export interface AdminServer {
-  /** Resolves to the port bound. Rejects with StartError. */
+  /** Resolves to the bound port. Rejects with StartError. */
   start(host: string, port: number): Promise<{ port: number }>;
   stop(): Promise<void>;
 }

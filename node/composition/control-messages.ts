@@ -1,6 +1,6 @@
 /**
- * Control messages as they arrive: each goes to the part of the node that its topic is for. Bytes that this part cannot read
- * are refused here, with one line in the log for each sender, topic and interval.
+ * Dispatches incoming control messages to the receiver for their topic. Unreadable messages are dropped, and logged at
+ * most once per sender, topic and interval.
  */
 import type { Clock } from "../../core/clock.js";
 import type { NodeId } from "../../core/ids.js";
@@ -12,8 +12,8 @@ import type { Logger } from "../logging.js";
 const REPORT_INTERVAL_MS = 10_000;
 const REPORT_KEYS_MAX = 256;
 /**
- * Of a message from a node outside the cluster: enough for the largest topology that a newcomer is told, and read in a
- * fraction of a second whatever it holds.
+ * Size limit for messages from nodes outside the cluster. It fits the largest topology sent to a joining node, and any
+ * message of this size parses in well under a second.
  */
 const STRANGER_BYTES_MAX = 1024 * 1024;
 
@@ -41,7 +41,7 @@ export class ControlMessages {
     this.#receivers = new Map(Object.entries(receivers));
   }
 
-  /** A topic that this version does not know counts as unreadable. */
+  /** Dispatches a message. An unknown topic is treated as an unreadable message. */
   receive(from: NodeId, { topic, bytes }: ControlMessage): void {
     try {
       if (bytes.length > STRANGER_BYTES_MAX && !this.#isMember(from))

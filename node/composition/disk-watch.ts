@@ -1,6 +1,6 @@
-/** What a node makes of a disk that does not answer. */
+/** Detects a stalled or hung disk. */
 
-/** For how long the disk has not answered; 0 when it owes no answer. */
+/** Reports how long the disk has been unresponsive, or 0 if no I/O is pending. */
 export interface Heartbeat {
   readonly silentMs: number;
 }
@@ -10,7 +10,7 @@ export class DiskWatch {
   readonly #stallMs: number;
   readonly #hangMs: number;
 
-  /** `hangMs` 0: never. */
+  /** A `diskHangMs` of 0 disables hang detection. */
   constructor(
     heartbeat: Heartbeat,
     { diskStallMs, diskHangMs }: { readonly diskStallMs: number; readonly diskHangMs: number },
@@ -24,17 +24,19 @@ export class DiskWatch {
     return this.#heartbeat.silentMs;
   }
 
-  /** Others should lead this node's partitions, and answer its clients. */
+  /** True if other nodes should take over this node's partitions and clients. */
   get stalled(): boolean {
     return this.#heartbeat.silentMs >= this.#stallMs;
   }
 
-  /** Waiting does not help: the process should be started anew, elsewhere perhaps. */
+  /**
+   * True if the disk has been stalled for so long that the process should be restarted, possibly on another machine.
+   */
   get hung(): boolean {
     return this.#hangMs > 0 && this.#heartbeat.silentMs >= this.#hangMs;
   }
 
-  /** One line for operators; empty while the disk answers. */
+  /** One-line not-ready reason, or "" while the disk responds. */
   get complaint(): string {
     return this.stalled ? `the disk has not responded for ${Math.round(this.#heartbeat.silentMs)} ms` : "";
   }

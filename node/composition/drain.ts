@@ -1,26 +1,26 @@
 /**
- * Draining: the node is about to be stopped, so others lead what it leads, and load balancers stop sending clients to it. It
- * keeps answering until it is stopped, by passing requests on. A drain lasts until it is ended or the node restarts.
+ * Drains a node before shutdown: other nodes take over its partitions, and load balancers stop sending it clients. The
+ * node keeps serving requests by forwarding them. A drain lasts until it is cancelled or the node restarts.
  */
 import type { Clock } from "../../core/clock.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 import type { Participant } from "./participant.js";
 
-/** Within this time each voter of a partition has been asked to take over at least once. */
+/** Long enough to ask each voter of a partition to take over at least once. */
 const ROUND_MS = 3_000;
 
-/** Why a draining node is not ready. */
+/** Not-ready reason of a draining node. */
 export const DRAINING = "draining";
 
 type DrainState = RouteOutput<"drain">;
 
 export class Drain {
   readonly #clock: Clock;
-  /** Absent until the node belongs to a cluster. */
+  /** Returns undefined until the node belongs to a cluster. */
   readonly #participant: () => Participant | undefined;
   #isDraining = false;
   #isStopping = false;
-  /** Shared by all who wait for it. */
+  /** The handover round in progress, shared by concurrent callers. */
   #round: Promise<boolean> | undefined;
 
   constructor(clock: Clock, participant: () => Participant | undefined) {
@@ -32,7 +32,10 @@ export class Drain {
     return this.#isDraining;
   }
 
-  /** Resolves when this node leads nothing that another one could lead, or after `timeoutMs`. May be repeated. */
+  /**
+   * Starts draining. Resolves when this node leads no partition that another node could take over, or after
+   * `timeoutMs`. Idempotent.
+   */
   async begin(timeoutMs: number): Promise<DrainState> {
     this.#isDraining = true;
     let cancel = (): void => undefined;
@@ -48,14 +51,14 @@ export class Drain {
     return this.#state(handedOver === true);
   }
 
-  /** The node may lead again. */
+  /** Cancels the drain, so that the node can lead again. */
   end(): DrainState {
     this.#isDraining = false;
     this.#participant()?.resume();
     return this.#state(false);
   }
 
-  /** The node stops: one more round, or what is left of it. */
+  /** Finishes the current handover round and runs one more. Called at shutdown. */
   async stop(): Promise<void> {
     this.#isStopping = true;
     await this.#round;

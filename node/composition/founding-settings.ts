@@ -22,7 +22,10 @@ export function ignoredSettings({ name, explicit }: NodeConfig, topology: Topolo
   return warnings;
 }
 
-/** With an empty data directory, a node with expect = 1 creates a cluster without looking for an existing one. */
+/**
+ * Warns about expect = 1 in a multi-node cluster. If its data directory is empty, such a node creates a cluster without
+ * looking for an existing one.
+ */
 export function refoundingWarnings({ name, expect }: NodeConfig, { members }: Topology): string[] {
   if (expect !== 1 || members.length === 1) return [];
   return [

@@ -1,4 +1,7 @@
-/** Stands in for the database until the node belongs to a cluster: the endpoints are open and say what is awaited. */
+/**
+ * Stands in for the database until the node belongs to a cluster. The ports are already open, and requests fail with
+ * the reason why the node is not ready.
+ */
 import { CoveyError } from "../../core/errors.js";
 import type { Database, RequestContext } from "../../database/database.js";
 

@@ -1,6 +1,6 @@
 /**
- * How a node comes by its cluster: it knows it from its disk, founds it with others, or joins the one that is there
- * (R34). Founding and joining go on side by side until one of them has a topology.
+ * Gets a node into a cluster in one of three ways: it loads the topology from disk, bootstraps a cluster with other
+ * nodes, or joins an existing one (R34). Bootstrap and join run concurrently until one of them produces a topology.
  */
 import type { NodeId } from "../../core/ids.js";
 import { newId } from "../../core/system.js";
@@ -14,7 +14,7 @@ import { Join } from "../../cluster/topology/join.js";
 export interface MembershipOptions extends ProcessContext {
   readonly transport: PeerTransport;
   readonly members: () => readonly Member[];
-  /** The node has a cluster. Called again by whichever of founding and joining is slower. */
+  /** Called when the node has a cluster. May be called twice, because bootstrap and join can both finish. */
   readonly onEnter: (topology: Topology) => void;
   readonly fail: (error: unknown) => void;
 }
@@ -28,7 +28,7 @@ export class Membership {
     this.#options = options;
   }
 
-  /** `stored` is the topology on this node's disk. Enters at once when there is one. */
+  /** `stored` is the topology on this node's disk. If there is one, the node enters that cluster immediately. */
   async start(stored: Topology | undefined): Promise<void> {
     await this.#startFounding({ mayFound: this.#options.directory.cluster === undefined });
     if (stored !== undefined) this.#enter(stored);
@@ -40,7 +40,7 @@ export class Membership {
     await this.#founding?.stop();
   }
 
-  /** Undefined: for nothing that it could name. */
+  /** The reason why the node has no cluster yet, or undefined if none is known. */
   get waitingFor(): string | undefined {
     const reason = this.#joining?.waitingFor ?? this.#founding?.status.reason;
     const { cluster } = this.#options.directory;
@@ -48,12 +48,12 @@ export class Membership {
     return `the cluster's topology is missing from this node, and no other node of cluster ${cluster.clusterId} can be reached: check --seeds; if none is left, start with an empty data directory`;
   }
 
-  /** A control message of the founding's topic. Throws FormatError when it cannot be read. */
+  /** Handles a bootstrap control message. Throws FormatError if it is malformed. */
   heardOfFounding(from: NodeId, bytes: Uint8Array): void {
     this.#founding?.receive(from, bytes);
   }
 
-  /** A control message of the topology's topic, while the node has none. Throws FormatError when it cannot be read. */
+  /** Handles a topology control message while the node has no topology yet. Throws FormatError if it is malformed. */
   heardOfTopology(from: NodeId, bytes: Uint8Array): void {
     this.#joining?.receive(from, bytes);
   }
@@ -80,7 +80,8 @@ export class Membership {
       onFormed: (cluster) => this.#enter(initialTopology(cluster)),
       fail,
     });
-    // A founder goes on answering those that were late; a node that joined has nothing to say about that.
+    // A bootstrap node keeps replying to bootstrap nodes that are late. A node that joined later takes no part in
+    // bootstrap.
     if (!mayFound && founding.status.kind !== "formed") return;
     this.#founding = founding;
     founding.start();
@@ -105,7 +106,7 @@ export class Membership {
         return cluster.clusterId === clusterId && cluster.partitionCount === partitionCount;
       },
       onJoined: (topology) => {
-        // From now on this node can found nothing.
+        // A node that has joined must not bootstrap a cluster.
         const founding = this.#founding;
         this.#founding = undefined;
         void founding?.stop();

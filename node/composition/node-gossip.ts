@@ -1,4 +1,4 @@
-/** Gossip as a node runs it: from its settings and its directory, with its events in the log. */
+/** Starts gossip from the node's settings and data directory, and logs its events. */
 import type { Registry } from "prom-client";
 import type { NodeId } from "../../core/ids.js";
 import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
@@ -24,19 +24,21 @@ const SECRET_PROBLEMS: Readonly<Record<string, string>> = {
 
 export interface NodeGossipOptions extends ProcessContext {
   readonly ports: Ports;
-  /** Where metrics go. */
   readonly registry: Registry;
-  /** A member has changed; what it means for this node is its owner's business. */
+  /** Called when a member changes. */
   readonly onMember: (event: MemberEvent) => void;
-  /** This node's store was fenced, says a node that was asked (R16). */
+  /** Called when a peer reports that this node's store is fenced (R16). */
   readonly onFenced: (event: StoreFencedEvent) => void;
-  /** Another node holds this node's name, and this one is not admitted; said again every 10 s or so while it is so (R35). */
+  /**
+   * Called when this node is refused because another node has its name. Repeats about every 10 s while the conflict
+   * lasts (R35).
+   */
   readonly onNameTaken: (event: NameConflictEvent) => void;
-  /** Another process has this node's identity, and was there first or has newer data (R16). */
+  /** Called when another process has this node's identity and either started first or has newer data (R16). */
   readonly onCopied: (event: IdentityConflictEvent) => void;
 }
 
-/** Resolves when the sockets are bound. Rejects with StartError. */
+/** Starts gossip and resolves when its sockets are bound. Rejects with StartError. */
 export async function startGossip(options: NodeGossipOptions): Promise<GossipDriver> {
   const { config, directory, ports, clock, random, logger, onMember, onFenced, onNameTaken, onCopied } =
     options;
@@ -62,7 +64,7 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
       status: {
         clusterId: cluster?.clusterId ?? "",
         formatted: cluster !== undefined,
-        // Says how many nodes will found a cluster: one that belongs to a cluster founds none.
+        // The expected number of bootstrap nodes. It is 0 once this node belongs to a cluster.
         expect: cluster === undefined ? expect : 0,
       },
     },
@@ -108,7 +110,7 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
   try {
     await gossip.start();
   } catch (error) {
-    // Gossip says which socket it was; what the operating system said is the cause.
+    // Gossip wraps the operating system's error, so unwrap it.
     const { cause = error } = error as Error;
     const address = { host: gossipHost, port: gossipPort, purpose: "gossip", flag: "--gossip-port" };
     throw listenProblem(cause as NodeJS.ErrnoException, address);
@@ -116,7 +118,7 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
   return gossip;
 }
 
-/** The node that an event is about, in the log's words. */
+/** Returns the log fields that identify the node in an event. */
 function placeOf(event: { readonly nodeId: NodeId; readonly name?: string; readonly address: Address }) {
   return { peer: event.nodeId, peerName: event.name, address: textOf(event.address) };
 }

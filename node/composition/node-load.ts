@@ -1,4 +1,7 @@
-/** How much of itself a node uses. What grows with time is counted from the start: a reader gets the average between two readings. */
+/**
+ * A node's resource usage. Counters are cumulative since the process started, so callers compute averages from two
+ * readings.
+ */
 import { readFile, statfs } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { unlessMissing } from "../../storage/directory/missing-file.js";
@@ -6,13 +9,13 @@ import type { RouteOutput } from "../admin/api/routes.js";
 import type { RequestTotals } from "../metrics/request-metrics.js";
 import type { Participant } from "./participant.js";
 
-/** Of the times in /proc, on all systems that Node.js runs on. */
+/** Unit of the CPU times in /proc. It is the same on all systems that Node.js supports. */
 const TICK_MS = 10;
 
 export class NodeLoad {
   readonly #dataDirectory: string;
   readonly #requests: () => RequestTotals;
-  /** Absent until the node belongs to a cluster. */
+  /** Returns undefined until the node belongs to a cluster. */
   readonly #participant: () => Participant | undefined;
 
   constructor(
@@ -25,7 +28,7 @@ export class NodeLoad {
     this.#participant = participant;
   }
 
-  /** Waits for the disk. */
+  /** Reads the current load. Does disk I/O, so it waits if the disk is stalled. */
   async read(): Promise<Omit<RouteOutput<"load">, "waitingFor">> {
     const [disk, cpuCores, mainThread] = await Promise.all([
       statfs(this.#dataDirectory),
@@ -60,7 +63,7 @@ async function coresAllowed(): Promise<number> {
   return quota! > 0 && period! > 0 ? Math.min(machine, quota! / period!) : machine;
 }
 
-/** The thread whose id is the process's. 0 where the system does not say. */
+/** Returns the CPU time of the main thread, whose id equals the pid, or 0 if the system does not report it. */
 async function mainThreadMs(): Promise<number> {
   const stat = await textOf(`/proc/self/task/${process.pid}/stat`);
   // The second field is a name in parentheses, which may contain spaces.
@@ -68,7 +71,7 @@ async function mainThreadMs(): Promise<number> {
   return (Number(fields[11] ?? 0) + Number(fields[12] ?? 0)) * TICK_MS;
 }
 
-/** "" when there is no such file. */
+/** Returns "" if the file does not exist. */
 async function textOf(path: string): Promise<string> {
   return (await unlessMissing(readFile(path, "utf8"))) ?? "";
 }

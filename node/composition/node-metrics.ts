@@ -1,4 +1,4 @@
-/** Registers the figures of a node's parts: those that it has from its start, and those of its part in a cluster. */
+/** Registers a node's metrics, some at startup and the rest once it belongs to a cluster. */
 import type { Registry } from "prom-client";
 import type { Participant } from "./participant.js";
 import type { PeerTransport } from "../peer/peer-transport.js";

@@ -1,4 +1,4 @@
-/** What a node tells about itself and its cluster: to clients (routing), to operators (/status), to gossip. */
+/** Reports the state of the node and its cluster to clients (for routing), operators (/status) and gossip. */
 import type { NodeId, PartitionId } from "../../core/ids.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
@@ -11,11 +11,11 @@ export interface NodeStatusOptions {
   readonly version: string;
   readonly startedMs: number;
   readonly monotonicMs: () => number;
-  /** Live values: all may be undefined until the cluster is formed. */
+  /** These getters return current values, which may be undefined until the cluster is formed. */
   readonly topology: () => Topology | undefined;
   readonly replication: () => ReplicationDriver | undefined;
   readonly members: () => readonly Member[];
-  /** Empty when the node serves. */
+  /** Returns the not-ready reason, or "" if the node is ready. */
   readonly waitingFor: () => string;
 }
 
@@ -34,7 +34,7 @@ export class NodeStatus implements ClusterView {
     return this.#options.topology()?.epoch ?? 0;
   }
 
-  /** Why this node does not serve; empty when it does. */
+  /** The not-ready reason, or "" if the node is ready. */
   get waitingFor(): string {
     return this.#options.waitingFor();
   }
@@ -45,7 +45,7 @@ export class NodeStatus implements ClusterView {
     return live.map(({ httpAddress }) => httpAddress);
   }
 
-  /** Whether the node belongs to the topology that this one knows. */
+  /** Returns true if `nodeId` is a member of the current topology. */
   isMember(nodeId: NodeId): boolean {
     return this.#options.topology()?.members.some((member) => member.nodeId === nodeId) ?? false;
   }
@@ -86,7 +86,7 @@ export class NodeStatus implements ClusterView {
     };
   }
 
-  /** Everything an operator may want to see at a glance, for the admin port. */
+  /** Returns the body of /status on the admin port. */
   report(): RouteOutput<"status"> {
     const replication = this.#options.replication();
     const partitions = [...(replication?.replicas() ?? [])].map((replica) => ({

@@ -1,7 +1,8 @@
 /**
- * A node's store, and whether it may be trusted (R16). A store that has forgotten what it had synced, contradicts itself, or
- * is not the one that this node had, stays this node's store without a vote: its replicas ask the other voters how much it
- * may have promised and accepted, and are copied anew (replication/partition/lost-memory.ts). Once all of them are, it is trusted again.
+ * Opens a node's store and tracks whether it can be trusted (R16). A store is distrusted if it has lost synced writes,
+ * is corrupt, or is not the one that this node had before. The node then runs without a vote: its replicas ask the
+ * other voters what it may have promised and accepted, and are rebuilt from copies
+ * (replication/partition/lost-memory.ts). The store is trusted again once all replicas are rebuilt.
  *
  * If only the journal's last record is damaged, the replicas ask the same question but keep their data (R39).
  */
@@ -27,7 +28,7 @@ import { StoreQuestions } from "../peer/store-questions.js";
 import { readStoredTopology } from "../../cluster/topology/topology-record.js";
 
 const CHECK_MS = 1_000;
-/** How long a start waits for nodes that are there to say what they remember of the store. */
+/** How long startup waits for reachable peers to report what they remember of this store. */
 const CONSULT_MS = 2_000;
 
 export interface NodeStoreOptions extends ProcessContext {
@@ -35,12 +36,12 @@ export interface NodeStoreOptions extends ProcessContext {
   readonly openFilesMax: number;
   /** See `StoreMemoryOptions`. */
   readonly tell: (peer: StorePeer) => void;
-  /** The store failed: the process must end (R15). */
+  /** Called when the store fails. The process must then exit (R15). */
   readonly onFailure: (cause: unknown) => void;
 }
 
 export class NodeStore {
-  /** How long syncs of its log take. */
+  /** Latency of the store's log syncs. */
   readonly syncs = new LatencyHistogram();
   readonly #options: NodeStoreOptions;
   #store: RocksStore | undefined;
@@ -50,7 +51,7 @@ export class NodeStore {
   #replication: ReplicationDriver | undefined;
   readonly #questions: StoreQuestions;
   #memory: StoreMemory | undefined;
-  /** Addresses. */
+  /** Addresses of the peers already consulted. */
   readonly #consulted = new Set<string>();
 
   constructor(options: NodeStoreOptions) {
@@ -58,17 +59,17 @@ export class NodeStore {
     this.#questions = new StoreQuestions(options.directory.storeId, options.clock, options.tls?.certificates);
   }
 
-  /** What this node remembers of its peers' stores; undefined until its own is open. */
+  /** This node's record of its peers' stores. Undefined until its own store is open. */
   get memory(): StoreMemory | undefined {
     return this.#memory;
   }
 
-  /** For metrics; undefined while it is not open. */
+  /** Returns undefined until the store is open. */
   async figures(): Promise<StoreFigures | undefined> {
     return this.#store?.figures();
   }
 
-  /** For metrics; undefined while it is not open. */
+  /** Undefined until the store is open. */
   get cacheFigures(): CacheFigures | undefined {
     return this.#cache?.figures;
   }
@@ -77,7 +78,7 @@ export class NodeStore {
     return this.#options.directory.distrusted !== undefined;
   }
 
-  /** One line for operators; empty while the store is trusted. */
+  /** One-line not-ready reason, or "" while the store is trusted. */
   get complaint(): string {
     const reason = this.#options.directory.distrusted;
     if (reason === undefined) return this.#tailComplaint;
@@ -95,7 +96,9 @@ export class NodeStore {
     return `comparing logs with all other replicas${left} (${DAMAGED_TAIL})`;
   }
 
-  /** Opens the store, or an empty one in the place of one that is corrupt or another node's. Throws `StorageError`. */
+  /**
+   * Opens the store. If it is corrupt or belongs to another node, replaces it with an empty one. Throws `StorageError`.
+   */
   async open(partitionCount: number): Promise<CachedStore> {
     const { directory, config, logger } = this.#options;
     let store = await this.#openReadable(partitionCount);
@@ -126,7 +129,7 @@ export class NodeStore {
     return cached;
   }
 
-  /** The directory may be an older copy as a whole, which only others can tell. */
+  /** Consults the peers, because only they can detect that the whole data directory is an old copy. */
   async #openMemory(store: Store): Promise<void> {
     const { directory, clock, tell, onFailure } = this.#options;
     const { ask } = this.#questions;
@@ -136,7 +139,9 @@ export class NodeStore {
     await this.consult(this.#memory.peers.filter(({ nodeId }) => members.has(nodeId)));
   }
 
-  /** Asks these peers, once, whether they remember more of the store than it has: then it has no vote. */
+  /**
+   * Asks each peer once what it remembers of this store. The store loses its vote if a peer remembers a newer state.
+   */
   async consult(peers: readonly StorePeer[]): Promise<void> {
     const news = peers.filter(({ address }) => !this.#consulted.has(address));
     for (const { address } of news) this.#consulted.add(address);
@@ -150,7 +155,7 @@ export class NodeStore {
     } catch (error) {
       if (!(error instanceof StoreCorruptError)) throw error;
       logger.error({ err: error }, "replacing corrupt store with an empty one");
-      // First of all: an empty store that is trusted would be worse than none.
+      // Mark the store as distrusted first, because a trusted empty store is worse than no store.
       await directory.distrust(error.message);
       await setAside(directory.storePath, systemFileSync);
       return this.#open(partitionCount);
@@ -158,8 +163,8 @@ export class NodeStore {
   }
 
   /**
-   * Looks about once a second whether all replicas are rebuilt, while the store is distrusted, and compares with `peers`
-   * what they and this node remember of each other's stores.
+   * Starts comparing store records with `peers`. While the store is distrusted, also checks about once a second whether
+   * all replicas are rebuilt.
    */
   watch(replication: ReplicationDriver, peers: () => readonly StorePeer[]): void {
     const { clock, directory, onFailure } = this.#options;
@@ -200,7 +205,7 @@ export class NodeStore {
     const reason = directory.distrusted;
     if (reason === undefined || this.#missing.length > 0) return;
     await directory.trust();
-    // A replica that was opened meanwhile began without a vote, and a restart must not give it one.
+    // A replica opened in the meantime started without a vote, and must not gain one through a restart.
     if (this.#missing.length > 0) return directory.distrust(reason);
     await removeSetAside(directory.storePath);
     logger.info("all replicas rebuilt, store can vote again");

@@ -1,11 +1,10 @@
-/** The data directory of a node that starts. */
 import { NodeKey } from "../../core/node-key.js";
 import { newId } from "../../core/system.js";
 import { DataDirectory } from "../../storage/directory/data-directory.js";
 import type { NodeConfig } from "../config/settings.js";
 import { storageProblem } from "../storage-problem.js";
 
-/** Rejects with StartError for what the operator can put right. */
+/** Opens the node's data directory. Rejects with StartError for problems that the operator can fix. */
 export async function openDirectory(config: NodeConfig): Promise<DataDirectory> {
   try {
     const { dataDirectory: path, durability } = config;

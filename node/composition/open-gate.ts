@@ -7,7 +7,7 @@ import { figuresOf } from "../metrics/figures.js";
 import { AuditFile } from "../security/audit-file.js";
 import { Gate } from "../security/gate.js";
 
-/** There is no gate if there is nothing to verify and nothing to record. Rejects with StartError. */
+/** Creates the gate, or none if there is nothing to verify or audit. Rejects with StartError. */
 export async function openGate(
   { config, clock, logger, identities }: ProcessContext,
   registry: Registry,

@@ -1,6 +1,6 @@
 /**
- * What a node runs once it belongs to a cluster: its replicas, its copy of the system group, its part in the topology,
- * and the database on top of them.
+ * The services that a node runs once it belongs to a cluster: its replicas, its copy of the system group, the topology
+ * driver, and the database on top of them.
  */
 import { randomUUID } from "node:crypto";
 import { randomTableKey } from "../../access/sealing/table-keyring.js";
@@ -36,27 +36,27 @@ import { Recovery } from "../../cluster/topology/recovery.js";
 import { TopologyDriver } from "../../cluster/topology/topology-driver.js";
 import { configurationsOf } from "../../cluster/topology/topology-keeper.js";
 
-/** By then a node that starts has heard of every member that gossip knows. */
+/** Time after startup by which a node has learned of every member through gossip. */
 const ACQUAINTANCE_MS = 10_000;
 
 export interface ParticipantOptions extends ProcessContext {
   readonly transport: PeerTransport;
   readonly gossip: GossipDriver;
   readonly store: CachedStore;
-  /** The newest one that this node knows: it is a member of it. */
+  /** The newest known topology. This node is a member of it. */
   readonly topology: Topology;
   readonly diskStalled: () => boolean;
-  /** The store may have forgotten what it had synced (R16). */
+  /** Returns true if the store may have lost synced writes (R16). */
   readonly distrusted: () => boolean;
   readonly meter: TableMeter;
-  /** This node's DynamoDB endpoint, as clients reach it. */
+  /** This node's advertised DynamoDB endpoint. */
   readonly endpoint: string;
-  /** A newer topology is in force on this node. */
+  /** Called when a newer topology takes effect on this node. */
   readonly onTopology: (topology: Topology, before: Topology) => void;
   readonly fail: (error: unknown) => void;
 }
 
-/** What an operator may set of what replication can be tuned by. */
+/** Returns the default replication settings, overridden by those that operators can change. */
 function replicationSettingsOf(config: NodeConfig): ReplicationSettings {
   const { requestTimeoutMs, scrubIntervalMs, scrubBytesPerSecond } = config;
   const { quorumReadAfterMs, standInAfterMs, hintWindowMs, hintBytesMax, catchUpBytesPerSecond } = config;
@@ -124,7 +124,7 @@ export class Participant {
     ]);
   }
 
-  /** Resolves when this node's replicas were read from its disk. Only then may peers speak to it. */
+  /** Resolves when this node's replicas are loaded from disk. Peer messages must not be delivered before that. */
   async start(): Promise<void> {
     await this.replication.start();
     await this.#systemGroup.start();
@@ -150,7 +150,7 @@ export class Participant {
     return this.startupCatchUp.complaint || (this.#options.secretKeeper?.startupComplaint() ?? "");
   }
 
-  /** What answers requests. To be called once, after `start`. */
+  /** Creates and starts the database. Call once, after `start`. */
   startDatabase(): Database {
     this.#database!.start();
     return this.#database!;
@@ -167,27 +167,28 @@ export class Participant {
   }
 
   /**
-   * The node is about to stop: others lead what they can, and answer; this node passes requests on to them. Resolves to
-   * whether it leads nothing any more that another one could lead.
+   * Hands leadership to other nodes before shutdown. This node then forwards requests to them. Resolves to true if it
+   * no longer leads any partition that another node could take over.
    */
   async resign(timeoutMs: number): Promise<boolean> {
     this.#options.gossip.updateSelf({ status: { draining: true } });
     return this.replication.resign(timeoutMs);
   }
 
-  /** The node does not stop after all. */
+  /** Undoes `resign`. */
   resume(): void {
     this.#options.gossip.updateSelf({ status: { draining: false } });
     this.replication.resume();
   }
 
   async stop(): Promise<void> {
-    // Background work may wait for a majority that is gone, as when all nodes stop: replication ends that wait.
+    // Background work may be waiting for an unreachable majority, for example when all nodes stop. Stopping replication
+    // concurrently ends that wait.
     await Promise.all([this.#database?.stop(), this.replication.stop()]);
     await this.topology.stop();
   }
 
-  /** Logs each warning when it first applies. A node that runs alone, as in development, is not told to add nodes. */
+  /** Logs each warning when it first applies. A single node, as used in development, is not advised to add nodes. */
   #logWarnings(): void {
     const { config, logger } = this.#options;
     const { topology } = this.topology;
@@ -265,8 +266,8 @@ export class Participant {
       random,
       transport,
       settings: replicationSettingsOf(config),
-      // The machine needs the catalog, which follows the system group, which replication runs: nothing asks for it
-      // before all three are there, because messages reach replication only from then on.
+      // The dependency is circular: the machine needs the catalog, which needs the system group, which needs
+      // replication. Lazy access is safe because replication receives no messages until all three exist.
       machine: createMachine({
         clock,
         tables: {
@@ -304,7 +305,7 @@ export class Participant {
     };
   }
 
-  /** Whether this node is the first replica of a partition that is not dead. */
+  /** Returns true if this node is the partition's first replica, ignoring dead nodes. */
   #isFirstReplica(partition: PartitionId): boolean {
     const { nodeId: self } = this.#options.directory;
     const voters = votersOf(this.replication.configurationOf(partition));
@@ -321,7 +322,7 @@ export class Participant {
     if (transport.isLinked(nodeId)) return false;
     const member = gossip.members().find((known) => known.nodeId === nodeId);
     if (member !== undefined) return !isLive(member);
-    // A node that has just started has heard of nobody.
+    // Just after startup, an unknown node may be alive but not yet discovered.
     return clock.monotonicMs() - this.#startedMs >= ACQUAINTANCE_MS;
   }
 

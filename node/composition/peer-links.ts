@@ -1,4 +1,4 @@
-/** Which nodes this one is linked to, from what gossip and the topology say. */
+/** Decides which nodes to link to, based on gossip and the topology. */
 import { isIPv6 } from "node:net";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId, StoreId } from "../../core/ids.js";
@@ -7,7 +7,7 @@ import type { StorePeer } from "../../cluster/store-memory.js";
 import type { MemberDescription, Topology } from "../../ring/topology.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
 
-/** A node that was removed keeps its links until it ends, to learn it, and at most for so long. Milliseconds. */
+/** Maximum time that a removed node stays linked, so that it can learn of its removal. */
 const FAREWELL_MS = 5_000;
 
 interface Peer {
@@ -20,16 +20,16 @@ interface PeerLinksOptions {
   readonly transport: Pick<PeerTransport, "isLinked" | "setFencedStores" | "setPeers">;
   readonly members: () => readonly Member[];
   readonly topology: () => Topology | undefined;
-  /** Has gossip refuse these stores. */
+  /** Makes gossip refuse these stores. */
   readonly fence: (stores: ReadonlySet<StoreId>) => void;
 }
 
-/** Links follow the topology and gossip; fenced stores are cut off (R16). */
+/** Keeps the links in sync with the topology and gossip, and disconnects fenced stores (R16). */
 export class PeerLinks {
   readonly #options: PeerLinksOptions;
-  /** The fenced stores that links and gossip know: of which topology, and without how many farewells. */
+  /** Change-detection key for the last fenced set applied: the topology epoch and the size of `#farewells`. */
   #fenced = "";
-  /** Stores of nodes that were removed a moment ago and are still linked: they are told, and fenced when they are gone. */
+  /** Stores of recently removed nodes that are still linked. They are fenced once the link closes. */
   readonly #farewells = new Map<NodeId, StoreId>();
 
   constructor(options: PeerLinksOptions) {
@@ -56,7 +56,7 @@ export class PeerLinks {
     transport.setPeers(peers);
   }
 
-  /** The topology has changed, and these are no members any more: they stay linked until they have heard of it. */
+  /** Keeps newly removed members linked briefly, so that they receive the topology that removes them. */
   dismiss(removed: readonly MemberDescription[]): void {
     const { clock, transport } = this.#options;
     for (const { nodeId, storeId } of removed) {
@@ -73,9 +73,9 @@ export class PeerLinks {
 }
 
 /**
- * Before there is a topology: everyone gossip knows. Afterwards: the topology's members, each with the store id that the
- * topology names (R16), wherever gossip last saw them, and nodes without a cluster, which may want to join. A dead member
- * stays, so that the link is made again as soon as it is back.
+ * Returns the nodes to link to. Without a topology, that is every node known to gossip. With one, it is the members,
+ * each with its store id from the topology (R16) and its latest address from gossip, plus nodes without a cluster,
+ * which may want to join. Dead members are included, so that they reconnect as soon as they return.
  */
 function peersOf(members: readonly Member[], topology: Topology | undefined): Map<NodeId, Peer> {
   const peers = new Map<NodeId, Peer>();
@@ -92,14 +92,14 @@ function peersOf(members: readonly Member[], topology: Topology | undefined): Ma
 }
 
 /**
- * Where a node's gRPC port is, at the address that gossip reaches it at. The host of `grpcAddress` may be a name, and name
- * servers may know a pod's old address for half a minute after its restart.
+ * Combines a node's gossip host with its gRPC port. The host in `grpcAddress` may be a DNS name, which can resolve to a
+ * pod's old address for half a minute after a restart.
  */
 function addressOf({ host, grpcAddress }: Member): string {
   return `${isIPv6(host) ? `[${host}]` : host}${grpcAddress.slice(grpcAddress.lastIndexOf(":"))}`;
 }
 
-/** The other members, where gossip last saw them, with the stores that the topology names. */
+/** Returns the other members, with addresses from gossip and store ids from the topology. */
 export function storePeersOf(self: NodeId, members: readonly Member[], topology: Topology): StorePeer[] {
   const peers = peersOf(members, topology);
   return topology.members.flatMap(({ nodeId, storeId }) => {

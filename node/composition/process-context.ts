@@ -1,4 +1,4 @@
-/** What all parts of a node are made with. */
+/** Dependencies shared by all parts of a node. */
 import { Identities } from "../../access/identities/identities.js";
 import type { Clock } from "../../core/clock.js";
 import type { Random } from "../../core/random.js";
@@ -17,17 +17,17 @@ export interface ProcessContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
-  /** Absent: plaintext. */
+  /** If absent, all ports use plaintext. */
   readonly tls?: NodeTls | undefined;
-  /** Absent: requests are not traced. */
+  /** Absent if requests are not traced. */
   readonly tracer?: RequestTracer | undefined;
-  /** Absent: the node has no cluster secret. */
+  /** Absent if the node has no cluster secret. */
   readonly secretKeeper?: SecretKeeper | undefined;
   /** Present if there is a cluster secret. */
   readonly identities?: Identities | undefined;
 }
 
-/** Also tells how many files the store may open. Rejects with StartError. */
+/** Creates the context and computes how many files the store may open. Rejects with StartError. */
 export async function createContext(
   config: NodeConfig,
   logger: Logger,

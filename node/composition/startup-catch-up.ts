@@ -1,9 +1,10 @@
 /**
- * Whether a node that has just started has what its cluster wrote while it was away. Until then it is not ready, so that a
- * rolling restart waits: if the next node stopped now, partitions would have no majority that is up to date. Once the node has
- * caught up, this never holds it back again.
+ * Tracks whether a node that has just started has caught up on the writes that it missed. Until then the node is not
+ * ready, which pauses a rolling restart: stopping the next node now would leave partitions without an up-to-date
+ * majority. Once the node has caught up, this check always passes.
  *
- * The system group counts on learners too, and must have been read into memory: the check of the secrets relies on it (K2).
+ * The system group is checked on learners too, and must be loaded into memory, because the check of the secrets relies
+ * on it (K2).
  */
 import type { Clock } from "../../core/clock.js";
 import type { LogIndex, NodeId } from "../../core/ids.js";
@@ -11,7 +12,7 @@ import type { PartitionReplica } from "../../replication/partition/partition-rep
 import { votersOf } from "../../ring/configuration.js";
 import { memberOf, type Topology } from "../../ring/topology.js";
 
-/** How long after its start the node waits for links to members that gossip says are alive. Milliseconds. */
+/** How long after startup the node waits for links to members that gossip reports as alive. */
 const LINKS_MS = 10_000;
 
 export interface StartupCatchUpOptions {
@@ -19,10 +20,9 @@ export interface StartupCatchUpOptions {
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly isLive: (nodeId: NodeId) => boolean;
   readonly isLinked: (nodeId: NodeId) => boolean;
-  /** The replicas that this node holds now. */
   readonly replicas: () => Iterable<Pick<PartitionReplica, "partition" | "consensus" | "catchUp">>;
   readonly topology: () => Topology;
-  /** How much of the system group's log this node has read into memory. */
+  /** Returns the last system group log index that this node has loaded into memory. */
   readonly followedIndex: () => LogIndex;
 }
 
@@ -36,7 +36,7 @@ export class StartupCatchUp {
     this.#startedMs = options.clock.monotonicMs();
   }
 
-  /** What is missing, in one line; empty from the moment when nothing is. */
+  /** One-line not-ready reason. Always "" once the node has caught up. */
   get complaint(): string {
     if (this.#isComplete) return "";
     const { self, topology } = this.#options;

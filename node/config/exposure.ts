@@ -1,4 +1,4 @@
-/** What a node's addresses mean for its security (D1). */
+/** Detects whether a node listens beyond loopback (D1). */
 import { BlockList, isIP } from "node:net";
 
 const HOST_SETTINGS = ["httpHost", "grpcHost", "gossipHost", "adminHost"] as const;
@@ -8,7 +8,9 @@ const LOOPBACK = new BlockList();
 LOOPBACK.addSubnet("127.0.0.0", 8);
 LOOPBACK.addAddress("::1", "ipv6");
 
-/** The first setting by which the node listens beyond loopback. Any name but `localhost` counts as such. */
+/**
+ * Returns the first host setting that is not a loopback address. `localhost` is the only host name treated as loopback.
+ */
 export function exposedHost(hosts: Readonly<Record<HostSetting, string>>): HostSetting | undefined {
   return HOST_SETTINGS.find((setting) => !isLoopback(hosts[setting]));
 }

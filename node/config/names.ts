@@ -16,7 +16,7 @@ export function publicNameOf(name: SettingName): string {
   return name.replace(/Ms$/, "").replace(/Bytes(?!PerSecond)/, "Size");
 }
 
-/** Without the dashes in front. */
+/** Returns the flag name without the leading dashes. */
 export function flagOf(name: SettingName): string {
   return (
     descriptionOf(name).flag ?? publicNameOf(name).replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
@@ -27,7 +27,7 @@ export function variableOf(name: SettingName): string {
   return ENVIRONMENT_PREFIX + flagOf(name).replaceAll("-", "_").toUpperCase();
 }
 
-/** The default for people to read; `undefined` when the setting must be given. */
+/** Returns the default as readable text, or `undefined` if the setting is required. */
 export function defaultOf(name: SettingName): string | undefined {
   const { defaultText } = descriptionOf(name);
   if (defaultText !== undefined) return defaultText;

@@ -1,4 +1,4 @@
-/** The reference of all settings as Markdown: what `covey settings` prints and docs/configuration.md holds. */
+/** Generates the Markdown reference of all settings, for `covey settings` and docs/configuration.md. */
 import { defaultOf, descriptionOf, flagOf, publicNameOf, variableOf } from "./names.js";
 import { settingGroups, type SettingName } from "./settings.js";
 

@@ -1,6 +1,6 @@
 /**
- * From the sources of a configuration to one that is complete and valid: flags before variables before the file before
- * defaults. What is wrong is said in one line that names the setting, its value and where that came from.
+ * Merges and validates the configuration. The order of precedence is flags, environment variables, the file, defaults.
+ * An error is one line that names the setting, its value and its source.
  */
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
@@ -19,21 +19,24 @@ import {
 /** The variable that names the configuration file; its flag is `--config`. */
 export const FILE_VARIABLE = `${ENVIRONMENT_PREFIX}CONFIG`;
 
-/** What Kubernetes sets for a service whose name begins with "covey": nobody's typing error. */
+/**
+ * Matches the variables that Kubernetes sets for a service whose name starts with "covey", so they are not reported as
+ * typos.
+ */
 const SERVICE_LINK_NAME = /_SERVICE_(HOST|PORT)|_PORT_\d+_(TCP|UDP)/;
 const SERVICE_LINK_VALUE = /^(tcp|udp):\/\//;
 
 export interface ConfigSources {
-  /** Values by setting, as typed. */
+  /** Raw flag values, keyed by setting name. */
   readonly flags: Readonly<Partial<Record<SettingName, string>>>;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** The path of a JSON file of settings by name. */
+  /** Path of a JSON configuration file. */
   readonly file?: string | undefined;
 }
 
 export interface ResolvedConfig {
   readonly config: NodeConfig;
-  /** Lines for the log about what was ignored. */
+  /** Warnings to log about ignored variables. */
   readonly warnings: readonly string[];
 }
 
@@ -42,7 +45,10 @@ interface Sourced {
   readonly source: string;
 }
 
-/** Throws StartError. Reads the file, if one is named, and nothing else. */
+/**
+ * Returns the complete configuration. Its only I/O is reading the configuration file, if one is named. Throws
+ * StartError.
+ */
 export function resolveConfig(sources: ConfigSources): ResolvedConfig {
   const path = sources.file ?? sources.environment[FILE_VARIABLE];
   const fileValues = path === undefined ? {} : readConfigFile(path);
@@ -71,7 +77,7 @@ function firstOf(
   return value === undefined ? undefined : { value, source: path! };
 }
 
-/** Text that does not fit the kind stays text, for the schema to refuse. */
+/** Parses a flag or variable. Text that cannot be parsed is returned unchanged, so that the schema rejects it. */
 function fromText(name: SettingName, text: string): unknown {
   switch (descriptionOf(name).kind) {
     case "integer":

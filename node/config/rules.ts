@@ -1,15 +1,18 @@
-/** What must hold between settings that are each right by themselves. */
+/** Validation rules that involve more than one setting. */
 import { exposedHost } from "./exposure.js";
 import { DURATION, formatQuantity, SIZE } from "./quantities.js";
 import type { NodeConfig } from "./settings.js";
 
-/** Hosts that listen everywhere and so name no place to be reached at. */
+/** Wildcard addresses, which cannot be advertised. */
 const EVERYWHERE = new Set(["0.0.0.0", "::"]);
 
-/** The share of unpacked requests (node/memory), less what it keeps for small ones, must hold the largest. */
+/**
+ * Minimum ratio of `memoryBytesMax` to `requestBytesMax`. The memory share for decompressed requests (node/memory),
+ * minus its reserve for small ones, must fit the largest request.
+ */
 const REQUESTS_HELD_MIN = 10;
 
-/** One line for each rule that is broken. */
+/** Returns one message for each violated rule. */
 export function brokenRules(config: NodeConfig): string[] {
   const problems: string[] = [];
   if (EVERYWHERE.has(config.advertiseHost)) {
@@ -31,7 +34,7 @@ export function brokenRules(config: NodeConfig): string[] {
   return [...problems, ...sharedPorts(config), ...securityProblems(config)];
 }
 
-/** D1. */
+/** Enforces rule D1. */
 function securityProblems(config: NodeConfig): string[] {
   const sources = [config.clusterSecretFile, config.clusterSecretCommand].filter((one) => one !== undefined);
   if (sources.length > 1) return ["set clusterSecretFile or clusterSecretCommand, not both"];

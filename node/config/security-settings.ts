@@ -1,4 +1,4 @@
-/** The settings that SECURITY.md explains. */
+/** Security settings. See SECURITY.md. */
 import { z } from "zod";
 import { optionalFile, setting, toggle } from "./setting.js";
 

@@ -1,36 +1,35 @@
 /**
- * How one setting is described. Its zod schema checks the value; the description beside it is what `--help`, error messages
- * and docs/configuration.md say. One registry holds both together, so that no setting can go without words.
+ * Helpers for declaring settings. The zod schema validates the value, and the description supplies the text for
+ * `--help`, error messages and docs/configuration.md. A registry links the two, so that every setting is documented.
  */
 import { z } from "zod";
 import { DURATION, parseQuantity, SIZE, type Quantity } from "./quantities.js";
 
 export interface SettingDescription {
-  /** How the text of a flag or a variable is read before the schema sees it. */
+  /** How a flag or variable is parsed before the schema validates it. */
   readonly kind: "text" | "integer" | "switch" | "list";
   /** What it is. Begins with a capital and ends without a full stop. */
   readonly summary: string;
-  /** What a right value looks like; completes "must be …". */
+  /** Describes valid values. Completes the phrase "must be …". */
   readonly expected: string;
-  /** What moving it up or down, or choosing the other value, costs. Whole sentences. */
+  /** The trade-offs of changing the value, in full sentences. */
   readonly cost?: string;
   /** The default as it is shown, if it has a unit or follows from other settings. */
   readonly defaultText?: string;
-  /** The flag's name without dashes, where it is not the setting's name in kebab case. */
+  /** The flag name without dashes, if it differs from the setting's name in kebab case. */
   readonly flag?: string;
-  /** What stands for the value in `--help`. */
+  /** Placeholder for the value in `--help`. */
   readonly placeholder: string;
 }
 
 export const descriptions = z.registry<SettingDescription>();
 
-/** What the makers below cannot know. */
+/** The description fields that callers of the helpers below must supply. */
 type Words = Pick<SettingDescription, "summary" | "cost" | "defaultText" | "flag"> & {
   readonly placeholder?: string;
 };
 
 interface NumberWords extends Words {
-  /** The lowest and the highest value. */
   readonly range: readonly [min: number, max: number];
 }
 
@@ -39,7 +38,10 @@ interface QuantityWords extends Words {
   readonly range: readonly [min: string, max: string];
 }
 
-/** Call it on the finished schema, defaults and all: each of zod's methods makes a new schema without description. */
+/**
+ * Registers the description of a schema. Call it last, after defaults are added, because each zod method returns a new
+ * schema without the description.
+ */
 export function setting<T extends z.ZodType>(schema: T, description: SettingDescription): T {
   descriptions.add(schema, description);
   return schema;

@@ -1,6 +1,6 @@
 /**
- * Every setting of a node, once: its type, default, bounds and words. Flags, `COVEY_*` variables, the configuration file, the
- * help text and docs/configuration.md all follow from this table.
+ * Defines the type, default, bounds and description of every node setting. Flags, `COVEY_*` variables, the
+ * configuration file, the help text and docs/configuration.md are all derived from this table.
  */
 import { z } from "zod";
 import { ACCOUNT_ID_PATTERN, DEFAULT_ARN_SCOPE, REGION_PATTERN, type ArnScope } from "../../core/ids.js";
@@ -32,7 +32,7 @@ const NAME_WORDS = {
 const ADDRESS = /^(\[[0-9A-Fa-f:.]+\]|[A-Za-z0-9._-]+):([1-9]\d{0,4})$/;
 const SEEDS_MAX = 64;
 
-/** Of hosts and of origins. */
+/** Maximum number of entries in `allowedHosts` and `allowedOrigins`. */
 const ALLOWED_MAX = 100;
 
 const address = z.string().refine((value) => {
@@ -357,22 +357,25 @@ function othersOf(topic: Partial<typeof settings.shape>): SettingName[] {
 
 const REPLICATION_FACTOR = 3;
 const PARTITIONS = 128;
-/** Of a cluster that begins with one node: most are for development, where a stream with 128 shards is a burden. */
+/**
+ * Default partition count for a cluster that starts with one node. Most of these are for development, where a stream
+ * with 128 shards is inconvenient.
+ */
 const PARTITIONS_ALONE = 8;
 
 type Given = z.output<typeof settings>;
 
-/** Settings whose default follows from others, or must be told apart from an explicit value. */
+/** Settings whose default depends on other settings, or must be distinguishable from an explicit value. */
 type Derived =
   keyof ArnScope | "name" | "expect" | "partitions" | "replicationFactor" | "advertiseHost" | "tls" | "auth";
 
-/** A complete and valid configuration. Hosts and ports are as asked for: port 0 is still 0 here. */
+/** A complete and valid configuration. Hosts and ports are the requested values, so port 0 is not yet resolved. */
 export type NodeConfig = Readonly<Omit<Given, Derived> & { [K in Derived]-?: NonNullable<Given[K]> }> & {
-  /** As the operator set them, without defaults. */
+  /** The values that the operator set, without defaults. */
   readonly explicit: Readonly<Pick<Given, "partitions" | "replicationFactor" | keyof ArnScope>>;
 };
 
-/** Fills in what follows from other settings. */
+/** Fills in the defaults that depend on other settings. */
 export function withDerivedSettings(given: Given, hostName: string): NodeConfig {
   const expect = given.expect ?? (given.seeds.length === 0 ? 1 : 0);
   const isSecure = exposedHost(given) !== undefined && !given.insecure;

@@ -1,4 +1,7 @@
-/** Attribute values and items, between protobuf and DynamoDB JSON: one member that names its type in both. */
+/**
+ * Converts attribute values and items between protobuf and DynamoDB JSON. In both formats, a value has one member,
+ * whose name gives its type.
+ */
 import type { covey } from "../../proto/generated/covey.js";
 import { fromEntries, type Field, type JsonObject } from "./fields.js";
 
@@ -10,15 +13,15 @@ export const attributeValue: Field<Value> = {
   fromJson: (json) => valueFromJson(json as JsonObject),
 };
 
-/** An item or a key. An empty one is told from an absent one. */
+/** An item or a key. Empty and absent are distinct. */
 export const item: Field<covey.v1.Item.$Properties> = {
   toJson: (value) => (value ? attributesToJson(value.attributes) : undefined),
   fromJson: (json) => ({ attributes: attributesFromJson(json as JsonObject) }),
 };
 
-/** A value without a member becomes `{}`, which the database refuses in DynamoDB's words. */
+/** A value with no member set becomes `{}`, which the database rejects with DynamoDB's error message. */
 function valueToJson(value: Value): JsonObject {
-  // The generated code gives members that are not set as null.
+  // The generated code returns null for unset members.
   if (typeof value.stringValue === "string") return { S: value.stringValue };
   if (typeof value.numberValue === "string") return { N: value.numberValue };
   if (value.binaryValue) return { B: base64(value.binaryValue) };

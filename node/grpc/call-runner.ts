@@ -1,4 +1,4 @@
-/** One gRPC request to the database, whichever method brought it: converts, counts and traces it. */
+/** Runs one gRPC database request, unary or streamed, with conversion, metrics and tracing. */
 import { scopedId } from "../../access/signatures/client-scope.js";
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, quoted, validationError } from "../../core/errors.js";
@@ -13,7 +13,10 @@ import type { RequestTracer } from "../tracing/request-tracer.js";
 
 export interface CallRunnerOptions extends OperationRunnerOptions {
   readonly clock: Clock;
-  /** When a request that is read now can have arrived, on the monotonic clock (see replication/requests/arrivals.ts). */
+  /**
+   * Returns the earliest monotonic time at which the current request can have arrived (see
+   * replication/requests/arrivals.ts).
+   */
   readonly arrivedMs: () => number;
   readonly logger: Logger;
   readonly tracer?: RequestTracer | undefined;
@@ -22,14 +25,14 @@ export interface CallRunnerOptions extends OperationRunnerOptions {
 
 export interface CallRequest<Answer> extends Omit<RequestAttempt, "input"> {
   readonly operation: string;
-  /** Makes the DynamoDB JSON, parsed; may throw CoveyError. */
+  /** Returns the request as parsed DynamoDB JSON. May throw CoveyError. */
   readonly input: () => unknown;
-  /** Makes the response from the database's, which is UTF-8 JSON. Also gets the result of `input`. */
+  /** Builds the response from the database's UTF-8 JSON. Also receives the result of `input`. */
   readonly output: (body: Uint8Array, input: unknown) => Answer;
-  /** Of the gRPC call; undefined if the server has no gate. */
+  /** The call's auth context, or undefined if the server has no gate. */
   readonly pass: Pass | undefined;
   readonly session?: Session | undefined;
-  /** What the client allows, in milliseconds from now; `undefined` or 0: no bound of its own. */
+  /** The client's remaining timeout. `undefined` or 0 means that it set none. */
   readonly timeoutMs: number | undefined;
 }
 
@@ -52,7 +55,7 @@ export class CallRunner {
     return this.#runner.requestsInFlight;
   }
 
-  /** Resolves to what `output` makes. Rejects with CoveyError and nothing else. */
+  /** Runs the request and resolves to the result of `output`. Rejects only with CoveyError. */
   async run<Answer>(request: CallRequest<Answer>): Promise<Answer> {
     const { operation, operationId, retry, pass, session, timeoutMs } = request;
     const recorder = this.#recorders.get(operation);

@@ -1,4 +1,4 @@
-/** Stands between an HTTP/2 server and grpc-js, which does much for a call before any gate sees it (W7). */
+/** Screens calls between the HTTP/2 server and grpc-js, which does a lot of work per call before the gate runs (W7). */
 import { status } from "@grpc/grpc-js";
 import {
   constants,
@@ -11,16 +11,16 @@ import type { Clock } from "../../core/clock.js";
 import type { Strangers } from "../../core/connections/strangers.js";
 import { allowanceOn } from "./grpc-gate.js";
 
-/** Calls on a connection before it has authenticated. */
+/** Maximum number of calls on a connection before it authenticates. */
 const STRANGER_CALLS_MAX = 64;
-/** More than a client may have open at once. */
+/** Hard limit for unauthenticated calls. It is above the number that a client may have open concurrently. */
 const BURST_CALLS_MAX = 1_024;
-/** gRPC allows eight digits and a unit. The library searches a longer text slowly. */
+/** gRPC allows eight digits and a unit. grpc-js is slow to parse longer values. */
 const TIMEOUT_LENGTH_MAX = 16;
-/** About what it takes to open and close a call. The work is spread over too many callbacks to be timed. */
+/** Estimated CPU time to open and close a call. The work is spread over too many callbacks to measure. */
 const CALL_MS = 0.3;
 
-/** Takes over the `stream` listeners that `server` has now. */
+/** Replaces the current `stream` listeners of `server`, and forwards to them only the calls that pass screening. */
 export function screenCalls(server: Http2Server, strangers: Strangers, clock: Clock): void {
   const listeners = server.listeners("stream");
   const counts = new WeakMap<Http2Session, number>();
@@ -28,19 +28,19 @@ export function screenCalls(server: Http2Server, strangers: Strangers, clock: Cl
   const letIn = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void => {
     if (!isAffordable(stream)) return;
     const { "grpc-encoding": encoding = "identity", "grpc-timeout": timeout = "" } = headers;
-    // The library would inflate any number of messages at once, outside of the memory account.
+    // grpc-js would decompress any number of messages concurrently, bypassing the memory account.
     if (encoding !== "identity")
       return refuse(stream, status.UNIMPLEMENTED, "messages must not be compressed");
     if (timeout.length > TIMEOUT_LENGTH_MAX)
       return refuse(stream, status.INVALID_ARGUMENT, "grpc-timeout is too long");
-    // No method takes binary metadata, and the library would make a Buffer for each comma in it.
+    // No method takes binary metadata, and grpc-js would allocate a Buffer for each comma in it.
     for (const name in headers) if (name.endsWith("-bin")) headers[name] = undefined;
     for (const listener of listeners) listener.call(server, stream, headers);
   };
 
   server.removeAllListeners("stream");
   server.on("stream", (stream, headers) => {
-    // `close` follows, and nobody is left to tell.
+    // Ignore errors, because `close` follows and the client is gone.
     stream.on("error", ignore);
     const { session } = stream;
     if (session === undefined || session.destroyed) return;
@@ -49,7 +49,7 @@ export function screenCalls(server: Http2Server, strangers: Strangers, clock: Cl
     counts.set(session, count);
     if (count <= STRANGER_CALLS_MAX) return letIn(stream, headers);
     if (count > BURST_CALLS_MAX) return session.destroy();
-    // A client's first calls may all arrive before the gate has judged one.
+    // A client's first calls may all arrive before the gate has checked any of them.
     clock.atTurnEnd(() => {
       if (session.destroyed) return;
       if (!strangers.hasAuthenticated(session.socket)) session.destroy();
@@ -58,13 +58,16 @@ export function screenCalls(server: Http2Server, strangers: Strangers, clock: Cl
   });
 }
 
-/** Charges a call during which nothing was allowed, signed or not, to the principal of its connection (W9). */
+/**
+ * Returns false if the connection's principal has exhausted its CPU budget. A call during which no request was
+ * authorized is charged to that budget, whether or not it was signed (W9).
+ */
 function isAffordable(stream: ServerHttp2Stream): boolean {
   const session = stream.session!;
   const allowance = allowanceOn(session);
   if (allowance === undefined) return true;
   if (allowance.isExhausted) {
-    // Open calls go on. Clients repeat this one on a new connection, where the gate tells them what is wrong.
+    // Open calls continue. Clients retry this call on a new connection, where the gate returns a proper error.
     stream.close(constants.NGHTTP2_REFUSED_STREAM);
     session.close();
     return false;
@@ -76,7 +79,7 @@ function isAffordable(stream: ServerHttp2Stream): boolean {
   return true;
 }
 
-/** Ends a call with headers alone, which flow control cannot hold back. */
+/** Ends a call with a headers-only response, which flow control cannot block. */
 export function refuse(stream: ServerHttp2Stream, code: status, message: string): void {
   if (stream.closed || stream.destroyed) return;
   const headers = { "grpc-status": code, "grpc-message": message, "grpc-accept-encoding": "identity" };

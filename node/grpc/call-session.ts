@@ -1,4 +1,4 @@
-/** The part of a client's session that one call needs: what it has written so far, and what the call itself writes (R37). */
+/** Session state for one call: the log positions of the client's earlier writes and of the call's own writes (R37). */
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import type { covey } from "../../proto/generated/covey.js";
 import type { Session } from "../../replication/partitions.js";
@@ -21,7 +21,7 @@ export class CallSession implements Session {
     this.#written.set(partition, Math.max(index, this.#written.get(partition) ?? 0));
   }
 
-  /** What the call has written; undefined when that is nothing. */
+  /** Log positions written by this call, or undefined if it wrote nothing. */
   get written(): Written[] | undefined {
     if (this.#written.size === 0) return undefined;
     return [...this.#written].map(([partition, index]) => ({ partition, index }));

@@ -1,11 +1,13 @@
-/** What the gRPC services need to know about the cluster. The composition root implements it from the node's own parts. */
+/** The view of the cluster that the gRPC services use. The composition root implements it. */
 import type { ClusterId, Epoch, NodeId, PartitionId } from "../../core/ids.js";
 
 export interface ClusterView {
   readonly nodeId: NodeId;
-  /** Of the topology in use; 0 while there is none. */
+  /** The current topology epoch, or 0 if there is no topology yet. */
   readonly epoch: Epoch;
-  /** Who holds the partition's ballot, as far as this node knows. Asked for every routed call: cheap. */
+  /**
+   * Returns the partition's leader, as far as this node knows. Must be cheap, because it runs for every routed call.
+   */
   proposerOf(partition: PartitionId): NodeId | undefined;
   /** `undefined` until the cluster is formed. */
   topology(): TopologyView | undefined;
@@ -16,7 +18,7 @@ export interface TopologyView {
   readonly clusterId: ClusterId;
   readonly epoch: Epoch;
   readonly nodes: readonly NodeView[];
-  /** By partition number. */
+  /** Indexed by partition number. */
   readonly partitions: readonly PlacementView[];
 }
 
@@ -26,7 +28,7 @@ export interface NodeView {
   /** "host:port", reachable by clients. */
   readonly grpcAddress: string;
   readonly httpAddress: string;
-  /** Empty: none given. */
+  /** Empty if no zone was set. */
   readonly zone: string;
   readonly state: "alive" | "suspect" | "dead" | "left";
 }

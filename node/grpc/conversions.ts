@@ -1,6 +1,6 @@
 /**
- * Every unary operation of covey.v1.Database: how its typed request becomes DynamoDB JSON, and how the JSON of the answer
- * becomes its typed response. Both follow from the contract: a field that is added there is converted too.
+ * Converts each unary request of covey.v1.Database to DynamoDB JSON, and the JSON result to the typed response. The
+ * converters are derived from the protobuf contract, so new fields are converted automatically.
  */
 import { fileURLToPath } from "node:url";
 import protobuf from "protobufjs/light.js";
@@ -13,7 +13,7 @@ interface Conversion {
   readonly response: Field<object>;
 }
 
-/** Messages whose JSON is not made member by member. */
+/** Messages that have a custom converter. */
 const SPECIAL = new Map<string, Field<object>>([
   ["AttributeValue", attributeValue],
   ["Item", item],
@@ -36,7 +36,7 @@ function messageOf({ name, fieldsArray }: protobuf.Type): Field<object> {
   const special = SPECIAL.get(name);
   if (special !== undefined) return special;
   const members = fieldsArray.map((field) => [field.name, fieldOf(field)] as const);
-  // Protobuf has no maps of lists: a message stands for the list that is its only member.
+  // Protobuf has no maps of lists, so a wrapper message with one member represents the list.
   return name.endsWith("List") ? wrappedList(...members[0]!) : message(members);
 }
 

@@ -1,4 +1,7 @@
-/** covey.v1.Database: the typed unary calls, and the streams. Each call becomes DynamoDB JSON for `Database.execute`. */
+/**
+ * Implements the unary and streaming calls of covey.v1.Database. Each call is converted to DynamoDB JSON for
+ * `Database.execute`.
+ */
 import type { sendUnaryData, ServerUnaryCall, UntypedHandleCall } from "@grpc/grpc-js";
 import type { Clock } from "../../core/clock.js";
 import type { CoveyError } from "../../core/errors.js";
@@ -18,7 +21,7 @@ import { serviceError } from "./status.js";
 export interface DatabaseServiceOptions {
   readonly runner: CallRunner;
   readonly pipeline: PipelineHandler;
-  /** What answers are taken from. */
+  /** The memory share that responses are charged to. */
   readonly answers: MemoryShare;
   readonly clock: Clock;
   readonly versionOf?: FollowerOptions["versionOf"];
@@ -64,13 +67,13 @@ function unaryHandler(
         },
         output: (body, input) => {
           const heldBytes = holdAnswer(answers, body.length, operation, input);
-          // The library says so when the client has got the answer, too.
+          // grpc-js also emits "cancelled" after the response has been delivered.
           if (heldBytes > 0 && !call.cancelled) call.once("cancelled", () => answers.release(heldBytes));
           else answers.release(heldBytes);
           return response.fromJson(JSON.parse(Buffer.from(body).toString("utf8")));
         },
         operationId: operationIdOf(call),
-        // Nothing tells a first attempt from another.
+        // A unary call does not say whether it is a retry, so assume that it is.
         retry: true,
         timeoutMs: remainingMs(call.getDeadline(), clock),
       })
@@ -87,7 +90,10 @@ function operationIdOf(call: ServerUnaryCall<object, object>): string | undefine
   return value === undefined || value === "" ? undefined : String(value);
 }
 
-/** The client's deadline is a moment on the wall clock, or infinity. One that has passed leaves the least there is. */
+/**
+ * Converts the client's wall-clock deadline to a timeout. Returns undefined for an infinite deadline, and 1 ms for one
+ * that has passed.
+ */
 function remainingMs(deadline: Date | number, clock: Clock): number | undefined {
   const atMs = Number(deadline);
   return Number.isFinite(atMs) ? Math.max(1, atMs - clock.wallMs()) : undefined;

@@ -1,40 +1,44 @@
 /**
- * The kinds of fields that typed messages have, each with both directions between the generated code's objects and
- * DynamoDB JSON.
+ * Two-way converters between generated protobuf objects and DynamoDB JSON, one for each kind of field.
  *
- * JSON from the database is trusted. Objects from protobuf are typed but otherwise unchecked: the database validates
- * the JSON they become, in DynamoDB's own words.
+ * JSON from the database is trusted. Protobuf objects are typed but otherwise unchecked, because the database validates
+ * the resulting JSON and reports DynamoDB's own error messages.
  */
 import type { Enum } from "protobufjs/light.js";
 import { CoveyError } from "../../core/errors.js";
 
 export interface Field<T> {
-  /** The JSON form; `undefined` leaves the member out. `value` is `undefined` or null for an absent optional field. */
+  /**
+   * Converts to JSON, or returns `undefined` to omit the member. `value` is `undefined` or null for an absent optional
+   * field.
+   */
   toJson(value: T | null | undefined): unknown;
-  /** The protobuf form of a member that is present. */
+  /** Converts to protobuf. Called only for members that are present. */
   fromJson(json: unknown): T;
 }
 
 export type JsonObject = Record<string, unknown>;
 
-/** A string, a number or a boolean: the same in both forms. Absent `optional` ones are left out. */
+/** A string, number or boolean, which needs no conversion. Absent `optional` fields are omitted. */
 export const plain: Field<unknown> = {
   toJson: (value) => value ?? undefined,
   fromJson: (json) => json,
 };
 
-/** Seconds since the Unix epoch, with a fraction, in JSON. */
+/** A timestamp. In JSON it is fractional seconds since the Unix epoch. */
 export const timestamp: Field<{ seconds?: number | null; nanos?: number | null }> = {
   toJson: (value) => (value ? (value.seconds ?? 0) + (value.nanos ?? 0) / 1e9 : undefined),
   fromJson: (json) => {
-    // DynamoDB's times have milliseconds; rounding to them hides that the fraction is binary.
+    // Round to DynamoDB's millisecond precision to remove floating-point error.
     const milliseconds = Math.round((json as number) * 1000);
     const seconds = Math.floor(milliseconds / 1000);
     return { seconds, nanos: (milliseconds - seconds * 1000) * 1_000_000 };
   },
 };
 
-/** A name in JSON; in protobuf a number whose name has the enumeration's before it, 0 when absent. */
+/**
+ * Converts an enum. JSON uses the value's name without the enum prefix. Protobuf uses its number, with 0 for absent.
+ */
 export function enumeration({ values, valuesById }: Enum): Field<number> {
   const prefix = valuesById[0]!.replace(/UNSPECIFIED$/, "");
   return {
@@ -46,12 +50,14 @@ export function enumeration({ values, valuesById }: Enum): Field<number> {
       }
       return name.slice(prefix.length);
     },
-    // A name that the contract does not know yet is told as UNSPECIFIED.
+    // A name that is not in the contract yet maps to UNSPECIFIED.
     fromJson: (json) => values[prefix + String(json)] ?? 0,
   };
 }
 
-/** A list. An empty one cannot be told from an absent one in protobuf and is left out of the JSON. */
+/**
+ * Converts a list. An empty list is omitted from the JSON, because protobuf cannot distinguish it from an absent one.
+ */
 export function list<T>(element: Field<T>): Field<T[]> {
   return {
     toJson: (value) => (value?.length ? value.map((entry) => element.toJson(entry)) : undefined),
@@ -59,7 +65,7 @@ export function list<T>(element: Field<T>): Field<T[]> {
   };
 }
 
-/** Members by a name that the client chose. An empty one is left out of the JSON, as with lists. */
+/** Converts a map with client-chosen keys. An empty map is omitted from the JSON, like an empty list. */
 export function byName<T>(element: Field<T>): Field<Record<string, T>> {
   return {
     toJson: (value) => {
@@ -72,12 +78,12 @@ export function byName<T>(element: Field<T>): Field<Record<string, T>> {
   };
 }
 
-/** Unlike assignment, keeps a member named `__proto__` as what it is: a name that a client chose. */
+/** Builds an object from client-chosen keys. Unlike assignment, it treats `__proto__` as an ordinary key. */
 export function fromEntries<T>(entries: Iterable<readonly [string, T]>): Record<string, T> {
   return Object.fromEntries(entries);
 }
 
-/** Names in JSON that are not the protobuf name with a capital first letter. */
+/** Exceptions to the rule that the JSON name is the capitalized protobuf name. */
 const RENAMED: Readonly<Record<string, string>> = {
   sizeEstimateRangeGb: "SizeEstimateRangeGB",
   sseDescription: "SSEDescription",
@@ -91,7 +97,7 @@ const RENAMED: Readonly<Record<string, string>> = {
   userIdentity: "userIdentity",
 };
 
-/** A message, from its members by their protobuf names. */
+/** Converts a message, given the protobuf name and converter of each member. */
 export function message(members: readonly (readonly [string, Field<unknown>])[]): Field<object> {
   const fields = members.map(([name, field]) => ({
     name,
@@ -119,7 +125,7 @@ export function message(members: readonly (readonly [string, Field<unknown>])[])
   };
 }
 
-/** A message whose only member is the list `name`; in JSON it is the list itself. */
+/** Converts a message whose only member is the list `name`. Its JSON form is the bare list. */
 export function wrappedList(name: string, members: Field<unknown>): Field<object> {
   return {
     toJson: (value) => (value ? (members.toJson((value as JsonObject)[name]) ?? []) : undefined),

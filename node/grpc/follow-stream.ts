@@ -1,6 +1,6 @@
 /**
- * Database.FollowStream: the records of a stream's shards, sent as they come. A call reads a few shards at a time, and none
- * while its client has not taken what was sent, so that it holds a few pages at most.
+ * Implements Database.FollowStream, which sends the records of a stream's shards as they are written. A call reads a
+ * few shards at a time and pauses under backpressure, so it buffers at most a few pages.
  */
 import type { ServerWritableStream } from "@grpc/grpc-js";
 import type { Clock } from "../../core/clock.js";
@@ -24,21 +24,27 @@ type Call = ServerWritableStream<Request, Response>;
 export interface FollowerOptions {
   readonly runner: CallRunner;
   readonly clock: Clock;
-  /** What pages are taken from until the client has them. */
+  /** The memory share that pages are charged to until they are delivered. */
   readonly answers: MemoryShare;
-  /** Changes with a partition's data, and with tables and policies. Undefined where this node cannot tell: then it polls. */
+  /**
+   * Returns a version that changes whenever the partition's data, the tables or the policies change. Returns undefined
+   * if this node cannot track the partition, in which case the call polls.
+   */
   readonly versionOf?: ((partition: number) => number | undefined) | undefined;
 }
 
 const PAGES_AT_ONCE = 4;
-/** How long a shard without new records is left alone: doubled with each empty page. */
+/** Initial poll interval for a shard without new records. It doubles with each empty page. */
 const PAUSE_MS_MIN = 20;
 const PAUSE_MS_MAX = 1_000;
-/** An unchanged shard is still read this often: this node's replica may have fallen behind, and iterators expire. */
+/** Maximum interval between reads of an unchanged shard. This node's replica may be lagging, and iterators expire. */
 const UNREAD_MS_MAX = 30_000;
-/** Pauses grow in proportion when a principal follows more shards at this node, so that its idle polling has a bound (W8). */
+/**
+ * If a principal follows more shards than this on one node, its poll intervals grow proportionally, which bounds its
+ * idle polling (W8).
+ */
 const PROMPT_SHARDS_MAX = 1_024;
-/** The shard is read again later. */
+/** Transient errors, after which the shard is retried. */
 const PASSING: ReadonlySet<ErrorCode> = new Set([
   "ThrottlingException",
   "ServiceUnavailable",
@@ -48,12 +54,12 @@ const PASSING: ReadonlySet<ErrorCode> = new Set([
 interface Shard {
   readonly shardId: string;
   iterator: string;
-  /** The client has not been told that there are no more records for now. */
+  /** True until the client has been notified that it is caught up on this shard. */
   isBehind: boolean;
   pauseMs: number;
-  /** On the monotonic clock. */
+  /** Monotonic time of the next read. */
   dueMs: number;
-  /** Set while its last page was empty. */
+  /** Set if the shard's last page was empty. */
   idle?: Idle | undefined;
 }
 
@@ -71,10 +77,10 @@ interface Description {
   };
 }
 
-/** How many shards are followed, by `ownerOf`. */
+/** Number of followed shards, keyed by `ownerOf`. */
 type ShardCounts = Map<string | undefined, number>;
 
-/** All calls of a server. */
+/** Tracks all FollowStream calls on a server. */
 export class StreamFollowers {
   readonly #options: FollowerOptions;
   readonly #followers = new Set<Follower>();
@@ -84,14 +90,14 @@ export class StreamFollowers {
     this.#options = options;
   }
 
-  /** Takes a new call; bound, so that it can be handed to the gRPC library. */
+  /** Handles a new call. An arrow function, so that it can be passed to grpc-js. */
   readonly handle = (call: Call): void => {
     const follower = new Follower(call, this.#options, this.#shardCounts);
     this.#followers.add(follower);
     void follower.run().finally(() => this.#followers.delete(follower));
   };
 
-  /** Ends all calls: their clients go on at another node. */
+  /** Ends all calls. Their clients resume on another node. */
   drain(): void {
     for (const follower of this.#followers) follower.stop();
   }
@@ -104,7 +110,7 @@ class Follower {
   readonly #owner: string | undefined;
   #heldBytes = 0;
   #isStopped = false;
-  /** Ends the wait that is under way. */
+  /** Interrupts the current wait. */
   #wake: () => void = () => undefined;
 
   constructor(call: Call, options: FollowerOptions, shardCounts: ShardCounts) {
@@ -175,7 +181,7 @@ class Follower {
       ShardId: shardId,
       ShardIteratorType: fromLatest ? "LATEST" : "TRIM_HORIZON",
     });
-    // From here on, the client can go on after a failure without missing anything.
+    // Send the start position, so that the client can resume after a failure without missing records.
     if (fromLatest) await this.#send({ shardId, position: ShardIterator });
     return ShardIterator;
   }
@@ -192,12 +198,12 @@ class Follower {
     return ids;
   }
 
-  /** Reads the shards that have waited longest, or waits until one is due. Answers those that have ended. */
+  /** Reads the most overdue shards, or waits until one is due. Returns the shards that have ended. */
   async #readSome(shards: readonly Shard[]): Promise<ReadonlySet<Shard>> {
     const nowMs = this.#options.clock.monotonicMs();
     for (const shard of shards) {
       if (shard.dueMs > nowMs || !this.#isUnchanged(shard, nowMs)) continue;
-      // At round times, so that one timer serves all idle shards.
+      // Align due times, so that one timer serves all idle shards.
       const pauseMs = Math.ceil(this.#nextPauseMs(shard));
       shard.dueMs = (Math.floor(nowMs / pauseMs) + 1) * pauseMs;
     }
@@ -223,7 +229,7 @@ class Follower {
     return this.#options.versionOf?.(idle.partition) === idle.version;
   }
 
-  /** To be taken before the read, so that no change is missed. */
+  /** Captures the partition's version. Call it before the read, so that no change is missed. */
   #idleFromNow({ iterator }: Shard): Idle | undefined {
     const { versionOf, clock } = this.#options;
     if (versionOf === undefined) return undefined;
@@ -233,7 +239,7 @@ class Follower {
     return version === undefined ? undefined : { partition, version, untilMs };
   }
 
-  /** `undefined`: there is nothing to tell. */
+  /** Reads one page. Resolves to `undefined` if there is nothing to send. */
   async #read(shard: Shard): Promise<Response | undefined> {
     const { clock, answers } = this.#options;
     const idle = this.#idleFromNow(shard);
@@ -271,7 +277,7 @@ class Follower {
     return pauseMs;
   }
 
-  /** Resolves when the client can take more. */
+  /** Sends a response and waits for any backpressure to clear. */
   async #send(response: Response): Promise<void> {
     if (this.#isStopped || this.#call.write(response)) return;
     await this.#wait(undefined);

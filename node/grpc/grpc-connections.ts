@@ -1,24 +1,27 @@
 /**
- * The connections to the gRPC port. When few places are left, the oldest connection without a call makes room for the next,
- * so that connections that only stay open lock nobody out. Clients' calls get no more than their part of the places: the
- * other nodes of the cluster find one however many calls clients leave open.
+ * Limits connections to the gRPC port. When few slots are left, a new connection evicts the oldest one without a call,
+ * so idle connections cannot lock anyone out. Client calls may occupy only part of the slots, so other nodes can always
+ * connect, however many calls clients leave open.
  *
- * Only connections that have authenticated can make places scarce. The others give way by themselves (W5).
+ * Only authenticated connections count toward this limit. Unauthenticated ones are evicted separately (W5).
  */
 import type { ServerHttp2Session, ServerHttp2Stream } from "node:http2";
 import type { Strangers } from "../../core/connections/strangers.js";
 
-/** One in so many places stays free of clients' calls. */
+/** One in this many connection slots is kept free of client calls. */
 const NEWCOMERS_PART = 8;
-/** An open call takes about 8 KB. A connection gets more than this only while the node has fewer for each of its places. */
+/**
+ * An open call uses about 8 KB. A connection may exceed this many calls only while the node averages fewer per
+ * connection slot.
+ */
 const CALLS_PER_PLACE = 4;
-/** However few places there are. */
+/** Lower bound on the node's call limit, regardless of the number of slots. */
 const CALLS_MIN = 1_000;
 
 export interface ConnectionsOptions {
   readonly connectionsMax: number;
   readonly strangers: Strangers;
-  /** Whether a member of the cluster has an open peer stream on the connection. */
+  /** Returns true if a cluster member has an open peer stream on the connection. */
   readonly isMembers: (session: ServerHttp2Session) => boolean;
 }
 
@@ -32,7 +35,7 @@ export class GrpcConnections {
   readonly #placesMax: number;
   /** Oldest first. */
   readonly #connections = new Map<ServerHttp2Session, Calls>();
-  /** Connections with calls of clients. */
+  /** Number of connections with open client calls. */
   #clients = 0;
   #calls = 0;
 
@@ -51,13 +54,16 @@ export class GrpcConnections {
     session.once("close", () => this.#connections.delete(session));
   }
 
-  /** Whether a client's new call is one too many (W8). */
+  /** Returns true if a new client call would exceed the call limit (W8). */
   hasTooManyCalls({ session }: ServerHttp2Stream): boolean {
     if (this.#calls < Math.max(CALLS_MIN, CALLS_PER_PLACE * this.#options.connectionsMax)) return false;
     return (this.#connections.get(session as ServerHttp2Session)?.clients ?? 0) >= CALLS_PER_PLACE;
   }
 
-  /** Counts a call until its stream closes. False when clients' calls have all the places that they may have. */
+  /**
+   * Counts a call until its stream closes. Returns false if client calls already occupy all the slots available to
+   * them.
+   */
   begin(stream: ServerHttp2Stream, from: keyof Calls): boolean {
     const calls = this.#connections.get(stream.session as ServerHttp2Session);
     if (calls === undefined) return true;
@@ -78,7 +84,7 @@ export class GrpcConnections {
     return this.#options.strangers.trusted >= this.#placesMax;
   }
 
-  /** The oldest without a call; where there is none, the oldest of a node that is no member. */
+  /** Closes the oldest connection without a call or, if there is none, the oldest connection of a non-member node. */
   #closeOne(): void {
     let stranger: ServerHttp2Session | undefined;
     for (const [session, { clients, peers }] of this.#connections) {

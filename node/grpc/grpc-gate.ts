@@ -1,6 +1,6 @@
 /**
- * The gate on the gRPC port (A6). It stands before every method of the server, and no message of a call is read before its
- * signature is verified. A method that is not listed here is refused.
+ * Authentication and authorization for the gRPC port (A6). It intercepts every method, and no message is read before
+ * the call's signature is verified. Methods that are not listed here are refused.
  */
 import {
   ServerInterceptingCall,
@@ -27,71 +27,79 @@ import type { Connection, Gate, GateRequest } from "../security/gate.js";
 import { ownerOf, passEnded, type Pass } from "../security/pass.js";
 
 interface Rule {
-  /** Absent: any principal may open the call. */
+  /** If absent, any principal may open the call. */
   readonly action?: string;
 }
 
 const RULES: ReadonlyMap<string, Rule> = new Map([
-  // Their operations declare what they need.
+  // Database operations declare their own permissions.
   ...Object.values(databaseService).map(({ path }): [string, Rule] => [path, {}]),
-  // Every client routes by it and probes connections with it, so it never waits for a refresh of the identities (F6).
+  // Clients use this for routing and connection probes, so it must never wait for an identity refresh (F6).
   [clusterService.GetTopology.path, {}],
   [clusterService.GetStatus.path, { action: "covey:Read" }],
 ]);
 
 const SERVICES = [SIGNING_SERVICE];
 const NO_BODY = new Uint8Array(0);
-/** How often an idle stream's credentials are looked up. */
+/** Interval for rechecking an idle stream's credentials. */
 const RENEWAL_MS = 1_000;
-/** How long it then has to answer what is in progress. */
+/** Grace period for a stream to finish its requests after its credentials expire. */
 const ENDING_MS = 60_000;
-/** About what the library spends on a message, however short. */
+/** Approximate fixed CPU cost of a message in grpc-js. */
 const MESSAGE_MS = 0.02;
 
 const allowances = new WeakMap<Http2Session, Allowance | undefined>();
 const passes = new WeakMap<Metadata, Pass>();
 const endings = new WeakMap<Metadata, () => void>();
 
-/** Undefined if the server has no gate. */
+/** Returns the call's auth context, or undefined if the server has no gate. */
 export function passOf(call: { readonly metadata: Metadata }): Pass | undefined {
   return passes.get(call.metadata);
 }
 
-/** Of the principal that has last signed a call on the connection. */
+/** Returns the CPU budget of the principal that last signed a call on the connection. */
 export function allowanceOn(session: Http2Session): Allowance | undefined {
   return allowances.get(session);
 }
 
-/** Lets a stream end itself when its credentials end. Otherwise it is cut off. */
+/**
+ * Registers a callback that ends a stream gracefully when its credentials expire. Without one, the stream is aborted.
+ */
 export function onPassEnd(call: { readonly metadata: Metadata }, end: () => void): void {
   endings.set(call.metadata, end);
 }
 
 export interface GrpcGateOptions {
   readonly gate: Gate;
-  /** Told of each connection on which a call is let in. */
+  /** Notified of each connection on which a call is admitted. */
   readonly strangers: Strangers;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** Must be the server's first interceptor. */
+/** Creates the gate's interceptor. It must be the server's first one. */
 export function gateInterceptor(options: GrpcGateOptions): ServerInterceptor {
   return ({ path, responseStream }, call) =>
-    // The library needs no more than the interface.
+    // The cast is safe, because grpc-js uses only the interface.
     isPeers(path, call)
       ? (call as ServerInterceptingCall)
       : new GatedCall(path, call, options).intercept(responseStream);
 }
 
-/** Nodes identify themselves by their certificates (C2). The handler would first let a stranger send a whole message. */
+/**
+ * Returns true for a store query from another node, which authenticates with its certificate (C2). Leaving this check
+ * to the handler would let an unauthenticated caller send a whole message first.
+ */
 function isPeers(path: string, call: ServerInterceptingCallInterface): boolean {
   if (path !== storesService.Compare.path) return false;
   const { encrypted } = connectionOf(streamOf(call).session?.socket ?? {});
   return encrypted !== true || call.getAuthContext().sslPeerCertificate !== undefined;
 }
 
-/** The library offers no other way to close a stream or connection that its client keeps open. */
+/**
+ * Returns the call's internal HTTP/2 stream. grpc-js has no public way to close a stream or connection that the client
+ * keeps open.
+ */
 function streamOf(call: ServerInterceptingCallInterface): ServerHttp2Stream {
   const { stream } = call as { stream?: ServerHttp2Stream };
   if (stream === undefined) throw new Error("grpc-js no longer exposes the HTTP/2 stream of a call");
@@ -132,7 +140,8 @@ class GatedCall {
               (error: unknown) => this.#refuse(error, metadata),
             );
           },
-          // A unary call runs now, which may be long after its opening, or after the node was frozen (F6).
+          // Authorize again, because a unary call runs only now. It may have been opened long ago, or the node may have
+          // been frozen since (F6).
           onReceiveHalfClose: (next) => {
             const proceed = (): void => {
               if (this.#isStillAllowed()) next();
@@ -171,14 +180,17 @@ class GatedCall {
     return pass;
   }
 
-  /** The library decodes a message before any interceptor sees it (W9). */
+  /**
+   * Wraps the deserializer to charge its CPU time, because grpc-js decodes a message before any interceptor sees it
+   * (W9).
+   */
   #chargeDecoding(allowance: Allowance, metadata: Metadata): void {
     const call = this.#call as unknown as { handler: { deserialize(bytes: Buffer): unknown } };
     const { handler } = call;
     let refusal: CoveyError | undefined;
     const deserialize = (bytes: Buffer): unknown => {
       if (refusal === undefined && !allowance.admitDecoding()) {
-        // Earlier calls of a pipeline lose their replies.
+        // Earlier calls on a pipeline lose their responses, so their outcome is unknown.
         refusal = allowanceExhausted(this.#name === "Pipeline" ? "unknown" : "none");
         this.#refuse(refusal, metadata);
       }
@@ -194,7 +206,10 @@ class GatedCall {
     call.handler = { ...handler, deserialize };
   }
 
-  /** Refuses the call if not. Operations of the database are judged when they run. */
+  /**
+   * Rechecks authorization and refuses the call if that fails. Database operations are authorized when they run
+   * instead.
+   */
   #isStillAllowed(): boolean {
     const action = RULES.get(this.#path)?.action;
     if (action === undefined) return true;
@@ -221,7 +236,7 @@ class GatedCall {
       this.#call.sendStatus(
         serviceError(errorOfAttempt({ operation: this.#name, operationId, retry: true }, error)),
       );
-    // A call that stays open would hold one of the clients' places (grpc-connections.ts).
+    // A call left open would occupy a client connection slot (grpc-connections.ts).
     this.#stream.close();
     if (session?.destroyed === false && gate.mustClose(connectionOf(session.socket))) session.close();
   }
@@ -242,7 +257,10 @@ class GatedCall {
 
 const connections = new WeakMap<Connection, Connection>();
 
-/** A copy, made once: the socket of an HTTP/2 session throws when it is read after the session has ended. */
+/**
+ * Returns a cached copy of the socket's properties, because an HTTP/2 session's socket throws when read after the
+ * session has ended.
+ */
 function connectionOf(socket: Connection): Connection {
   if (!connections.has(socket)) {
     const { localAddress, remoteAddress, remotePort, encrypted } = socket;

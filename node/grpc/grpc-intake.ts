@@ -1,11 +1,11 @@
 /**
- * What gRPC clients make a node hold before anybody hears of it. The library collects a message of up to 32 MiB until its
- * last byte is there, and an answer waits until its client has taken it, both for as long as the client likes. Here every
- * stream is watched below the library: what has come of a message is taken from the memory for messages, and a stream
- * that does not get on with receiving or sending is closed.
+ * Limits the memory that gRPC clients can tie up outside the handlers. grpc-js buffers a message of up to 32 MiB until
+ * its last byte arrives, and buffers a response until the client reads it, both without a time limit. This module
+ * monitors every stream below grpc-js. It charges partial messages to the memory share for messages, and closes streams
+ * that stall while receiving or sending.
  *
- * Streams of the cluster's other nodes are left alone: they look after themselves (node/peer). Anybody can open a stream as
- * a peer does, so each is watched until its hello has shown that a member opened it.
+ * Streams from cluster members are exempt, because node/peer has its own limits. Anyone can open a peer stream, so each
+ * one is monitored until its hello proves that a member opened it.
  */
 import type { Server } from "@grpc/grpc-js";
 import {
@@ -29,27 +29,32 @@ import { serviceError } from "./status.js";
 
 export interface IntakeOptions {
   readonly clock: Clock;
-  /** What messages are taken from. */
+  /** The memory share that incoming messages are charged to. */
   readonly memory: MemoryShare;
-  /** How long a message may take to arrive, and an answer to be taken. Milliseconds. */
+  /** Time limits for receiving a message and for delivering a response. */
   readonly receiveTimeoutMs: number;
   readonly sendTimeoutMs: number;
   readonly connectionsMax: number;
-  /** Whether a gate tells `strangers` which connections have authenticated. Otherwise all count as such. */
+  /**
+   * True if a gate reports authenticated connections to `strangers`. Otherwise every connection counts as
+   * authenticated.
+   */
   readonly hasGate: boolean;
   /** Whether a member of the cluster has an open peer stream on the connection from `remote` ("address:port"). */
   readonly isMember: (remote: string) => boolean;
 }
 
-/** Calls are many messages long there; on all other paths one message comes. */
+/** The only client method that receives more than one message per call. */
 const PIPELINE_PATH = "/covey.v1.Database/Pipeline";
 const PEER_STREAM_PATHS = "/covey.peer.v1.Peer/";
-/** Of all that nodes ask each other, their streams included. */
+/** Prefix of all node-to-node methods, including the peer streams. */
 const PEER_PATHS = "/covey.peer.v1.";
-/** Longer than any hello. */
+/** Upper bound on the size of a hello. */
 const PEER_FIRST_BYTES_MAX = 64 * 1024;
 
-/** A shorter piece of a message costs more than its bytes do: about so much (W9). */
+/**
+ * A message fragment shorter than this is charged `PIECE_MS` of CPU time, because the fixed overhead dominates (W9).
+ */
 const PIECE_BYTES_MIN = 64;
 const PIECE_MS = 0.01;
 
@@ -66,12 +71,12 @@ export class GrpcIntake {
     this.#options = options;
     const { connectionsMax, isMember } = options;
     const isMembers = (session: Http2Session): boolean => isMember(remoteOf(session));
-    // One more than are kept: the one for which another makes room.
+    // Allow one extra, for the new connection that evicts another.
     this.strangers = new Strangers(connectionsMax + 1);
     this.#connections = new GrpcConnections({ connectionsMax, isMembers, strangers: this.strangers });
   }
 
-  /** Begins to watch a server that has just begun to listen. */
+  /** Starts monitoring a server. Call it immediately after the server starts listening. */
   start(server: Server): void {
     for (const http2Server of http2ServersOf(server)) {
       this.strangers.watch(http2Server);
@@ -95,12 +100,13 @@ export class GrpcIntake {
   }
 
   #watch(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void {
-    // The library has refused it, as it does an unknown method. Left open, it would hold a place and memory.
+    // grpc-js has already refused the call, for example for an unknown method. Close the stream to free its slot and
+    // memory.
     if (stream.headersSent && stream.writableEnded) return stream.resume().close();
     const { ":path": path = "" } = headers;
     const attempt = attemptOf(path, headers);
     const from = path.startsWith(PEER_PATHS) ? "peers" : "clients";
-    // Without TLS, nodes have no certificate to show.
+    // Without TLS, nodes have no certificate to authenticate with.
     if (from === "peers" && stream.session?.encrypted === false) this.strangers.trust(stream.session.socket);
     if (from === "clients" && this.#connections.hasTooManyCalls(stream))
       return refuse(stream, attempt, "open calls");
@@ -116,7 +122,7 @@ export class GrpcIntake {
   }
 }
 
-/** On a unary stream one message comes, and is held until its answer is taken. */
+/** A unary stream receives one message, which stays charged to memory until the response is delivered. */
 type StreamKind = "unary" | "pipeline" | "peer";
 
 function kindOf(path: string): StreamKind {
@@ -124,7 +130,10 @@ function kindOf(path: string): StreamKind {
   return path === PIPELINE_PATH ? "pipeline" : "unary";
 }
 
-/** Of a unary call, which does not say whether it is a retry. The calls of a pipeline are in its messages. */
+/**
+ * Builds the attempt for a unary call, which does not say whether it is a retry. Pipeline calls carry that information
+ * in their messages.
+ */
 function attemptOf(path: string, headers: IncomingHttpHeaders): RequestAttempt {
   const operationId = headers[OPERATION_ID_METADATA];
   return {
@@ -137,7 +146,10 @@ function attemptOf(path: string, headers: IncomingHttpHeaders): RequestAttempt {
 interface WatchedCall {
   readonly kind: StreamKind;
   readonly attempt: RequestAttempt;
-  /** Who has authenticated its connection. Known once data is read, which is after the gate. */
+  /**
+   * Returns the principal that authenticated the connection. It is known by the time data is read, because the gate
+   * runs first.
+   */
   readonly owner: () => string | undefined;
 }
 
@@ -153,9 +165,9 @@ class WatchedStream {
   readonly #framing = new MessageFraming();
   #memory: MemoryShare | undefined;
   #heldBytes = 0;
-  /** Since when a message has been on its way; undefined while none is. */
+  /** Start time of the message being received, or undefined if there is none. */
   #receivingMs: number | undefined;
-  /** Since when the client has taken nothing of what waits for it. */
+  /** Start of the current send stall, during which the client has not read pending data. */
   #sendingMs: number | undefined;
 
   constructor(stream: ServerHttp2Stream, { kind, attempt, owner }: WatchedCall, options: IntakeOptions) {
@@ -193,7 +205,7 @@ class WatchedStream {
     const { unfinishedBytes } = this.#framing;
     const isUnary = this.#kind === "unary";
     if (!isUnary) {
-      // What is left after the end of a message belongs to the next one, which has just begun.
+      // Any bytes after the end of a message start the next one, so restart the timer.
       if (this.#framing.finished > finished) this.#receivingMs = undefined;
       if (unfinishedBytes > 0) this.#receivingMs ??= this.#options.clock.monotonicMs();
     }
@@ -211,7 +223,7 @@ class WatchedStream {
     if (allowance?.isExhausted === true) session?.destroy();
   }
 
-  /** True from when a member of the cluster is known to have opened the stream. */
+  /** Returns true once the stream is known to come from a cluster member. */
   #isLeftAlone(): boolean {
     if (this.#kind !== "peer" || this.#isMembers) return this.#isMembers;
     this.#isMembers = this.#options.isMember(this.#remote);
@@ -222,7 +234,7 @@ class WatchedStream {
     return this.#isMembers;
   }
 
-  /** False when so much does not fit. */
+  /** Sets the memory charged for this stream to `bytes`. Returns false if that does not fit. */
   #hold(bytes: number): boolean {
     const more = bytes - this.#heldBytes;
     if (more === 0) return true;
@@ -234,13 +246,13 @@ class WatchedStream {
   }
 }
 
-/** The other end of a connection, as "address:port". */
+/** Returns the remote end of a connection as "address:port". */
 export function remoteOf(session: Http2Session | undefined): string {
   const { remoteAddress, remotePort } = session?.socket ?? {};
   return `${remoteAddress}:${remotePort}`;
 }
 
-/** Ends a call as a handler would that throws a ThrottlingException. What still comes is thrown away. */
+/** Ends a call with a ThrottlingException, as a handler would. Any further data is discarded. */
 function refuse(stream: ServerHttp2Stream, attempt: RequestAttempt, what: string): void {
   if (stream.closed) return;
   const isAnswered = stream.headersSent;
@@ -260,7 +272,7 @@ function refuse(stream: ServerHttp2Stream, attempt: RequestAttempt, what: string
   stream.close(isAnswered ? constants.NGHTTP2_ENHANCE_YOUR_CALM : constants.NGHTTP2_NO_ERROR);
 }
 
-/** The library keeps them to itself, and offers no other way to see a message before it is complete. */
+/** Returns the internal HTTP/2 servers of grpc-js, which has no public way to observe an incomplete message. */
 export function http2ServersOf(server: Server): Http2Server[] {
   const { http2Servers } = server as unknown as { http2Servers?: ReadonlyMap<Http2Server, unknown> };
   const servers = [...(http2Servers?.keys() ?? [])];

@@ -1,6 +1,6 @@
 /**
- * A gRPC server and its life: binds, serves the services it is given, and stops by letting calls finish for a bounded
- * time. What the services do is theirs.
+ * Lifecycle of a gRPC server: it binds, serves the given services, and on shutdown gives calls a limited time to
+ * finish.
  */
 import {
   logVerbosity,
@@ -23,11 +23,14 @@ import { TlsAcceptor } from "../tls/tls-acceptor.js";
 export interface GrpcService {
   readonly definition: ServiceDefinition;
   readonly implementation: UntypedServiceImplementation;
-  /** The server stops: end long-lived streams once what is in flight on them is answered. */
+  /** Called at shutdown. Should end long-lived streams once their requests in flight have finished. */
   drain?(): void;
 }
 
-/** By path: methods that speak gRPC on the HTTP/2 stream themselves. The intake sees their calls; the gate does not. */
+/**
+ * Methods that implement gRPC directly on the HTTP/2 stream, keyed by path. Their calls pass through the intake but
+ * bypass the gate.
+ */
 export type BareMethods = ReadonlyMap<string, (stream: ServerHttp2Stream) => void>;
 
 export interface GrpcServerOptions {
@@ -36,38 +39,38 @@ export interface GrpcServerOptions {
   readonly port: number;
   readonly services: readonly GrpcService[];
   readonly bareMethods?: BareMethods | undefined;
-  /** What watches over messages and answers; absent: they are bounded in length only. */
+  /** Enforces memory and time limits on messages and responses. Without it, only their length is limited. */
   readonly intake?: GrpcIntake | undefined;
-  /** Stands before every method; absent: no call needs a signature. */
+  /** Intercepts every method. If absent, no call requires a signature. */
   readonly gate?: ServerInterceptor | undefined;
   readonly clock: Clock;
-  /** Absent: plaintext. */
+  /** If absent, the server uses plaintext. */
   readonly tls?: NodeTls | undefined;
-  /** How long calls may take to finish once `stop` was called, in milliseconds. Then they are cut. */
+  /** Time that calls have to finish after `stop` before they are aborted. */
   readonly shutdownGraceMs: number;
 }
 
 export interface GrpcServer {
-  /** Resolves to the port bound. Rejects with StartError when the address cannot be had. */
+  /** Resolves to the bound port. Rejects with StartError if the address cannot be bound. */
   start(): Promise<{ port: number }>;
-  /** From now on no more connections, and no more calls on those that are there. Calls that are under way go on. */
+  /** Stops accepting connections and calls. Calls in flight continue. */
   drain(): void;
-  /** Drains, if that was not begun, and resolves when the last call has ended: at most `shutdownGraceMs` after. */
+  /** Starts the drain if necessary, and resolves when the last call has ended, at most `shutdownGraceMs` later. */
   stop(): Promise<void>;
 }
 
 const OPTIONS: ServerOptions = {
   "grpc.max_receive_message_length": MESSAGE_BYTES_MAX,
   "grpc.max_send_message_length": MESSAGE_BYTES_MAX,
-  // Finds peers that vanished without a word: without it their streams would stay for hours.
+  // Keepalive detects peers that vanish silently. Without it, their streams would stay open for hours.
   "grpc.keepalive_time_ms": 10_000,
   "grpc.keepalive_timeout_ms": 5_000,
-  // A client needs one stream for all its requests; the bound is for those that make unary calls.
+  // This limit matters only for unary calls, because a pipelining client needs just one stream.
   "grpc.max_concurrent_streams": 1_000,
 };
 
 export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
-  // The library writes to standard error what it also tells its caller, who says it better.
+  // grpc-js would print errors to stderr that it also returns to us, and we report them more clearly.
   setLogVerbosity(logVerbosity.NONE);
   const server = new Server({
     ...OPTIONS,
@@ -85,7 +88,7 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
   return {
     start: async () => {
       const bound = await bind(server, options);
-      // Still in the turn of the event loop in which the port was bound, so no connection has been accepted.
+      // This runs in the same event-loop turn as the bind, so no connection has been accepted yet.
       const { tls, intake, bareMethods } = options;
       if (bareMethods !== undefined) for (const one of http2ServersOf(server)) serveBare(one, bareMethods);
       if (tls !== undefined)
@@ -93,19 +96,19 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
       intake?.start(server);
       return bound;
     },
-    // Whoever stops the server hears of a failure; a drain alone has nobody to tell.
+    // `stop` reports any failure, so `drain` ignores it.
     drain: () => void drain().catch(() => undefined),
     stop: drain,
   };
 }
 
-/** Takes the calls of `methods` away from the `stream` listeners that `server` has now. */
+/** Routes calls of `methods` directly to their handlers, bypassing the current `stream` listeners of `server`. */
 export function serveBare(server: Http2Server, methods: BareMethods): void {
   const listeners = server.listeners("stream");
   server.removeAllListeners("stream");
   server.on("stream", (stream, headers) => {
     const method = methods.get(headers[":path"] ?? "");
-    // The library refuses other content types, which a web page could send.
+    // Leave other content types, which a web page could send, for grpc-js to reject.
     if (method !== undefined && headers["content-type"]?.startsWith("application/grpc")) method(stream);
     else for (const listener of listeners) listener.call(server, stream, headers);
   });
@@ -120,7 +123,7 @@ function bind(server: Server, options: GrpcServerOptions): Promise<{ port: numbe
         resolve({ port: bound });
         return;
       }
-      // The library puts the operating system's code into the text and nowhere else.
+      // grpc-js includes the OS error code only in the message text.
       const code = /\bE[A-Z_]{4,}\b/.exec(error.message)?.[0];
       const cause: NodeJS.ErrnoException = code === undefined ? error : Object.assign(error, { code });
       reject(listenProblem(cause, { host, port, purpose: "the gRPC endpoint", flag: "--grpc-port" }));

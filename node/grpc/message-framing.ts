@@ -1,18 +1,18 @@
 /**
- * Where the messages of a gRPC stream begin and end: a byte for compression, four for the length, the message. It keeps
- * count of the bytes and none of them.
+ * Tracks message boundaries in a gRPC stream without buffering any data. Each message has a prefix of one compression
+ * byte and four length bytes.
  */
 const PREFIX_BYTES = 5;
 
 export class MessageFraming {
-  /** Messages that are complete. */
+  /** Number of complete messages. */
   finished = 0;
   #prefixBytes = 0;
-  /** What the part of the prefix that is there says of the length. */
+  /** The message length, accumulated from the prefix bytes read so far. */
   #length = 0;
   #bodyBytes = 0;
 
-  /** What has come of a message that is not complete. */
+  /** Bytes received of the current incomplete message. */
   get unfinishedBytes(): number {
     return this.#prefixBytes + this.#bodyBytes;
   }

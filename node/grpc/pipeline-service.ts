@@ -1,9 +1,11 @@
 /**
- * Database.Pipeline: frames of calls in, frames of replies out. Calls run concurrently; all replies that become ready in
- * one event-loop turn leave as one frame, because a frame costs far more than a reply in it.
+ * Implements Database.Pipeline, which receives frames of calls and returns frames of replies. Calls run concurrently.
+ * All replies that become ready in one event-loop turn are sent as one frame, because a frame costs far more than a
+ * reply.
  *
- * Bounds: calls in flight on a stream, beyond which a call is refused at once; bytes in a frame; and a client that does
- * not read its replies is not read from either, so replies waiting for it are at most those of its calls in flight.
+ * The number of calls in flight on a stream is limited, and further calls are refused immediately. Frame size is
+ * limited too. If a client stops reading replies, the server stops reading its calls, so only the replies to calls
+ * already in flight are buffered.
  */
 import type { ServerDuplexStream } from "@grpc/grpc-js";
 import type { Clock } from "../../core/clock.js";
@@ -32,16 +34,16 @@ export interface PipelineOptions {
   readonly runner: CallRunner;
   readonly cluster: Pick<ClusterView, "nodeId" | "epoch" | "proposerOf">;
   readonly clock: Clock;
-  /** What calls and replies are taken from. */
+  /** The memory account that calls and replies are charged to. */
   readonly memory: MemoryAccount;
-  /** How many calls of one stream may be in flight; further ones are refused with ThrottlingException. */
+  /** Maximum number of calls in flight on one stream. Further calls are refused with ThrottlingException. */
   readonly callsInFlightMax: number;
 }
 
-/** A frame is closed when its replies' bodies reach this; one reply may be larger. */
+/** A frame is sent once its reply bodies reach this size. A single reply may be larger. */
 const FRAME_BYTES = 1024 * 1024;
 
-/** All pipeline streams of a server. */
+/** Tracks all pipeline streams on a server. */
 export class PipelineHandler {
   readonly #options: PipelineOptions;
   readonly #streams = new Set<PipelineStream>();
@@ -51,14 +53,14 @@ export class PipelineHandler {
     this.#options = options;
   }
 
-  /** Takes a new stream; bound, so that it can be handed to the gRPC library. */
+  /** Handles a new stream. An arrow function, so that it can be passed to grpc-js. */
   readonly handle = (stream: Stream): void => {
     const pipeline = new PipelineStream(stream, this.#options, () => this.#streams.delete(pipeline));
     this.#streams.add(pipeline);
     if (this.#draining) pipeline.drain();
   };
 
-  /** From now on every stream refuses calls, and ends once those in flight are answered. */
+  /** Makes every stream refuse new calls and end once its calls in flight have finished. */
   drain(): void {
     this.#draining = true;
     for (const stream of this.#streams) stream.drain();
@@ -72,17 +74,17 @@ class PipelineStream {
   readonly #memory: Pick<MemoryAccount, "messages" | "answers">;
   readonly #onClosed: () => void;
   #replies: Reply[] = [];
-  /** Taken for replies that the client has not got yet: all of them, and those that are not in a frame yet. */
+  /** Memory charged for undelivered replies. `#heldForFrame` is the part that is not yet in a frame. */
   #heldBytes = 0;
   #heldForFrame = 0;
   #inFlight = 0;
   #callsSincePause = 0;
   #flushScheduled = false;
-  /** Why calls are refused: the server stops, or the credentials have ended. */
+  /** The error for new calls, set when the server is stopping or the credentials have expired. */
   #refusal: CoveyError | undefined;
-  /** The client sends no more. */
+  /** The client has finished sending. */
   #ended = false;
-  /** Nothing can be written any more. */
+  /** The stream is no longer writable. */
   #closed = false;
 
   constructor(stream: Stream, options: PipelineOptions, onClosed: () => void) {
@@ -90,7 +92,8 @@ class PipelineStream {
     this.#pass = passOf(stream);
     const owner = ownerOf(this.#pass);
     this.#memory = { messages: options.memory.messages.of(owner), answers: options.memory.answers.of(owner) };
-    // A write that lost its reply would be repeated in the next session, which may be another principal (A5).
+    // Drain instead of aborting. A write that lost its reply would be retried in the next session, possibly as another
+    // principal (A5).
     onPassEnd(stream, () => this.drain(passEnded()));
     this.#options = options;
     this.#onClosed = onClosed;
@@ -100,7 +103,8 @@ class PipelineStream {
       this.#ended = true;
       this.#closeWhenDone();
     });
-    // A client that goes away cancels; an error is a frame that could not be read, and the library has answered it.
+    // "cancelled" means that the client disconnected. "error" means an unreadable frame, to which grpc-js has already
+    // responded.
     stream.on("cancelled", () => this.#close());
     stream.on("error", () => this.#close());
   }
@@ -128,13 +132,13 @@ class PipelineStream {
     if (this.#callsSincePause >= FRAME_CALLS_MAX) this.#pauseForOthers();
   }
 
-  /** Calls in flight lose their replies. */
+  /** Fails the whole stream. Calls in flight lose their replies. */
   #abort(error: CoveyError): void {
     this.#stream.emit("error", serviceError(error));
     this.#stream.pause();
   }
 
-  /** One read from the socket can bring a million calls (W8). */
+  /** Yields to other clients, because one socket read can deliver a million calls (W8). */
   #pauseForOthers(): void {
     this.#callsSincePause = 0;
     this.#stream.pause();
@@ -190,7 +194,7 @@ class PipelineStream {
       );
   }
 
-  /** Refuses a call that was not begun. */
+  /** Refuses a call that has not started. */
   #fail(call: Call, error: CoveyError): void {
     this.#reply({ id: call.id!, error: errorMessage(errorOfAttempt(attemptOf(call), error)) });
   }

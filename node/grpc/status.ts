@@ -1,6 +1,6 @@
 /**
- * Errors as gRPC puts them on the wire: the one table from `ErrorCode` to status, and the message that carries the rest.
- * Its inverse is `client/errors.ts`.
+ * Encodes errors for gRPC: maps each `ErrorCode` to a status and puts the details in a protobuf message.
+ * `client/errors.ts` does the reverse.
  */
 import { Metadata, status, type ServiceError } from "@grpc/grpc-js";
 import type { CoveyError, ErrorCode } from "../../core/errors.js";
@@ -32,14 +32,15 @@ const STATUS: Readonly<Record<ErrorCode, status>> = {
   InvalidSignatureException: status.UNAUTHENTICATED,
   UnrecognizedClientException: status.UNAUTHENTICATED,
   ExpiredTokenException: status.UNAUTHENTICATED,
-  // Clients of every language repeat UNAVAILABLE without asking, which is right: its outcome is always `none`.
+  // gRPC clients in every language retry UNAVAILABLE automatically. That is safe, because this error's outcome is
+  // always `none`.
   ServiceUnavailable: status.UNAVAILABLE,
   InternalServerError: status.INTERNAL,
 };
 
 /**
- * Many gRPC libraries accept 8 KiB of metadata, and lose the status of a call that ends with more. That must hold the
- * error in base64 and the status text, percent-encoded. The codes of 100 cancellation reasons always fit.
+ * Many gRPC libraries accept only 8 KiB of metadata, and lose a call's status if it has more. The base64-encoded error
+ * and the percent-encoded status text must both fit in that. The codes of 100 cancellation reasons always fit.
  */
 const ERROR_BYTES_MAX = 5_000;
 const TEXT_BYTES_MAX = 350;
@@ -53,16 +54,19 @@ export function errorMessage(error: CoveyError): covey.v1.Error.$Properties {
   };
 }
 
-/** What ends a unary call. */
+/** Converts an error to the final status of a unary call. */
 export function serviceError(error: CoveyError): Pick<ServiceError, "code" | "details" | "metadata"> {
   const metadata = new Metadata();
   metadata.set(ERROR_METADATA, encodeForMetadata(error));
-  // An unknown outcome must not look like one of the statuses that clients repeat.
+  // An unknown outcome must not map to a status that clients retry.
   const code = error.outcome === "unknown" ? status.UNKNOWN : STATUS[error.code];
   return { code, details: shortened(error.message), metadata };
 }
 
-/** Leaves out as little as it must: the end of the message, then the messages of reasons, then items. */
+/**
+ * Encodes the error, dropping as little as possible to fit: first the end of the message, then the reasons' messages,
+ * then items.
+ */
 function encodeForMetadata(error: CoveyError): Buffer {
   const whole = errorMessage(error);
   let encoded = covey.v1.Error.encode(whole).finish();

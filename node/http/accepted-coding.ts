@@ -1,13 +1,14 @@
 /**
- * Which compression a client prefers (RFC 9110, section 12.5.3). The service, as recorded at the end of 2025, is more lenient
- * than the RFC: it never takes `identity` for a preference, and reads a weight that is no number, or above 1, as 1.
+ * Selects the client's preferred compression (RFC 9110, section 12.5.3). DynamoDB, as recorded at the end of 2025, is
+ * more lenient than the RFC: it never treats `identity` as a preference, and it reads a weight that is non-numeric or
+ * above 1 as 1.
  */
 import type { Coding } from "./compression.js";
 
-/** In the order in which `*` stands for them. */
+/** Supported codings, in the order of preference used for `*`. */
 const CODINGS: readonly Coding[] = ["gzip", "deflate"];
 
-/** Undefined: the answer is to be sent as it is. */
+/** Returns the preferred coding, or undefined if the response should not be compressed. */
 export function acceptedCoding(acceptEncoding: string): Coding | undefined {
   const weights = new Map<string, number>();
   for (const choice of acceptEncoding.toLowerCase().split(",")) {
@@ -19,7 +20,7 @@ export function acceptedCoding(acceptEncoding: string): Coding | undefined {
   for (const coding of CODINGS) if (!weights.has(coding)) weights.set(coding, others);
   let best: Coding | undefined;
   let bestWeight = 0;
-  // Among equals, the first one named.
+  // On a tie, the first coding listed wins.
   for (const [name, weight] of weights) {
     const coding = CODINGS.find((known) => known === name);
     if (coding === undefined || weight <= bestWeight) continue;

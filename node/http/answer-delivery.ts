@@ -1,4 +1,7 @@
-/** Answers through `node:http`: a client that does not take one in time is cut off, and until it has it, it counts as held. */
+/**
+ * Delivers responses through `node:http`. A response stays charged to memory until it is delivered, and a client that
+ * reads it too slowly is disconnected.
+ */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Clock } from "../../core/clock.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
@@ -31,6 +34,6 @@ export function deliverAnswer(
     memory.answers.of(owner).release(heldBytes);
   };
   response.once("finish", end);
-  // An answer that waits behind another on its connection never hears of the end.
+  // A response queued behind another on the same connection gets no event when the socket closes.
   socket.once("close", end);
 }

@@ -1,6 +1,6 @@
 /**
- * gzip and deflate in both directions. What comes in is never unpacked past the size that a plain request may have, nor
- * before there is room for the result.
+ * Compresses and decompresses gzip and deflate. Decompression reserves memory first and stops at the size limit for
+ * uncompressed requests.
  */
 import { promisify } from "node:util";
 import { constants, deflate, gunzip, gzip, inflate } from "node:zlib";
@@ -9,32 +9,34 @@ import type { MemoryShare } from "../memory/memory-share.js";
 import type { Allowance } from "../security/allowance.js";
 import { RequestTooLarge } from "./request-body.js";
 
-/** "deflate" is the format of RFC 1950, with a header and a checksum around the deflated data. */
+/** "deflate" means the zlib format of RFC 1950, which wraps the deflated data in a header and a checksum. */
 export type Coding = "gzip" | "deflate";
 
 const UNPACK = { gzip: promisify(gunzip), deflate: promisify(inflate) };
 const PACK = { gzip: promisify(gzip), deflate: promisify(deflate) };
 
-/** The first bytes of every gzip, and the length of its shortest (RFC 1952). */
+/** The gzip magic number and the minimum length of a gzip stream (RFC 1952). */
 const MAGIC = 0x1f8b;
 const GZIP_BYTES_MIN = 18;
-/** No deflated data become longer than by this factor. */
+/** Maximum possible compression ratio of deflate. */
 const EXPANSION_MAX = 1_032;
-/** How much longer deflated requests, which do not say their length, are expected to become. */
+/** Assumed compression ratio for deflate bodies, which do not state their original length. */
 const EXPANSION_USUAL = 16;
-/** About how fast zlib unpacks. It does so on another thread, where it cannot be timed. */
+/** Approximate zlib decompression speed. It cannot be measured, because zlib runs on another thread. */
 const BYTES_PER_MS = 1_000_000;
 
-/** What unpacking is charged to. */
+/** The memory share and CPU budget that decompression is charged to. */
 interface Accounts {
   readonly memory: MemoryShare;
   readonly allowance: Allowance | undefined;
 }
 
 /**
- * The body as it was before `contentEncoding` was applied. Another buffer than `body` was taken from `memory`, and the caller
- * releases it. Throws, with nothing taken, CoveyError when it cannot be undone or `memory` is full, RequestTooLarge when
- * the result would be over `bytesMax`.
+ * Decompresses the body according to `contentEncoding`. If the result is not `body` itself, it is charged to `memory`
+ * and the caller must release it.
+ *
+ * Throws CoveyError if the body cannot be decoded or `memory` is full, and RequestTooLarge if the result would exceed
+ * `bytesMax`. Nothing stays charged after an error.
  */
 export async function decodeBody(
   body: Buffer,
@@ -51,13 +53,13 @@ export async function decodeBody(
   if (encoding === "gzip" && expectedBytes > bytesMax) throw new RequestTooLarge(bytesMax);
   const unpacked =
     (await unpack(body, encoding, Math.min(expectedBytes, bytesMax), accounts)) ??
-    // It is longer than expected, as a gzip in several parts is.
+    // The result is longer than expected, as with a multi-member gzip, so retry with the full limit.
     (await unpack(body, encoding, bytesMax, accounts));
   if (unpacked === undefined) throw new RequestTooLarge(bytesMax);
   return unpacked;
 }
 
-/** How long a gzip says that its last part becomes. */
+/** Returns the uncompressed length stated in the gzip trailer, which covers only the last member. */
 function claimedBytes(body: Buffer): number {
   if (body.length < GZIP_BYTES_MIN || body.readUInt16BE(0) !== MAGIC) throw notPacked("gzip");
   const bytes = body.readUInt32LE(body.length - 4);
@@ -65,7 +67,7 @@ function claimedBytes(body: Buffer): number {
   return bytes;
 }
 
-/** Resolves to `undefined`, with nothing taken, when the result is longer than `bytesMax`. */
+/** Resolves to `undefined`, with no memory charged, if the result exceeds `bytesMax`. */
 async function unpack(
   body: Buffer,
   coding: Coding,
@@ -76,7 +78,7 @@ async function unpack(
   allowance?.charge(bytesMax / BYTES_PER_MS);
   let unpacked: Buffer | undefined;
   try {
-    // One piece of the right length: small ones leave holes in the heap that the operating system never gets back.
+    // Use one chunk of the full size, because small chunks fragment the heap and the OS never gets that memory back.
     const chunkSize = Math.max(constants.Z_MIN_CHUNK, bytesMax + 1);
     return (unpacked = await UNPACK[coding](body, { maxOutputLength: Math.max(1, bytesMax), chunkSize }));
   } catch (cause) {
@@ -91,12 +93,12 @@ function notPacked(coding: Coding, cause?: unknown): CoveyError {
   return broken(`The body is not valid ${coding}`, cause);
 }
 
-/** The client's mistake, but the service answers it with status 500. */
+/** This is a client error, but DynamoDB responds to it with status 500. */
 function broken(message: string, cause?: unknown): CoveyError {
   return new CoveyError("InternalServerError", message, { cause });
 }
 
-/** Fast rather than small: a node's processor is scarcer than the wire. */
+/** Compresses at the fastest level, because CPU is scarcer than bandwidth on a node. */
 export function compressBody(body: Uint8Array, coding: Coding): Promise<Buffer> {
   return PACK[coding](body, { level: constants.Z_BEST_SPEED });
 }

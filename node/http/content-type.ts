@@ -1,12 +1,15 @@
-/** The service speaks it, but does not take it for its own protocol when the body is no JSON. */
+/** DynamoDB accepts this type, but treats a request as a foreign protocol if the body is not JSON. */
 export const JSON_1_1 = "application/x-amz-json-1.1";
 
-/** The content types that the service speaks. All carry the same JSON; the answer has the type of the question. */
+/** The content types that DynamoDB accepts. All carry the same JSON, and the response uses the request's type. */
 const JSON_TYPES = ["application/x-amz-json-1.0", JSON_1_1, "application/json"];
 
 export const DEFAULT_JSON_TYPE = "application/json";
 
-/** The type to answer with, or `undefined` for a type that is not spoken. Parameters such as `charset` are ignored. */
+/**
+ * Returns the content type for the response, or `undefined` if the request's type is unsupported. Parameters such as
+ * `charset` are ignored.
+ */
 export function jsonType(contentType: string | undefined): string | undefined {
   if (contentType === undefined) return undefined;
   if (JSON_TYPES.includes(contentType)) return contentType;

@@ -1,8 +1,8 @@
-/** The headers that let pages of an allowed origin read answers (see page-guard.ts). Pages of other origins get none. */
+/** CORS headers that let web pages from allowed origins read responses (see page-guard.ts). Other origins get none. */
 
 const PREFLIGHT_AGE_SECONDS = 172_800;
 
-/** What every answer to a page carries, as a flat header list. `allowed` is its origin, or `*`. */
+/** Returns the headers for every response to a web page, as a flat list. `allowed` is the page's origin, or `*`. */
 export function corsHeaders(allowed: string): string[] {
   const headers = ["Access-Control-Allow-Origin", allowed];
   if (allowed !== "*") headers.push("Vary", "Origin");
@@ -10,7 +10,10 @@ export function corsHeaders(allowed: string): string[] {
   return headers;
 }
 
-/** The further headers of the answer to a preflight request, which allows whatever the browser asks for. */
+/**
+ * Returns the additional headers for a preflight response. They allow every method and header that the browser
+ * requests.
+ */
 export function preflightHeaders(requested: {
   readonly "access-control-request-headers"?: string | undefined;
   readonly "access-control-request-method"?: string | undefined;

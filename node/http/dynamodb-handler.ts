@@ -1,9 +1,9 @@
 /**
- * What the DynamoDB endpoint does with one request: the checks in the service's order (content type, JSON, target,
- * signature, body), then the database, then the answer. Connections and life cycle are `dynamodb-server.ts`'s.
- * Where signatures are verified, that comes first: nothing of a stranger's is decompressed or parsed.
+ * Handles one request to the DynamoDB endpoint. It runs the checks in DynamoDB's order (content type, JSON, target,
+ * signature, body), calls the database and builds the response. `dynamodb-server.ts` manages connections and the
+ * lifecycle. If signatures are verified, that happens first, so unauthenticated data is never decompressed or parsed.
  *
- * Nothing here rejects or throws to its caller: every request ends in one answer, or in none when its client is gone.
+ * The handler never throws or rejects. Every request gets exactly one response, unless its client has disconnected.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { IamApi } from "../../access/iam/iam-api.js";
@@ -45,47 +45,50 @@ import { Targets, unknownTargetMessage, type Target } from "./targets.js";
 export interface HandlerOptions {
   readonly database: Pick<Database, "operations" | "execute">;
   readonly clock: Clock;
-  /** When a request that is read now can have arrived, on the monotonic clock (see replication/requests/arrivals.ts). */
+  /**
+   * Returns the earliest monotonic time at which the current request can have arrived (see
+   * replication/requests/arrivals.ts).
+   */
   readonly arrivedMs: () => number;
   readonly logger: Logger;
   readonly tracer?: RequestTracer | undefined;
   readonly metrics: RequestMetrics;
   readonly limits: HttpLimits;
-  /** What requests and answers are taken from. */
+  /** The memory account that requests and responses are charged to. */
   readonly memory: MemoryAccount;
   readonly strangers: Strangers;
   readonly authentication: Authentication;
   /** Required with `verify`. */
   readonly gate?: Gate | undefined;
-  /** Absent: the node has no cluster secret, and so no identities. */
+  /** Absent if the node has no cluster secret, and therefore no identities. */
   readonly iam?: Pick<IamApi, "handle"> | undefined;
   readonly pageGuard: PageGuard;
-  /** The addresses of the DynamoDB endpoints that are alive, for `GET /localnodes`. */
+  /** Returns the addresses of the live DynamoDB endpoints, for `GET /localnodes`. */
   readonly liveNodes: () => readonly string[];
 }
 
-/** A POST, by whichever way it came. */
+/** A POST request, from either the fast path or `node:http`. */
 export interface Post {
   readonly headers: RequestHeaders;
   /** Path and query. */
   readonly url: string;
   readonly connection: Connection;
   /**
-   * The bytes as sent, as many of which are then taken from `memory`. Throws or rejects, with nothing taken, with
-   * RequestTooLarge, with RequestAborted, or with what `memory` throws when it is full.
+   * Reads the raw body and charges its length to `memory`. Throws or rejects with RequestTooLarge, RequestAborted, or
+   * the error from a full `memory`. Nothing stays charged after an error.
    */
   readonly readBody: (memory: MemoryShare) => Buffer | Promise<Buffer>;
 }
 
-/** One request on its way through the handler. */
+/** The handler's state for one request. */
 interface Exchange {
   readonly post: Post;
   readonly operation: string | undefined;
-  /** Present if the request is one for IAM or STS. */
+  /** Present for IAM and STS requests. */
   readonly iam: HandlerOptions["iam"];
   pass: Pass | undefined;
   attempt: SdkAttempt | undefined;
-  /** The request as JSON, once it is parsed. */
+  /** The JSON request, once parsed. */
   input: unknown;
   readonly requestId: string;
   readonly startMs: number;
@@ -129,12 +132,12 @@ export class DynamoDbHandler {
     return this.#options.memory;
   }
 
-  /** From now on every answer is the last one on its connection. */
+  /** Makes every further response close its connection. */
   drain(): void {
     this.#draining = true;
   }
 
-  /** Answers a request that `node:http` has read. */
+  /** Handles a request from `node:http`. */
   handle(request: IncomingMessage, response: ServerResponse): void {
     const headers = readRequestHeaders(request.rawHeaders);
     if (request.method === "POST") {
@@ -169,7 +172,10 @@ export class DynamoDbHandler {
     });
   }
 
-  /** Resolves to the answer, whose `heldBytes` the caller releases; to `undefined` when its client is gone. */
+  /**
+   * Resolves to the response, or to `undefined` if the client has disconnected. The caller must release the response's
+   * `heldBytes`.
+   */
   async post(post: Post): Promise<Reply | undefined> {
     const { headers } = post;
     const target = this.#targetOf(headers);
@@ -187,7 +193,7 @@ export class DynamoDbHandler {
     };
     const recorder = target?.recorder ?? this.#targets.unknown;
     const { memory, gate, strangers } = this.#options;
-    // Until its signature is verified, a body counts for whoever has authenticated its connection (W10).
+    // Until the signature is verified, charge the body to the principal that authenticated the connection (W10).
     const requests = gate ? memory.requests.of(strangers.ownerOf(post.connection)) : memory.requests;
     let owner: string | undefined;
     let bytesTaken = 0;
@@ -243,7 +249,7 @@ export class DynamoDbHandler {
     return { requestId, date: this.#date.now(), answer: this.#final(headers, answer), heldBytes, owner };
   }
 
-  /** A client went away before its request was complete. */
+  /** Counts a request whose client disconnected before sending all of it. */
   countAborted(headers: RequestHeaders): void {
     const recorder = this.#targetOf(headers)?.recorder ?? this.#targets.unknown;
     recorder.countError(new RequestAborted().name);
@@ -253,13 +259,13 @@ export class DynamoDbHandler {
     return target === undefined ? undefined : this.#targets.get(target);
   }
 
-  /** What a web page without access gets. */
+  /** Returns the error for a request from a web page that is not allowed, or undefined. */
   #refusal(headers: RequestHeaders): CoveyError | undefined {
     const why = this.#options.pageGuard.refusal(headers);
     return why === undefined ? undefined : new CoveyError("AccessDeniedException", why);
   }
 
-  /** The checks in the service's order; throws what they or the database throw. */
+  /** Runs the checks in DynamoDB's order, then executes the request. Errors from both propagate. */
   #answer(exchange: Exchange, target: Target | undefined, body: Buffer): Answer | Promise<Answer> {
     const { headers, url } = exchange.post;
     if (exchange.iam !== undefined) {
@@ -288,7 +294,7 @@ export class DynamoDbHandler {
       retry,
       input,
       pass: exchange.pass,
-      // From when the body was complete: a slow upload has a time limit of its own.
+      // The timeout starts when the body is complete, because uploads have their own time limit.
       arrivedMs: this.#options.arrivedMs(),
       timeoutMs: undefined,
       session: undefined,
@@ -303,7 +309,7 @@ export class DynamoDbHandler {
     return (exchange.attempt ??= this.#attempts.begin(operation, post.headers, scope));
   }
 
-  /** W3. */
+  /** Closes the connection after the response if too many signatures have failed (W3). */
   #closingFloods(connection: Connection, refusal: Answer): Answer {
     return this.#options.gate?.mustClose(connection) === true ? { ...refusal, headers: CLOSE } : refusal;
   }
@@ -343,11 +349,15 @@ export class DynamoDbHandler {
     return errorForClient(thrown, this.#options.logger, { requestId, target });
   }
 
-  /** What a browser or a load balancer asks for. Undefined for `/localnodes`, which may wait at the gate. */
+  /**
+   * Responds to non-POST requests, which come from browsers and load balancers. Returns undefined for `/localnodes`,
+   * which may have to wait for the gate.
+   */
   #plainAnswer(request: IncomingMessage, headers: RequestHeaders): Answer | undefined {
     const path = request.url ?? "/";
     const isRead = request.method === "GET" || request.method === "HEAD";
-    // Load balancers ask for it under names of their own, and it tells nothing. The space at the end is the service's.
+    // Skip the host check, because load balancers use their own host names and this page reveals nothing. The trailing
+    // space matches DynamoDB.
     if (isRead && path === "/") return text(200, "text/plain", `healthy: ${headers.host ?? ""} `);
     const refusal = this.#refusal(headers);
     if (refusal !== undefined)
@@ -373,7 +383,7 @@ export class DynamoDbHandler {
     }
   }
 
-  /** The answer with the headers that have nothing to do with what was asked. */
+  /** Adds the CORS and Connection headers, which do not depend on the operation. */
   #final(headers: RequestHeaders, answer: Answer): Answer {
     if (headers.origin === undefined && !this.#draining) return answer;
     const more = [...answer.headers];
@@ -390,7 +400,7 @@ function headOf({ post, operation: name = "unknown", iam, requestId }: Exchange)
   return { method: "POST", url, rawHeaders: headers.raw, services, connection, name, requestId };
 }
 
-/** Undefined when the body is not the text of a JSON object. Over HTTP, the service does not say why. */
+/** Returns undefined if the body is not a JSON object. Over HTTP, DynamoDB gives no reason. */
 function inputOf(body: Buffer): Record<string, unknown> | undefined {
   try {
     return parseInput(body);
@@ -409,5 +419,5 @@ function text(
   return { status, contentType, body: Buffer.from(body), headers };
 }
 
-/** The service's answer to whatever is no request of its protocol. */
+/** DynamoDB's response to any request that is not in its protocol. */
 const UNKNOWN_PAGE: Answer = text(404, "application/xml", "<UnknownOperationException/>\n");

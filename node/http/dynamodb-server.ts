@@ -1,6 +1,6 @@
 /**
- * The DynamoDB endpoint of a node: HTTP/1.1 on `node:http`, with a shorter way for what SDKs send (`fast-path.ts`). Bounds
- * keep slow, idle and too many connections away. What a request means is `dynamodb-handler.ts`'s.
+ * A node's DynamoDB endpoint: HTTP/1.1 on `node:http`, with a fast path for SDK requests (`fast-path.ts`). It limits
+ * slow, idle and excess connections. Requests are handled by `dynamodb-handler.ts`.
  */
 import type { Server } from "node:http";
 import { Strangers } from "../../core/connections/strangers.js";
@@ -16,23 +16,23 @@ import { TlsAcceptor } from "../tls/tls-acceptor.js";
 
 export interface DynamoDbServerOptions extends Omit<HandlerOptions, "metrics" | "strangers"> {
   readonly metrics: Metrics;
-  /** Absent: plaintext. */
+  /** If absent, the server uses plaintext. */
   readonly tls?: NodeTls | undefined;
 }
 
 export interface DynamoDbServer {
-  /** Resolves to the port bound, which matters when 0 was asked for. Rejects with StartError. */
+  /** Resolves to the bound port, which differs from `port` if that is 0. Rejects with StartError. */
   start(host: string, port: number): Promise<{ port: number }>;
   /**
-   * Stops accepting, lets requests in flight finish for at most `shutdownGraceMs`, and closes every connection. Resolves
-   * when none is left.
+   * Stops accepting connections, gives requests in flight up to `shutdownGraceMs` to finish, and resolves when every
+   * connection is closed.
    */
   stop(): Promise<void>;
 }
 
 export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbServer {
   const { clock, limits, metrics } = options;
-  // A signature can be verified only when its body is complete (W6).
+  // Limit the memory of unverified bodies, because a signature can be verified only once the body is complete (W6).
   const strangers = new Strangers(limits.httpConnectionsMax, (heldBytes) =>
     options.authentication === "verify" ? unverifiedBytesMax(options.memory.requests, heldBytes) : Infinity,
   );
@@ -68,7 +68,10 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
   };
 }
 
-/** Half of the share, or less while principals hold much: one of them could otherwise fill the rest as a stranger. */
+/**
+ * Returns the memory limit for unverified bodies: half of the share, or less while principals use much of it. Otherwise
+ * a principal could fill the rest through unauthenticated connections.
+ */
 function unverifiedBytesMax({ bytesMax, freeBytes }: MemoryShare, heldBytes: number): number {
   return Math.max(bytesMax / 16, Math.min(bytesMax / 2, (3 / 4) * (freeBytes + heldBytes)));
 }

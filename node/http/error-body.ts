@@ -1,14 +1,14 @@
 /**
- * Errors as DynamoDB puts them on the wire: the one table from `ErrorCode` to HTTP status, `__type` and the spelling of the
- * message's member. Which family an error belongs to shows in its `__type`; SDKs read what follows the "#", logs and
- * hand-made clients compare all of it.
+ * Encodes errors in DynamoDB's wire format: maps each `ErrorCode` to its HTTP status, `__type` and message field name.
+ * The `__type` prefix identifies the error's family. SDKs read only the part after "#", but logs and hand-written
+ * clients compare the whole string.
  */
 import type { CoveyError, ErrorCode } from "../../core/errors.js";
 
 interface WireForm {
   readonly status: number;
   readonly type: string;
-  /** The service's own models spell it both ways. */
+  /** DynamoDB's API models use both spellings. */
   readonly messageMember: "message" | "Message";
 }
 
@@ -47,7 +47,7 @@ export interface ErrorAnswer {
   readonly body: Buffer;
 }
 
-/** An empty message is left out. */
+/** Returns the status and body for an error. An empty message is omitted. */
 export function errorAnswer(error: CoveyError): ErrorAnswer {
   const { status, type, messageMember } = FORMS[error.code];
   const message = error.message === "" ? {} : { [messageMember]: error.message };

@@ -7,14 +7,17 @@ import { RequestTooLarge } from "./request-body.js";
 import type { RequestHeaders } from "./request-headers.js";
 import type { Answer } from "./response.js";
 
-/** Holds the longest policy that IAM takes, percent-encoded. */
+/** Large enough for the longest policy that IAM accepts, percent-encoded. */
 const FORM_BYTES_MAX = 512 * 1024;
 
 export function isForm({ target, contentType = "" }: RequestHeaders): boolean {
   return target === undefined && /^application\/x-www-form-urlencoded\s*(;|$)/i.test(contentType);
 }
 
-/** A request without a verified caller acts as the administrator. Rejects with RequestTooLarge. */
+/**
+ * Handles an IAM or STS request. A request without a verified caller runs as the administrator. Rejects with
+ * RequestTooLarge.
+ */
 export async function answerForm(
   iam: Pick<IamApi, "handle">,
   body: Buffer,
@@ -33,7 +36,10 @@ export async function answerForm(
   return xmlAnswer(outcome);
 }
 
-/** An action waits for the newest identities. With the rights that it arrived with, it could undo its caller's revocation (U6). */
+/**
+ * Renews the auth context before each permission check. An action waits for the latest identities, and with its
+ * original permissions it could undo its caller's revocation (U6).
+ */
 function renewing(pass: Pass): Authorize | undefined {
   const { authorize } = pass;
   if (authorize === undefined) return undefined;

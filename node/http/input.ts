@@ -1,19 +1,22 @@
-/** From the bytes of a request to the value that the database validates. */
+/** Parses a request body into the value that the database validates. */
 import { isUtf8 } from "node:buffer";
 import { CoveyError, validationError } from "../../core/errors.js";
 import { LONG_NAME_LENGTH, LONG_NAMES_MAX } from "../../proto/services.js";
 
-/** Parsing costs by values, not by bytes, and comes before authorization (W8). Every item has fewer. */
+/**
+ * Limits parsing cost, which depends on the number of values rather than bytes and is paid before authorization (W8).
+ * No valid item has this many values.
+ */
 const VALUES_MAX = 1_000_000;
 const [QUOTE, BACKSLASH, COMMA, BRACE, BRACKET, COLON] = Buffer.from('"\\,{[:');
 
 /**
- * The request's members. Throws SerializationException unless `body` is the UTF-8 text of one JSON object, and
- * ValidationException if it has too many values or very long names.
+ * Parses the request. Throws SerializationException unless `body` is one JSON object in UTF-8, and ValidationException
+ * if it has too many values or too many very long names.
  */
 export function parseInput(body: Buffer): Record<string, unknown> {
   if (body.length === 0) throw unreadable("The request has no body; it must be a JSON object");
-  // Decoding would quietly replace what is not UTF-8, and store something else than what was sent.
+  // Decoding would silently replace invalid UTF-8, so the stored data would differ from what was sent.
   if (!isUtf8(body)) throw unreadable("The body is not valid UTF-8");
   if (body.length > 2 * VALUES_MAX) checkCounts(body);
   let input: unknown;
@@ -28,7 +31,10 @@ export function parseInput(body: Buffer): Record<string, unknown> {
   return input as Record<string, unknown>;
 }
 
-/** A scalar attribute value takes one object and one comma. */
+/**
+ * Enforces the limits on values and long names without parsing. A scalar attribute value counts as one object and one
+ * comma.
+ */
 function checkCounts(json: Buffer): void {
   let containers = 0;
   let commas = 0;

@@ -1,4 +1,4 @@
-/** What the DynamoDB endpoint is bounded by. The names are those of the configuration, which documents each. */
+/** Limits of the DynamoDB endpoint. Each is documented under the setting of the same name. */
 export interface HttpLimits {
   readonly requestBytesMax: number;
   readonly requestsInFlightMax: number;
@@ -8,7 +8,7 @@ export interface HttpLimits {
   readonly httpReceiveTimeoutMs: number;
   readonly httpSendTimeoutMs: number;
   readonly httpKeepAliveTimeoutMs: number;
-  /** 0 never compresses. */
+  /** 0 disables compression. */
   readonly httpGzipBytesMin: number;
   readonly shutdownGraceMs: number;
 }

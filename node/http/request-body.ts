@@ -1,22 +1,24 @@
 /**
- * Collecting the body of a request. One over the bound is read on for a while and thrown away, so that a client that writes
- * all of it before it reads gets to see the answer; one that goes on after that is cut off.
+ * Reads a request body. An oversized body is read and discarded for a while, so that a client that writes everything
+ * before reading still gets the error response. If the client keeps sending, the connection is closed.
  */
 import type { IncomingMessage } from "node:http";
 import type { Strangers } from "../../core/connections/strangers.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 
-/** How much is read before the connection is cut, as a multiple of the bound. */
+/** How much is read before the connection is closed, as a multiple of the size limit. */
 const DISCARDED_FACTOR = 4;
-/** So many pieces are joined into one: each takes some 200 bytes that are not counted, even if it holds only one. */
+/**
+ * Chunks are merged in groups of this size, because even a one-byte chunk has about 200 bytes of unaccounted overhead.
+ */
 const PIECES_JOINED = 256;
-/** Each piece costs CPU, too. A body may come in so many, and one more for every so many bytes (W7). */
+/** Each chunk also costs CPU. A body may have this many chunks, plus one per `BYTES_PER_PIECE` bytes (W7). */
 const PIECES_FREE = 8_192;
 const BYTES_PER_PIECE = 64;
 
 const NO_BYTES = Buffer.alloc(0);
 
-/** The request is over the bound; answered with HTTP status 413. */
+/** The request exceeds the size limit. Results in HTTP status 413. */
 export class RequestTooLarge extends Error {
   override readonly name = "RequestTooLarge";
 
@@ -25,7 +27,7 @@ export class RequestTooLarge extends Error {
   }
 }
 
-/** The client went away before its request was complete; nobody is left to answer. */
+/** The client disconnected before its request was complete, so no response is sent. */
 export class RequestAborted extends Error {
   override readonly name = "RequestAborted";
 
@@ -35,8 +37,10 @@ export class RequestAborted extends Error {
 }
 
 /**
- * Resolves to the bytes as sent; as many are then taken from `memory`, and the caller releases them.
- * Rejects, with nothing taken, with RequestTooLarge, with RequestAborted, or with what `memory` throws when it is full.
+ * Resolves to the raw body. Its length is charged to `memory`, and the caller must release it.
+ *
+ * Rejects with RequestTooLarge, RequestAborted, or the error from a full `memory`. Nothing stays charged after an
+ * error.
  */
 export function readBody(
   request: IncomingMessage,
@@ -44,7 +48,7 @@ export function readBody(
   bytesMax: number,
   { memory, strangers }: { readonly memory: MemoryShare; readonly strangers: Strangers },
 ): Promise<Buffer> {
-  // It may have waited at the gate.
+  // The client may have disconnected while the request waited for the gate.
   if (request.destroyed) return Promise.reject(new RequestAborted());
   return new Promise((resolve, reject) => {
     if (declaredBytes !== undefined && declaredBytes > bytesMax * DISCARDED_FACTOR) {
@@ -57,7 +61,7 @@ export function readBody(
     let piecesSeen = 0;
     let bytesSeen = 0;
     let bytesTaken = 0;
-    /** Why the body is thrown away. */
+    /** Set once the body is being discarded. */
     let refusal: Error | undefined;
     let complete = false;
 

@@ -1,33 +1,33 @@
 /**
- * The headers that the DynamoDB endpoint looks at, picked in one pass. `IncomingMessage.headers` would build an
- * object with every header of every request, the dozen that nobody reads included.
+ * Extracts the headers that the DynamoDB endpoint uses, in one pass. `IncomingMessage.headers` would build an object
+ * with every header, including a dozen unused ones.
  */
 export interface RequestHeaders {
-  /** All of them, lower-case names and values in turn: a signature may cover any. */
+  /** All headers, as alternating lower-case names and values. A signature may cover any of them. */
   readonly raw: string[];
   host: string | undefined;
-  /** Only a browser sends it. */
+  /** Sent only by browsers. */
   origin: string | undefined;
-  /** Of `Sec-Fetch-Site`, which only a browser sends. */
+  /** `Sec-Fetch-Site`, sent only by browsers. */
   fetchSite: string | undefined;
   contentType: string | undefined;
   contentEncoding: string | undefined;
-  /** In bytes, as claimed; `undefined` when the body comes in chunks. */
+  /** The declared length in bytes, or `undefined` for a chunked body. */
   contentLength: number | undefined;
   acceptEncoding: string | undefined;
   target: string | undefined;
   authorization: string | undefined;
-  /** Whether the request says when it was signed. */
+  /** True if the request has a Date or X-Amz-Date header. */
   dated: boolean;
-  /** The SDK's id of the call, the same over its retries. */
+  /** The SDK's id for the call. It stays the same across retries. */
   invocationId: string | undefined;
-  /** Which attempt of the SDK's this is, as `attempt=1; max=3`. */
+  /** The SDK's attempt number, in the form `attempt=1; max=3`. */
   sdkRequest: string | undefined;
-  /** The client's place in a trace of its own (W3C Trace Context). */
+  /** The client's W3C Trace Context header. */
   traceparent: string | undefined;
 }
 
-/** Of a request whose head is yet to be read; `addHeader` fills them in. */
+/** Returns empty headers for `addHeader` to fill in. */
 export function noHeaders(): RequestHeaders {
   return {
     raw: [],
@@ -54,7 +54,10 @@ export function readRequestHeaders(raw: readonly string[]): RequestHeaders {
   return headers;
 }
 
-/** `name` is in lower case. Of a repeated header the first counts, unless it is a list in several lines. */
+/**
+ * Records one header. `name` must be in lower case. If a header is repeated, the first value wins, except that list
+ * headers are joined.
+ */
 export function addHeader(headers: RequestHeaders, name: string, value: string): void {
   headers.raw.push(name, value);
   switch (name) {
@@ -93,7 +96,7 @@ export function addHeader(headers: RequestHeaders, name: string, value: string):
       headers.dated = true;
       break;
     case "content-length":
-      // Whoever split the head has already refused anything but digits, and a second one.
+      // The HTTP parser has already rejected non-numeric and duplicate values.
       headers.contentLength ??= Number(value);
       break;
     case "accept-encoding":

@@ -1,6 +1,6 @@
 /**
- * Request ids as the service makes them: 52 characters of [0-9A-Z], the last ones the same for every request of a
- * process. They tell requests apart in logs and tickets and need not be unguessable, so a counter does.
+ * Generates request ids in DynamoDB's format: 52 characters of [0-9A-Z], with a suffix that is constant per process.
+ * They only identify requests in logs and tickets and need not be unguessable, so a counter is enough.
  */
 import { randomBytes } from "node:crypto";
 
@@ -11,7 +11,7 @@ const DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUV";
 export class RequestIds {
   readonly #process: string;
   #count = 0;
-  /** All digits of the count but the last. */
+  /** All digits of the counter except the last. */
   #leading = "0".repeat(COUNTER_LENGTH - 1);
 
   constructor() {

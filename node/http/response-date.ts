@@ -1,4 +1,7 @@
-/** The `Date` of answers, by which SDKs correct the time that they sign requests with. It is formatted once a second. */
+/**
+ * The `Date` response header, which SDKs use to correct their clock when signing requests. It is formatted once a
+ * second.
+ */
 import type { Clock } from "../../core/clock.js";
 
 export class ResponseDate {
@@ -10,7 +13,7 @@ export class ResponseDate {
     this.#clock = clock;
   }
 
-  /** The current time as RFC 9110, section 5.6.7, writes it. */
+  /** Returns the current time in the format of RFC 9110, section 5.6.7. */
   now(): string {
     const second = Math.floor(this.#clock.wallMs() / 1_000);
     if (second !== this.#second) {

@@ -1,46 +1,46 @@
 /**
- * Writing answers: the head as one flat list, and head and body in one write. Each of these is a measured part
- * of what a request costs (see bench/parts/http.ts).
+ * Writes HTTP responses. Headers are passed as one flat list, and head and body go out in one write. Both measurably
+ * reduce the cost of a request (see bench/parts/http.ts).
  *
- * Every body comes with its CRC32, of the bytes as sent: SDKs compare it and take a wrong one for a broken connection.
+ * Every response has the CRC32 of its body as sent. SDKs verify it and treat a mismatch as a broken connection.
  */
 import { STATUS_CODES, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { crc32 } from "node:zlib";
 
-/** Bodies up to this length are joined to the head in one string; longer ones are cheaper to hand over as they are. */
+/** Bodies up to this length are joined to the head in one string. Longer ones are cheaper to write separately. */
 const JOINED_BYTES_MAX = 16 * 1024;
 
-/** As the service calls itself. */
+/** DynamoDB's value for the Server header. */
 const SERVER = "Server";
 
 export interface Answer {
   readonly status: number;
   readonly contentType: string;
   readonly body: Uint8Array;
-  /** Further headers, names and values in turn. */
+  /** Additional headers, as alternating names and values. */
   readonly headers: readonly string[];
 }
 
-/** The answer to one request. */
+/** A response together with its per-request metadata. */
 export interface Reply {
   /** 52 characters. */
   readonly requestId: string;
-  /** When it was made. */
+  /** Value of the Date header. */
   readonly date: string;
   readonly answer: Answer;
-  /** Taken from the memory for answers, until the client has the answer. */
+  /** Bytes charged to the response memory share until the response is delivered. */
   readonly heldBytes: number;
-  /** The user or role in whose part of that memory they are. */
+  /** The user or role that `heldBytes` is charged to. */
   readonly owner?: string | undefined;
 }
 
-/** Whether the answer tells the client that it is the last one on its connection. */
+/** Returns true if the response has `Connection: close`. */
 export function closesConnection({ headers }: Answer): boolean {
   return headers.length > 0 && headers.includes("close");
 }
 
-/** Sends an answer through `node:http`. */
+/** Sends a response through `node:http`. */
 export function sendAnswer(response: ServerResponse, { requestId, date, answer }: Reply): void {
   const { status, contentType, body, headers } = answer;
   const head = [
@@ -65,8 +65,8 @@ export function sendAnswer(response: ServerResponse, { requestId, date, answer }
 }
 
 /**
- * Sends an answer on a bare socket, byte for byte as `sendAnswer` would. False: the client is to take some of it before it
- * gets more; `drain` follows.
+ * Writes a response directly to a socket, producing the same bytes as `sendAnswer`. Returns false on backpressure, in
+ * which case the socket emits `drain` later.
  */
 export function writeAnswer(
   socket: Socket,
@@ -90,7 +90,10 @@ export function writeAnswer(
   return flushed;
 }
 
-/** `node:http` sends a head and a string of the same encoding together, but a head and bytes apart. */
+/**
+ * Converts the body to a latin1 string, because `node:http` sends a string in the same write as the head, but a buffer
+ * separately.
+ */
 function oneCharacterPerByte(bytes: Uint8Array): string {
   const buffer = Buffer.isBuffer(bytes)
     ? bytes

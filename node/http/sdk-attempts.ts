@@ -1,9 +1,10 @@
 /**
- * Which requests of SDKs may have an earlier attempt under way (R11). An SDK numbers its attempts at one call, and repeats
- * what was throttled. If this node has refused all earlier attempts itself, none is under way, and the next one is as good
- * as the first: its client learns that it was throttled, not that the outcome is unknown.
+ * Determines whether an SDK request may have an earlier attempt in flight (R11). SDKs number their attempts and retry
+ * throttled calls. If this node refused all earlier attempts itself, none is in flight and the next one counts as a
+ * first attempt. If that is refused too, the client gets a throttling error instead of an unknown outcome.
  *
- * Other nodes' refusals are not known here. Then a refused retry ends with an unknown outcome, which is always true.
+ * This node does not know about refusals by other nodes. In that case a refused retry reports an unknown outcome, which
+ * is always safe.
  */
 import { scopedId } from "../../access/signatures/client-scope.js";
 import { BoundedMap } from "../../core/bounded-map.js";
@@ -12,32 +13,35 @@ import { OPERATION_ID_LENGTH_MAX, type OperationId } from "../../core/ids.js";
 import { errorOfAttempt, isWrite, type RequestAttempt } from "../attempt.js";
 import type { RequestHeaders } from "./request-headers.js";
 
-/** Calls whose refusals are remembered: about 4 MB. SDKs come back within seconds. */
+/** Maximum number of calls whose refusals are remembered, about 4 MB in total. SDKs retry within seconds. */
 const CALLS_MAX = 32_768;
 
 export interface SdkAttempt extends RequestAttempt {
-  /** From 1; `undefined` when the client does not say. */
+  /** Attempt number, starting at 1, or `undefined` if the client does not send one. */
   readonly number: number | undefined;
 }
 
 export class SdkAttempts {
-  /** How many attempts of a call this node has refused: all from the first on. The latest refusal is last. */
+  /**
+   * Number of consecutive attempts, starting with the first, that this node has refused for each call. Ordered by
+   * latest refusal.
+   */
   readonly #refused: BoundedMap<OperationId, number>;
 
   constructor(callsMax: number = CALLS_MAX) {
     this.#refused = new BoundedMap(callsMax);
   }
 
-  /** `scope` is that of the client, where clients are told apart (A5). */
+  /** Identifies the attempt from its headers. `scope` keeps the operation ids of different clients apart (A5). */
   begin(operation: string | undefined, headers: RequestHeaders, scope?: string): SdkAttempt {
     const operationId = scopedId(scope, operationIdOf(headers));
     const number = attemptNumber(headers);
     const isFirst = number === 1 || (number !== undefined && this.#refusedBefore(operationId) === number - 1);
-    // To take a first attempt for a retry costs little.
+    // When in doubt, assume a retry. Mistaking a first attempt for one costs little.
     return { operation, operationId, retry: !isFirst, number };
   }
 
-  /** Answers what the client is told about an attempt that failed with `error`. */
+  /** Records a failed attempt and returns the error to report to the client. */
   failed(attempt: SdkAttempt, error: CoveyError): CoveyError {
     const { operationId, retry, number } = attempt;
     const hadNoEffect = !retry && error.outcome === "none" && isPassing(error);
@@ -50,7 +54,7 @@ export class SdkAttempts {
   }
 }
 
-/** An id that is longer is no SDK's: the write goes without one. */
+/** An overlong id cannot come from an SDK, so the write runs without one. */
 function operationIdOf({ invocationId }: RequestHeaders): OperationId | undefined {
   if (invocationId === undefined || invocationId === "") return undefined;
   return invocationId.length <= OPERATION_ID_LENGTH_MAX ? invocationId : undefined;

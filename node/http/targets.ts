@@ -1,6 +1,7 @@
 /**
- * From the `X-Amz-Target` header to the operation it asks for: one look-up per request. Only what the database answers is
- * in the table, so an operation that is not built yet is unknown, as the service says it, but with a message.
+ * Maps the `X-Amz-Target` header to an operation with one lookup per request. The table has only the operations that
+ * the database implements. An unimplemented operation gets DynamoDB's error for unknown operations, with a message
+ * added.
  */
 import { operationNamed } from "../../database/operations/index.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
@@ -8,7 +9,7 @@ import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics
 const API_VERSION = "20120810";
 const DATABASE_PREFIX = `DynamoDB_${API_VERSION}.`;
 
-/** Operations of DynamoDB that Covey does not have. A test compares them with docs/compatibility.md. */
+/** DynamoDB operations that Covey does not support. A test checks this list against docs/compatibility.md. */
 const UNSUPPORTED_OPERATIONS: ReadonlySet<string> = new Set([
   "CancelBulkOperation",
   "DescribeBulkOperation",
@@ -45,7 +46,7 @@ const UNSUPPORTED_OPERATIONS: ReadonlySet<string> = new Set([
   "UpdateTableReplicaAutoScaling",
 ]);
 
-/** The name under which requests are counted that ask for no operation. */
+/** Metrics label for requests with no known operation. */
 const UNKNOWN = "unknown";
 
 export interface Target {
@@ -75,7 +76,10 @@ export class Targets {
   }
 }
 
-/** What an unknown target is told: nothing, like from the service, unless it is an operation of DynamoDB. */
+/**
+ * Returns the error message for an unknown target. It is empty, as in DynamoDB, unless the target is an unsupported
+ * DynamoDB operation.
+ */
 export function unknownTargetMessage(header: string | undefined): string {
   if (header?.startsWith(DATABASE_PREFIX) !== true) return "";
   const operation = header.slice(DATABASE_PREFIX.length);

@@ -1,6 +1,6 @@
 /**
- * What a client gets whose request `node:http` cannot read. The same as `node:http` says by itself, except for a head that
- * is too long: the service answers that with status 400, not 431.
+ * Responds to requests that `node:http` cannot parse. The responses match the `node:http` defaults, except that an
+ * oversized head gets status 400, as in DynamoDB, instead of 431.
  */
 import type { Server, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
@@ -10,7 +10,7 @@ const STATUSES: Readonly<Record<string, string>> = {
   HPE_CHUNK_EXTENSIONS_OVERFLOW: "413 Payload Too Large",
 };
 
-/** `node:http` keeps the answer that is being sent here, and has no public name for it. */
+/** `node:http` stores the response in progress in this private field, and has no public accessor for it. */
 type HttpSocket = Duplex & { readonly _httpMessage?: ServerResponse | null };
 
 export function answerUnreadableRequests(server: Server): void {

@@ -1,6 +1,6 @@
 /**
- * A database whose requests for many items wait for each other when their results might not fit in memory. That includes
- * batches and transactions of writes that return items. All other requests pass through.
+ * Wraps the database and queues multi-item requests while their results might not fit in memory. This includes write
+ * batches and transactions that return items. All other requests pass straight through.
  */
 import type { Clock } from "../../core/clock.js";
 import { throttled } from "../../core/errors.js";
@@ -10,7 +10,7 @@ import type { RawInput } from "../../database/operations/traits.js";
 import type { MemoryAccount } from "./memory-account.js";
 import type { MemoryShare } from "./memory-share.js";
 
-/** Where a request names no deadline. Milliseconds. */
+/** Maximum wait for a request that has no deadline. */
 const WAIT_MS = 10_000;
 
 interface Waiting {
@@ -23,7 +23,7 @@ export class BoundedReads implements Pick<Database, "operations" | "execute"> {
   readonly #memory: MemoryShare;
   readonly #answers: MemoryShare;
   readonly #clock: Clock;
-  /** In the order of their arrival. */
+  /** In arrival order. */
   readonly #waiting = new Set<Waiting>();
 
   constructor(
@@ -44,7 +44,7 @@ export class BoundedReads implements Pick<Database, "operations" | "execute"> {
   execute(operation: string, input: unknown, context: RequestContext): Promise<Uint8Array> {
     const resultBytes = operationNamed(operation)?.resultBytesMax((input ?? {}) as RawInput) ?? 0;
     if (resultBytes === 0) return this.#database.execute(operation, input, context);
-    // One must always fit, whatever the bound.
+    // Cap the reservation, so that one request always fits, however low the limit is.
     const bytes = Math.min(resultBytes, Math.floor(this.#memory.bytesMax / 2));
     return this.#read(bytes, context, () => {
       if (effectOf(operation, input) !== "read") this.#requireRoomForAnswer(resultBytes);
@@ -73,7 +73,7 @@ export class BoundedReads implements Pick<Database, "operations" | "execute"> {
     return this.#memory.bytes + bytes <= this.#memory.bytesMax;
   }
 
-  /** Resolves when the bytes were taken. Rejects with a ThrottlingException at the request's deadline. */
+  /** Resolves once the memory is reserved. Rejects with a ThrottlingException at the request's deadline. */
   #turn(bytes: number, { deadlineMs }: RequestContext): Promise<void> {
     return new Promise((resolve, reject) => {
       const waitMs = deadlineMs === undefined ? WAIT_MS : deadlineMs - this.#clock.monotonicMs();

@@ -1,14 +1,14 @@
-/** Answers count from when they are made until the client has taken them. */
+/** Charges responses to memory from their creation until they are delivered. */
 import { effectOf } from "../../database/operations/index.js";
 import type { MemoryShare } from "./memory-share.js";
 
-/** Shorter ones are not counted: the socket takes them at once, or they are few. */
+/** Shorter responses are not counted, because the socket accepts them immediately or there are few of them. */
 const COUNTED_BYTES_MIN = 16 * 1024;
 
 /**
- * Takes an answer from the memory for answers; returns the bytes to release once the client has it.
- * Throws a ThrottlingException when a read's answer does not fit. A write's is always taken: it tells what has happened.
- * So is an error response, which is passed without `operation`.
+ * Charges a response to memory and returns the number of bytes to release after delivery. Throws a ThrottlingException
+ * if a read's response does not fit. A write's response is always accepted, because it reports the outcome. So is an
+ * error response, for which `operation` is omitted.
  */
 export function holdAnswer(answers: MemoryShare, bytes: number, operation?: string, input?: unknown): number {
   if (bytes < COUNTED_BYTES_MIN) return 0;

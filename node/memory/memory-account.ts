@@ -1,29 +1,29 @@
 /**
- * One account of the memory that a node holds for its clients and peers. Each place that holds bytes for them has a share of
- * the bound and takes from it before it holds more, so that none can be filled at the cost of the others.
+ * Accounts for the memory that a node holds for clients and peers. Each kind of buffer has its own share of the limit
+ * and reserves from it before growing, so that no kind can starve the others.
  *
- * The shares count bytes as they were sent. Parsed, they take several times as much for a moment, and V8 keeps some of
- * what it has freed: resident memory may grow by a small multiple of the bound.
+ * Shares count bytes as sent on the wire. Parsed data briefly takes several times as much, and V8 retains some freed
+ * memory, so resident memory may grow by a small multiple of the limit.
  */
 import type { Registry } from "prom-client";
 import { figuresOf, type Sample } from "../metrics/figures.js";
 import { MemoryShare } from "./memory-share.js";
 
-/** Of the whole, in eighths. The largest request, unpacked, must fit the smallest share. */
+/** Shares are measured in eighths of the limit. The largest decompressed request must fit in the smallest share. */
 const PARTS = 8;
 
 export class MemoryAccount {
-  /** Bodies of HTTP requests, whole or not, until they are answered. */
+  /** Partial and complete HTTP request bodies, until their response is ready. */
   readonly requests: MemoryShare;
-  /** The same bodies after decompression. */
+  /** HTTP request bodies after decompression. */
   readonly unpacked: MemoryShare;
-  /** gRPC messages of clients, whole or not, until they are answered. */
+  /** Partial and complete gRPC messages from clients, until their response is sent. */
   readonly messages: MemoryShare;
-  /** Results that reads of many items gather. */
+  /** Results being collected by multi-item reads. */
   readonly reads: MemoryShare;
-  /** Answers that clients have not taken yet. */
+  /** Responses not yet delivered to clients. */
   readonly answers: MemoryShare;
-  /** Frames that wait to be sent to peers, bulk transfers included. */
+  /** Frames queued for peers, including bulk transfers. */
   readonly peers: MemoryShare;
 
   constructor(bytesMax: number) {

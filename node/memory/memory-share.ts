@@ -1,22 +1,24 @@
-/** The bytes that a node holds for others in one of its places, under one bound. What does not fit is refused at once. */
+/** Tracks one kind of buffered data against a byte limit. Reservations that do not fit are refused immediately. */
 import { throttled } from "../../core/errors.js";
 
-/** More than this is large: large pieces leave the last eighth of a share to small ones. */
+/** Larger reservations may not use the last eighth of a share, which is kept for small ones. */
 const SMALL_BYTES_MAX = 64 * 1024;
-/** A principal may hold this many times what it leaves free, besides the piece that it is taking (W10). */
+/**
+ * A principal may hold at most this multiple of the remaining free memory, not counting its current reservation (W10).
+ */
 const HELD_PER_FREE = 2;
-/** Beyond so many parts, empty ones are forgotten. */
+/** Once there are this many per-principal parts, empty ones are dropped. */
 const PARTS_KEPT = 10_000;
 
 export class MemoryShare {
-  /** What is held there, for metrics and messages. */
+  /** The kind of data, for metrics and error messages. */
   readonly name: string;
   readonly bytesMax: number;
   readonly #largeBytesMax: number;
   readonly #whole: MemoryShare | undefined;
   readonly #parts = new Map<string, MemoryShare>();
   #bytes = 0;
-  /** How often something did not fit. */
+  /** Number of refused reservations. */
   refused = 0;
 
   constructor(name: string, bytesMax: number, whole?: MemoryShare) {
@@ -30,12 +32,15 @@ export class MemoryShare {
     return this.#bytes;
   }
 
-  /** What large pieces may still take; negative when small ones have taken more. */
+  /** Bytes still available to large reservations. Negative if small ones have used part of their reserve. */
   get freeBytes(): number {
     return this.#largeBytesMax - (this.#whole ?? this).#bytes;
   }
 
-  /** The part of one user or role, which always leaves room for others. Bytes must be released where they were taken. */
+  /**
+   * Returns one user's or role's part of the share, which always leaves room for others. Bytes must be released to the
+   * part that they were charged to.
+   */
   of(owner: string | undefined): MemoryShare {
     if (owner === undefined || owner === "") return this;
     let part = this.#parts.get(owner);
@@ -48,7 +53,10 @@ export class MemoryShare {
     return part;
   }
 
-  /** `before`: what was taken of the same piece already. Counts a refusal when they do not fit. */
+  /**
+   * Returns true if `bytes` more fit, and otherwise counts a refusal. `before` is the amount already reserved for the
+   * same buffer.
+   */
   fits(bytes: number, before: number = 0): boolean {
     const bytesMax = before + bytes > SMALL_BYTES_MAX ? this.#largeBytesMax : this.bytesMax;
     const whole = this.#whole ?? this;
@@ -58,13 +66,13 @@ export class MemoryShare {
     return isFit;
   }
 
-  /** Throws a ThrottlingException, and takes nothing, when they do not fit. */
+  /** Reserves `bytes`. If they do not fit, reserves nothing and throws a ThrottlingException. */
   take(bytes: number, before: number = 0): void {
     if (!this.fits(bytes, before)) throw throttled(`memory for ${this.name}`);
     this.add(bytes);
   }
 
-  /** For what is there already and cannot be refused any more: the bound may be exceeded. */
+  /** Charges `bytes` even if that exceeds the limit. Use it for data that can no longer be refused. */
   add(bytes: number): void {
     this.#bytes += bytes;
     if (this.#whole !== undefined) this.#whole.#bytes += bytes;

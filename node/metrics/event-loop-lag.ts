@@ -1,7 +1,7 @@
 /**
- * How late the event loop is, under the names that prom-client gives these figures. Its own measurement wakes the process a
- * hundred times a second, which is most of what an idle node costs. This one looks the more often, the busier the
- * process is. A pause shows as shorter than it was by up to the time between two looks.
+ * Event-loop lag metrics, under prom-client's names. prom-client's own sampler wakes the process 100 times a second,
+ * which is most of an idle node's CPU use. This one samples more often the busier the process is. A pause may be
+ * under-reported by up to one sampling interval.
  */
 import { createHistogram, performance } from "node:perf_hooks";
 import type { Registry } from "prom-client";
@@ -10,17 +10,19 @@ import { PHASE_MS } from "../../core/system.js";
 import { figuresOf } from "./figures.js";
 
 const LOOK_MS = { idle: 250, working: 100, busy: 20 };
-/** The part of the time since the last look in which the event loop has not waited. */
+/** Event-loop utilization since the last sample above which each sampling interval applies. */
 const UTILIZATION_MIN = { working: 0.03, busy: 0.3 };
 const PREFIX = "nodejs_eventloop_lag";
 const NS_PER_MS = 1e6;
 const NS_PER_SECOND = 1e9;
 
-/** Replaces the figures of the same names. Goes on until the process ends, and does not keep it from ending. */
+/**
+ * Replaces prom-client's metrics of the same names. Sampling runs until the process exits, but does not keep it alive.
+ */
 export function registerEventLoopLag(registry: Registry): void {
   const lags = createHistogram();
   look((lagMs) => lags.record(Math.max(1, Math.round(lagMs * NS_PER_MS))));
-  // What was recorded since the last scrape; read with the first figure.
+  // Statistics since the previous scrape, updated when the first gauge is read.
   const summary = { min: 0, max: 0, mean: 0, stddev: 0, p50: 0, p90: 0, p99: 0 };
   const gauge = (name: string, help: string, read: () => number | Promise<number>): void => {
     registry.removeSingleMetric(name);
@@ -46,11 +48,11 @@ export function registerEventLoopLag(registry: Registry): void {
   recorded("p99", "The 99th percentile of the recorded event loop delays.");
 }
 
-/** Calls `seen` again and again with the milliseconds by which it is late. */
+/** Repeatedly calls `seen` with the timer's delay in milliseconds. */
 function look(seen: (lagMs: number) => void, intervalMs = LOOK_MS.idle): void {
   const startMs = performance.now();
   const idleMs = performance.nodeTiming.idleTime;
-  // Wakes together with the node's intervals. Timers fire up to a millisecond early.
+  // Align with the node's other intervals to share wakeups. Timers can fire up to a millisecond early.
   const dueMs = nextMultiple(startMs + 1, intervalMs, PHASE_MS);
   const looked = (): void => {
     const nowMs = performance.now();

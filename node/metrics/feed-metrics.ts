@@ -1,4 +1,4 @@
-/** What waits for global indexes on this node, and what was fed to them. */
+/** Metrics for this node's pending and delivered global index changes. */
 import type { Registry } from "prom-client";
 import type { Jobs } from "../../database/jobs/jobs.js";
 import { figuresOf } from "./figures.js";

@@ -1,4 +1,4 @@
-/** Figures that are read when they are scraped, and cost nothing in between. */
+/** Metrics that are computed at scrape time and cost nothing in between. */
 import type { Metric, Registry } from "prom-client";
 
 export interface Sample {
@@ -9,12 +9,12 @@ export interface Sample {
 
 type Figure = number | readonly Sample[];
 
-/** Adds a figure of one value, or of one for each set of labels. */
+/** Registers a metric with a single value, or one value per label set. */
 export type AddFigure = (name: string, help: string, read: () => Figure | Promise<Figure>) => void;
 
 /**
- * What adds figures of one type to a registry. A registry asks its metrics for their samples at each scrape and needs
- * nothing else of them; its types only know prom-client's own classes, hence the cast.
+ * Returns a function that registers metrics of one type. The registry only needs to collect samples from a metric, but
+ * its types accept only prom-client's own classes, hence the cast.
  */
 export function figuresOf(registry: Registry, type: "gauge" | "counter" | "histogram"): AddFigure {
   return (name, help, read) => {

@@ -1,11 +1,11 @@
-/** What gossip knows of the members, and how often it has changed its mind. */
+/** Metrics for member states and state changes in gossip. */
 import type { Registry } from "prom-client";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
 import type { MemberEventKind } from "../../gossip/swim/gossip-event.js";
 import { MEMBER_STATES } from "../../gossip/wire/member.js";
 import { figuresOf } from "./figures.js";
 
-/** A member that recovers has refuted a suspicion. */
+/** The events that are counted. "recovered" means that a member refuted a suspicion. */
 const COUNTED: readonly MemberEventKind[] = ["joined", "suspected", "recovered", "died", "left", "returned"];
 
 export function registerGossipMetrics(

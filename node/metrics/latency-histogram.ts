@@ -1,17 +1,18 @@
 /**
- * A histogram of durations that costs tens of nanoseconds to add to: a few comparisons and two additions into
- * preallocated arrays. prom-client's own hashes its labels on every observation, which is a visible part of a request.
+ * A latency histogram where an observation costs tens of nanoseconds: a few comparisons and two additions on
+ * preallocated arrays. prom-client's histogram hashes its labels on every observation, which adds measurably to a
+ * request.
  */
 import type { Sample } from "./figures.js";
 
-/** Upper bounds of the buckets in seconds: from a memory hit to a request that timed out, about two to a decade. */
+/** Bucket upper bounds in seconds, ranging from a cache hit to a timeout, with about three per decade. */
 export const LATENCY_BOUNDS_SECONDS: readonly number[] = [
   0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,
 ];
 
 export class LatencyHistogram {
   readonly #boundsMs: Float64Array;
-  /** How many observations fell in each bucket (not cumulative); the last one has no upper bound. */
+  /** Non-cumulative count per bucket. The last bucket has no upper bound. */
   readonly #counts: Float64Array;
   #sumMs = 0;
 
@@ -28,12 +29,11 @@ export class LatencyHistogram {
     this.#sumMs += durationMs;
   }
 
-  /** How many observations there were. */
   get count(): number {
     return this.#counts.reduce((sum, count) => sum + count, 0);
   }
 
-  /** In the text format's terms; none before the first observation. */
+  /** Returns the samples for the Prometheus text format, or none if nothing has been observed. */
   samples(name: string, labels: Sample["labels"]): Sample[] {
     let total = 0;
     const buckets = Array.from(this.#counts, (count, i) => ({

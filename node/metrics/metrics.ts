@@ -1,6 +1,6 @@
 /**
- * All figures of one node: a registry of its own, never the process-wide one, so that several nodes can share a process
- * in tests.
+ * All metrics of one node. Each node has its own registry instead of the global one, so that tests can run several
+ * nodes in one process.
  */
 import { collectDefaultMetrics, Registry } from "prom-client";
 import { registerEventLoopLag } from "./event-loop-lag.js";
@@ -8,23 +8,23 @@ import { RequestMetrics } from "./request-metrics.js";
 import { TableMetrics } from "./table-metrics.js";
 
 export interface Metrics {
-  /** Where any part of the node registers what it counts; `/metrics` prints it. */
+  /** The registry that `/metrics` serves. */
   readonly registry: Registry;
   readonly requests: RequestMetrics;
   readonly tables: TableMetrics;
 }
 
-/** Sums of other figures, with names that are reserved for counters. */
+/** Removed because they only sum other metrics and their names use the suffix reserved for counters. */
 const REDUNDANT = [
   "nodejs_active_handles_total",
   "nodejs_active_requests_total",
   "nodejs_active_resources_total",
 ];
 
-/** prom-client cannot leave its own measurement of the event loop's lag out; so it wakes once a day. Milliseconds. */
+/** prom-client's event-loop lag sampler cannot be disabled, so run it only once a day. */
 const HARDLY_EVER_MS = 24 * 3_600_000;
 
-/** `processMetrics` adds memory, CPU, event loop and garbage collection figures of the process. */
+/** `processMetrics` adds the process's memory, CPU, event loop and garbage collection metrics. */
 export function createMetrics(options: { processMetrics: boolean }): Metrics {
   const registry = new Registry();
   if (options.processMetrics) {

@@ -1,4 +1,4 @@
-/** Who leads the partitions of a node, how far their logs are, and whether the nodes' clocks agree. */
+/** Metrics for partition leadership, log progress and clock offsets between nodes. */
 import type { Registry } from "prom-client";
 import type { PartitionReplica } from "../../replication/partition/partition-replica.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";

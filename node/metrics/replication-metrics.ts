@@ -1,4 +1,4 @@
-/** Replication, links and gossip in figures, read when they are scraped and free in between. */
+/** Metrics for replication and peer links. */
 import type { Registry } from "prom-client";
 import type { NodeId } from "../../core/ids.js";
 import type { Hints } from "../../replication/log/log-keeper.js";

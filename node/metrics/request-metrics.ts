@@ -1,8 +1,8 @@
 /**
- * How long requests take and which errors they get, by protocol and operation, for every server of a node. A server takes
- * one recorder per operation when it is built and keeps it, so that a request looks nothing up.
+ * Request latency and error metrics, by protocol and operation. Each server fetches one recorder per operation at
+ * startup, so requests need no lookup.
  *
- * The labels are bounded: operations are those a server offers, codes are `ErrorCode`s.
+ * Label cardinality is bounded, because operations are limited to those that a server offers and codes to `ErrorCode`.
  */
 import type { Registry } from "prom-client";
 import { figuresOf, type Sample } from "./figures.js";
@@ -21,7 +21,7 @@ export class RequestRecorder {
     this.operation = operation;
   }
 
-  /** From the first byte of the request to the answer's being handed to the socket. */
+  /** Records the time from the request's first byte until the response is handed to the socket. */
   observeMs(durationMs: number): void {
     this.latency.observeMs(durationMs);
   }
@@ -62,7 +62,10 @@ export class RequestMetrics {
     return { total, throttled };
   }
 
-  /** The recorder of one operation; the same one for the same names. Not for the request path: keep what it returns. */
+  /**
+   * Returns the recorder for an operation, creating it on first use. Keep the result instead of calling this per
+   * request.
+   */
   recorder(protocol: string, operation: string): RequestRecorder {
     const key = `${protocol} ${operation}`;
     let recorder = this.#recorders.get(key);

@@ -1,9 +1,12 @@
-/** Anyone may ask for metrics, and rendering them takes milliseconds. So scrapes share a rendering, and a rest follows each (W7). */
+/**
+ * Limits the cost of scrapes, which need no authentication and take milliseconds to render. Concurrent scrapes share
+ * one rendering, and each rendering is followed by a pause (W7).
+ */
 import type { Registry } from "prom-client";
 import type { Clock } from "../../core/clock.js";
 import { pause } from "../../core/pause.js";
 
-/** As a multiple of the time that the rendering took. */
+/** Length of the pause, as a multiple of the rendering time. */
 const REST_FACTOR = 4;
 const REST_MS_MAX = 250;
 

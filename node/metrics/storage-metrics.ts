@@ -1,4 +1,4 @@
-/** The disk of a node, and the database on it. */
+/** Metrics for the disk, the row cache and RocksDB. */
 import { statfs } from "node:fs/promises";
 import type { Registry } from "prom-client";
 import type { CacheFigures } from "../../storage/cache/row-cache.js";
@@ -7,8 +7,8 @@ import { figuresOf } from "./figures.js";
 import type { LatencyHistogram } from "./latency-histogram.js";
 
 /**
- * While the disk has not responded for so long, it is not asked for figures. A scrape would wait for it, too, and then nobody would
- * learn that it is silent. Milliseconds.
+ * Disk metrics are skipped once the disk has been unresponsive for this long. Otherwise the scrape would block too, and
+ * could not report the stall.
  */
 const SILENT_MS = 2_000;
 const SYNC = "covey_disk_sync_duration_seconds";
@@ -18,10 +18,10 @@ export interface StorageParts {
   readonly store: {
     readonly syncs: LatencyHistogram;
     readonly cacheFigures: CacheFigures | undefined;
-    /** Undefined while no store is open. */
+    /** Resolves to undefined while no store is open. */
     figures(): Promise<StoreFigures | undefined>;
   };
-  /** For how long the disk has not answered. */
+  /** Returns how long the disk has been unresponsive. */
   readonly silentMs: () => number;
 }
 
@@ -63,7 +63,7 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
   );
   gauge("covey_cache_bytes", "Memory used by entries in the row cache.", ofCache("bytes"));
 
-  // A scrape asks for all figures at once: they share one reading.
+  // A scrape reads all gauges concurrently, so they share one read of the store's stats.
   let reading: Promise<StoreFigures | undefined> | undefined;
   const ofStore = (name: string, help: string, read: (figures: StoreFigures) => number): void =>
     gauge(name, help, async () => {

@@ -1,6 +1,6 @@
 /**
- * Requests, errors, latency and consumed capacity by table. The number of tables is bounded: those that are first used when
- * so many are counted already are added up under `(other)`, which no table can be called.
+ * Requests, errors, latency and consumed capacity by table. The number of tracked tables is limited. Further tables are
+ * aggregated under `(other)`, which is not a valid table name.
  */
 import type { Registry } from "prom-client";
 import type { ErrorCode } from "../../core/errors.js";
@@ -10,12 +10,12 @@ import { LatencyHistogram } from "./latency-histogram.js";
 
 const TABLES_MAX = 100;
 const OTHER = "(other)";
-/** A table that nobody has used for so long gives its place to another one. Milliseconds. */
+/** A table that has been idle for this long may be evicted to make room for another. */
 const IDLE_MS = 3_600_000;
 
-/** Fewer buckets than by operation: there are many more series. */
+/** Fewer buckets than the per-operation histogram, because there are many more series. */
 const DURATION_BOUNDS_SECONDS = [0.001, 0.005, 0.025, 0.1, 0.5, 2.5, 10];
-/** A second to a day, which is when a record is deleted. */
+/** Buckets range from one second to one day, the retention time of stream records. */
 const AGE_BOUNDS_SECONDS = [1, 10, 60, 600, 3_600, 21_600, 86_400];
 
 const DURATION = "covey_table_request_duration_seconds";
@@ -31,7 +31,7 @@ class TableFigures {
   readonly streamAge = new LatencyHistogram(AGE_BOUNDS_SECONDS);
   readUnits = 0;
   writtenUnits = 0;
-  /** Whether anything was counted since the last scrape, and when a scrape last found so. */
+  /** `isUsed` is true if the table was used since the last scrape. `usedMs` is when a scrape last found it used. */
   isUsed = true;
   usedMs = 0;
 }

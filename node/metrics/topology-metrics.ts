@@ -1,4 +1,4 @@
-/** The topology and its moves in figures, read when they are scraped. */
+/** Metrics for the topology and partition moves. */
 import type { Registry } from "prom-client";
 import type { OwnershipState } from "../../ring/topology.js";
 import type { MoveView } from "../../cluster/topology/move-progress.js";

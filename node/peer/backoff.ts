@@ -1,6 +1,6 @@
 /**
- * How long the opener of a stream waits before it tries again: doubling, with jitter, so that a node that comes back is
- * not met by all its peers at one moment.
+ * Exponential backoff for reopening a stream. Jitter keeps all peers from reconnecting to a restarted node at the same
+ * moment.
  */
 import { nextBetween, type Random } from "../../core/random.js";
 
@@ -9,7 +9,7 @@ export interface BackoffBounds {
   readonly backoffMaxMs: number;
 }
 
-/** Milliseconds before the next attempt, after `failures` (at least 1) attempts in a row that failed. */
+/** Returns the delay before the next attempt, given the number of consecutive `failures` (at least 1). */
 export function backoffMs(failures: number, bounds: BackoffBounds, random: Random): number {
   const ceiling = Math.min(bounds.backoffMaxMs, bounds.backoffMinMs * 2 ** Math.min(failures - 1, 30));
   return nextBetween(random, ceiling / 2, ceiling);

@@ -1,6 +1,6 @@
 /**
- * Reads a frame that a peer sent. The bytes of entries, payloads, keys and values are views of `bytes`: who keeps one
- * for long keeps the whole frame alive, and should copy it.
+ * Parses a frame from a peer. Entries, payloads, keys and values are views into `bytes`. Holding one keeps the whole
+ * frame in memory, so copy any that are long-lived.
  */
 import { covey } from "../../proto/generated/covey.js";
 import type { PeerMessage } from "../../replication/messages.js";
@@ -15,22 +15,22 @@ export interface Frame {
   readonly kind: "frame";
   readonly hello: Hello | undefined;
   readonly goodbye: Goodbye | undefined;
-  /** 0: none. */
+  /** 0 if the frame has none. */
   readonly ping: number;
   readonly pong: number;
   readonly bulkWanted: boolean;
   readonly messages: readonly PeerMessage[];
-  /** The kinds, by their numbers in Record, of messages that this version does not know. */
+  /** Record field numbers of the messages whose kind this version does not know. */
   readonly unknown: readonly number[];
 }
 
-/** The bytes do not follow the contract. */
+/** Returned for a malformed frame. */
 export interface FrameRefusal {
   readonly kind: "refused";
   readonly why: string;
 }
 
-/** Far more than a hello or a goodbye takes. */
+/** Generous upper bound on the size of a hello or goodbye. */
 const SIGNAL_BYTES_MAX = 16 * 1024;
 
 export function readFrame(bytes: Uint8Array, strings: RememberedStrings): Frame | FrameRefusal {
@@ -89,12 +89,12 @@ function readGoodbye(from: WireReader): Goodbye {
   return { reason: GOODBYE_REASONS[reason] ?? "unspecified", detail };
 }
 
-/** Hellos and goodbyes are rare: protobufjs reads them. */
+/** Hellos and goodbyes are rare, so they are decoded with protobufjs. */
 function readSignal<T>(type: { decode(bytes: Uint8Array): T }, from: WireReader): T {
   const bytes = from.bytes();
   if (bytes.length > SIGNAL_BYTES_MAX) throw new WireError(`hello or goodbye of ${bytes.length} bytes`);
   try {
-    // A hello is kept as long as its stream, and the frame need not be.
+    // Copy the bytes, because a hello lives as long as its stream and should not keep the frame in memory.
     return type.decode(bytes.slice());
   } catch (error) {
     throw new WireError((error as Error).message);

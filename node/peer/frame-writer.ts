@@ -1,6 +1,6 @@
 /**
- * Gathers what leaves for one peer into a frame of peer.proto. Messages are encoded when they are sent, not when the
- * frame leaves: so the queue's bound counts true bytes, and no message object outlives its turn.
+ * Collects outgoing messages for one peer into a peer.proto frame. Messages are encoded when they are queued, not when
+ * the frame is flushed, so the queue limit counts real bytes and no message object outlives its turn.
  */
 import { ByteWriter } from "../../core/byte-writer.js";
 import { covey } from "../../proto/generated/covey.js";
@@ -10,7 +10,7 @@ import { FRAME } from "./peer-fields.js";
 import { TEXT_LENGTH_MAX } from "./peer-limits.js";
 import { RecordWriter } from "./record-writer.js";
 
-/** What the buffer begins with and shrinks back to: a frame of 32 usual writes fits. */
+/** Initial buffer size, to which it also shrinks back. It fits a frame of 32 typical writes. */
 const BUFFER_BYTES = 16_384;
 
 export class FrameWriter {
@@ -22,12 +22,12 @@ export class FrameWriter {
     return this.#out.length;
   }
 
-  /** Messages in the frame, without hellos, goodbyes and heartbeats. */
+  /** Number of messages in the frame, excluding hellos, goodbyes and heartbeats. */
   get messages(): number {
     return this.#messages;
   }
 
-  /** Appends a message and answers the bytes it took. Throws RangeError for one that the contract cannot carry. */
+  /** Appends a message and returns its encoded size. Throws RangeError if the wire format cannot represent it. */
   message(message: PeerMessage): number {
     const before = this.#out.length;
     try {
@@ -40,7 +40,7 @@ export class FrameWriter {
     return this.#out.length - before;
   }
 
-  /** Takes back the message that was appended last. */
+  /** Removes the last appended message. */
   undo(bytes: number): void {
     this.#out.truncate(this.#out.length - bytes);
     this.#messages--;
@@ -69,7 +69,7 @@ export class FrameWriter {
     this.#fields.boolean(FRAME.bulkWanted, true);
   }
 
-  /** The frame; the writer begins the next one. */
+  /** Returns the frame and starts a new one. */
   take(): Buffer {
     this.#messages = 0;
     return this.#out.take(BUFFER_BYTES);

@@ -1,6 +1,6 @@
 /**
- * The first words of a stream, and whether to go on after hearing them. Both ends judge: the opener knows whom it meant
- * to reach, the acceptor knows who may speak to it (R16: store ids; R31: fencing; R34: foreign clusters).
+ * The handshake that opens a stream. Both ends validate it: the opener checks that it reached the intended node, and
+ * the acceptor checks that the sender may connect (R16: store ids; R31: fencing; R34: foreign clusters).
  */
 import { isKeyed, isProven, type NodeKey } from "../../core/node-key.js";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
@@ -13,19 +13,19 @@ export interface Hello extends StoreStart {
   readonly clusterId: ClusterId;
   readonly nodeId: NodeId;
   readonly bootCount: number;
-  /** Of two streams of one kind between the same nodes, the one with the greater (bootCount, attempt) is alive. */
+  /** If two nodes have two streams of the same kind, the one with the greater (bootCount, attempt) wins. */
   readonly attempt: number;
   readonly targetNodeId: NodeId;
-  /** Empty: any. */
+  /** Empty to accept any store. */
   readonly targetStoreId: StoreId;
   readonly capabilities: string[];
-  /** Shows that the sender is the node that it names (core/node-key.ts); empty for a node without a key. */
+  /** Proves the sender's node id (core/node-key.ts). Empty for a node without a key. */
   readonly proof: Uint8Array;
   /** The sender's newest TLS certificate, as DER (C5); empty without TLS. */
   readonly certificate: Uint8Array;
 }
 
-/** Why a stream was closed; the names are those of peer.proto, the metrics and the log. */
+/** Reasons for closing a stream. The same names appear in peer.proto, metrics and the log. */
 export const GOODBYE_REASONS = [
   "unspecified",
   "stopping",
@@ -48,17 +48,17 @@ export type GoodbyeReason = (typeof GOODBYE_REASONS)[number];
 
 export interface Goodbye {
   readonly reason: GoodbyeReason;
-  /** For people. */
+  /** Human-readable explanation. */
   readonly detail: string;
 }
 
-/** What the judging end knows. */
+/** The local state that a hello is validated against. */
 export interface Expectation {
   readonly self: { readonly nodeId: NodeId; readonly storeId: StoreId; readonly clusterId: ClusterId };
-  /** The node at the other end; `undefined`: the sender of the hello is not among our peers. */
+  /** The expected peer, or `undefined` if the sender is not a known peer. */
   readonly peer: { readonly nodeId: NodeId; readonly storeId: StoreId | undefined } | undefined;
   readonly isFenced: (storeId: StoreId) => boolean;
-  /** Whether that start found less than is remembered of its store (R16). */
+  /** Returns true if the peer started from an older copy of its store than this node remembers (R16). */
   readonly isOutdated: (start: StoreStart) => boolean;
 }
 
@@ -67,7 +67,10 @@ export function signHello(hello: Omit<Hello, "proof">, key: NodeKey | undefined)
   return { ...hello, proof };
 }
 
-/** All that decides what the stream may do, the receiver included: one node's greeting is of no use with another. */
+/**
+ * Returns the signed fields. They cover everything that authorizes the stream, including the receiver, so a hello
+ * cannot be replayed to another node.
+ */
 function statementOf(hello: Omit<Hello, "proof">): Uint8Array {
   const { clusterId, nodeId, storeId, bootCount, attempt, targetNodeId } = hello;
   return Buffer.from(JSON.stringify([clusterId, nodeId, storeId, bootCount, attempt, targetNodeId]));
@@ -78,7 +81,7 @@ function isSigned(hello: Hello): boolean {
   return !isKeyed(nodeId) || isProven(nodeId, "peer greeting", { statement: statementOf(hello), proof });
 }
 
-/** Why `hello` cannot be accepted; `undefined` when it can. */
+/** Returns the reason to reject `hello`, or `undefined` if it is acceptable. */
 export function judgeHello(
   hello: Hello,
   { self, peer, isFenced, isOutdated }: Expectation,
@@ -116,13 +119,14 @@ export function judgeHello(
   if (peer.storeId !== undefined && hello.storeId !== peer.storeId) {
     return refusal("wrongStore", `node ${hello.nodeId} has store ${hello.storeId}, expected ${peer.storeId}`);
   }
-  // Before it names its cluster nothing but control messages pass, and its store may not be open.
+  // Skip this check until the peer names its cluster. Before that, only control messages pass and its store may not be
+  // open.
   if (hello.clusterId !== "" && isOutdated(hello))
     return refusal("outdatedStore", `store ${hello.storeId} is an older copy than this node remembers`);
   return undefined;
 }
 
-/** Positive when `a` was made after `b` by the same node. */
+/** Returns a positive number if the same node opened `a` after `b`. */
 export function compareStreams(
   a: Pick<Hello, "bootCount" | "attempt">,
   b: Pick<Hello, "bootCount" | "attempt">,

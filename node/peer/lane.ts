@@ -1,12 +1,12 @@
 /**
- * One of the two streams between this node and a peer, over all its lives: whoever opens it tries again until it is
- * open, whoever accepts it replaces the stream it has by a newer one.
+ * One of the two streams between this node and a peer, across reconnects. The opener retries until the stream is open,
+ * and the acceptor replaces its stream when a newer one arrives.
  *
- * The node with the smaller id opens, the other one only accepts. So two nodes never dial each other at once, and there
- * is no tie to break: all that can meet are an old stream whose end the acceptor has not noticed yet and the opener's
- * new one, and of those the newer is the living one. A rule in which both dial would help only where connections can be
- * made in one direction and not in the other; nodes of a cluster must reach each other anyhow, and a cut that swallows
- * packets one way stops a connection whoever made it.
+ * The node with the smaller id opens, and the other only accepts. Two nodes therefore never dial each other
+ * simultaneously, and no tie-break is needed. The only possible conflict is between a new stream and an old one whose
+ * end the acceptor has not noticed yet, and the newer one wins. Letting both sides dial would help only if connections
+ * could be made in just one direction. But nodes must be able to reach each other anyway, and one-way packet loss
+ * breaks a connection no matter who opened it.
  */
 import type { IssuedCertificate } from "../../access/tls/node-certificates.js";
 import type { NodeId } from "../../core/ids.js";
@@ -28,9 +28,9 @@ import { PEER_PATHS, type StreamKind } from "./peer-service.js";
 import { newCounters, PeerStream, type StreamOwner } from "./peer-stream.js";
 
 export interface LaneOwner {
-  /** Where the peer is, as far as is known now. */
+  /** The peer's current address. */
   readonly peer: PeerAddress;
-  /** The lane opened or closed, or its peer said hello again. */
+  /** Called when the lane opens or closes, or the peer sends another hello. */
   onLaneChange(lane: Lane): void;
   onMessage(lane: Lane, message: PeerMessage): void;
   onBulkWanted(): void;
@@ -40,9 +40,9 @@ export class Lane implements StreamOwner {
   readonly kind: StreamKind;
   readonly opens: boolean;
   readonly counters = newCounters();
-  /** Messages that were to go this way and could not. */
+  /** Messages dropped on this lane. */
   dropped = 0;
-  /** How often the lane was opened. */
+  /** Number of times that the lane has opened. */
   opened = 0;
   lastGoodbye: Goodbye | undefined;
 
@@ -71,7 +71,7 @@ export class Lane implements StreamOwner {
     return this.#stream?.isHeard ?? false;
   }
 
-  /** What the peer said of itself on the open stream. */
+  /** The peer's hello on the open stream. */
   get peerHello(): Hello | undefined {
     return this.isOpen ? this.#stream?.peer : undefined;
   }
@@ -84,7 +84,10 @@ export class Lane implements StreamOwner {
     return this.#stream?.roundTripMs;
   }
 
-  /** Opens the lane, now, unless it is open or opening, it is the peer's to open, or a pause after a failure runs. */
+  /**
+   * Opens the lane immediately. Does nothing if it is already open or opening, the peer is the opener, or a backoff is
+   * pending.
+   */
   dial(): void {
     if (!this.opens || this.#released || this.#stream !== undefined || this.#cancelRetry !== undefined)
       return;
@@ -99,14 +102,17 @@ export class Lane implements StreamOwner {
     this.#stream.sendHello(this.#hello(this.#attempts));
   }
 
-  /** Ends the pause after a failure: there is reason to believe that the peer can be reached. */
+  /** Cancels the backoff, because the peer is probably reachable again. */
   retryNow(): void {
     this.#stopRetrying();
     this.#failures = 0;
     if (this.kind === "exchange") this.dial();
   }
 
-  /** Takes over a stream that the peer opened and whose hello was found good. The newer of two streams stays. */
+  /**
+   * Adopts a stream that the peer opened, after its hello has been validated. If the lane already has a stream, the
+   * newer one wins.
+   */
   accept(stream: PeerStream, hello: Hello): void {
     const current = this.#stream;
     if (current !== undefined) {
@@ -122,7 +128,7 @@ export class Lane implements StreamOwner {
     this.#open(stream);
   }
 
-  /** Drops the message when the lane is closed. An opening lane takes messages and sends them once it is open. */
+  /** Sends a message, or drops it if the lane is closed. While the lane is opening, messages are queued. */
   send(message: PeerMessage): void {
     const stream = this.#stream;
     if (stream === undefined) {
@@ -134,7 +140,7 @@ export class Lane implements StreamOwner {
         return;
       case "full":
         this.dropped++;
-        // A reset tells both ends that something is missing; going on would hide a gap in the order.
+        // Reset the stream so that both ends know that messages were lost. Continuing would hide the gap.
         stream.abandon("overflow", `${stream.queuedBytes} bytes are queued`);
         return;
       case "unfit":
@@ -147,12 +153,12 @@ export class Lane implements StreamOwner {
     }
   }
 
-  /** Asks the opener for the other lane. */
+  /** Asks the opener to open the bulk lane. */
   wantBulk(): void {
     this.#stream?.wantBulk();
   }
 
-  /** Tells the peer our cluster id or certificate, which it did not know from the first hello. */
+  /** Sends another hello, to announce a new cluster id or certificate. */
   greetAgain(): void {
     if (this.isOpen) this.#stream!.sendHello(this.#hello(this.#attempts));
   }
@@ -166,7 +172,7 @@ export class Lane implements StreamOwner {
     this.#stream?.close(reason, detail);
   }
 
-  /** Closes the lane for ever. */
+  /** Closes the lane permanently. */
   release(reason: GoodbyeReason, detail: string): void {
     this.#released = true;
     this.#stopRetrying();
@@ -244,7 +250,7 @@ export class Lane implements StreamOwner {
     const pauseMs = backoffMs(this.#failures, this.#context.limits, this.#context.random);
     this.#cancelRetry = this.#context.clock.after(pauseMs, () => {
       this.#cancelRetry = undefined;
-      // The bulk lane waits until it is wanted again.
+      // The bulk lane reopens only on demand.
       if (this.kind === "exchange") this.dial();
     });
   }
@@ -254,7 +260,7 @@ export class Lane implements StreamOwner {
     this.#cancelRetry = undefined;
   }
 
-  /** Once for every reason in a row: an opener that keeps trying would fill the log. */
+  /** Logs only when the reason changes, so that repeated retries do not flood the log. */
   #report(goodbye: Goodbye, by: "us" | "peer" | "network"): void {
     if (this.lastGoodbye?.reason === goodbye.reason) return;
     const level = goodbye.reason === "stopping" || goodbye.reason === "released" ? "info" : "warn";

@@ -1,6 +1,7 @@
 /**
- * What waits to leave on one stream: closed frames, oldest first, and the frame that is being filled. Bounded by bytes, of
- * this stream and of all together; when all together hold too much, only streams with much of it are refused more.
+ * The send queue of one stream: closed frames, oldest first, plus the frame being filled. There is a byte limit per
+ * stream and one for all streams together. When the shared limit is reached, only streams with long queues refuse
+ * messages.
  */
 import type { PeerMessage } from "../../replication/messages.js";
 import type { MemoryShare } from "../memory/memory-share.js";
@@ -8,12 +9,15 @@ import { FrameWriter } from "./frame-writer.js";
 import { RECORDS_MAX, type PeerLimits } from "./peer-limits.js";
 
 /**
- * `full`: the bound is reached. `unfit`: no frame can carry this message, a bug of its sender. In both cases the
- * message was not taken.
+ * `full` means that the queue is at its limit. `unfit` means that the message cannot fit in any frame, which is a bug
+ * in the sender. In both cases the message is not queued.
  */
 export type Offer = "taken" | "full" | "unfit";
 
-/** So much may always wait for a stream, and one more message: one peer that does not read must not cost others their links. */
+/**
+ * Each stream may always queue this much plus one message, so that one stalled peer cannot break the links to other
+ * peers.
+ */
 const ALWAYS_TAKEN_BYTES = 8 * 1024 * 1024;
 
 export class Outbox {
@@ -24,7 +28,7 @@ export class Outbox {
   #closedBytes = 0;
   #closedMessages = 0;
 
-  /** Closed frames are taken from `memory`: what fits one frame leaves at the end of its turn. */
+  /** Only closed frames are charged to `memory`, because data that fits in one frame is sent at the end of the turn. */
   constructor(
     limits: Pick<PeerLimits, "frameBytes" | "messageBytesMax" | "queueBytesMax">,
     memory: MemoryShare,
@@ -63,7 +67,10 @@ export class Outbox {
     write(this.#filling);
   }
 
-  /** The next frame to leave, all that has gathered when nothing older waits; `undefined` when there is nothing. */
+  /**
+   * Removes and returns the oldest closed frame, or else the frame being filled. Returns `undefined` if the queue is
+   * empty.
+   */
   take(): Buffer | undefined {
     if (this.#closed.length === 0) {
       return this.#filling.bytes === 0 ? undefined : this.#filling.take();
@@ -75,7 +82,7 @@ export class Outbox {
     return bytes;
   }
 
-  /** Nothing of it will leave any more. */
+  /** Drops the closed frames and releases their memory. */
   discard(): void {
     this.#memory.release(this.#closedBytes);
     this.#closed.length = 0;
@@ -83,7 +90,10 @@ export class Outbox {
     this.#closedMessages = 0;
   }
 
-  /** A short queue takes any message. Otherwise one that is larger than the memory share would reset the link for ever. */
+  /**
+   * A short queue accepts any message. Otherwise a message larger than the memory share would reset the link on every
+   * retry.
+   */
   #isFull(messageBytes: number): boolean {
     const { bytes } = this;
     if (bytes > this.#limits.queueBytesMax) return true;

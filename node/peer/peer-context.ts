@@ -1,4 +1,4 @@
-/** What all links of one transport share. */
+/** State shared by all links of one transport. */
 import type { Logger } from "pino";
 import type { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
@@ -16,10 +16,10 @@ export interface PeerSelf extends StoreStart {
   readonly bootCount: number;
 }
 
-/** A node to be linked to. */
+/** A node to link to. */
 export interface PeerAddress {
   readonly nodeId: NodeId;
-  /** `undefined`: not known yet; any store that is not fenced will do. */
+  /** If `undefined`, the store is not known yet and any unfenced store is accepted. */
   readonly storeId: StoreId | undefined;
   /** `host:port` or `[v6]:port`. */
   readonly address: string;
@@ -31,21 +31,21 @@ export interface PeerContext {
   readonly random: Random;
   readonly logger: Logger;
   readonly limits: PeerLimits;
-  /** `limits` as they hold for either stream. */
+  /** `limits`, adjusted for each kind of stream. */
   readonly streamLimits: Readonly<Record<StreamKind, PeerLimits>>;
-  /** What all that waits to leave is taken from. */
+  /** The memory share that send queues are charged to. */
   readonly queueMemory: MemoryShare;
-  /** The one that this node's id is made of, if it is made of one. */
+  /** The key from which this node's id is derived, if any. */
   readonly key: NodeKey | undefined;
-  /** Absent: plaintext. */
+  /** If undefined, links use plaintext. */
   readonly certificates: NodeCertificates | undefined;
   /** The cluster id is empty until the node belongs to a cluster. */
   identity(): { readonly nodeId: NodeId; readonly storeId: StoreId; readonly clusterId: ClusterId };
   isFenced(storeId: StoreId): boolean;
-  /** Whether a peer's start found less than is remembered of its store. */
+  /** Returns true if a peer started from an older copy of its store than this node remembers. */
   isOutdated(start: StoreStart): boolean;
-  /** A message was dropped because no frame can carry it. */
+  /** Counts a message that was dropped because it cannot fit in a frame. */
   countOversized(): void;
-  /** Every stream that was made, so that `stop` can wait for its end. */
+  /** Registers a new stream, so that `stop` can wait for it to end. */
   track(stream: PeerStream): void;
 }

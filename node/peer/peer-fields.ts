@@ -1,6 +1,6 @@
 /**
- * Field numbers of a Frame of proto/covey/peer/v1/peer.proto, under its names, and how they stand in the protobuf wire
- * format. A test reads the contract and compares.
+ * Protobuf wire types, and the field numbers of Frame in proto/covey/peer/v1/peer.proto. A test checks them against the
+ * contract.
  */
 
 export const VARINT = 0;

@@ -1,47 +1,51 @@
-/**
- * The bounds of everything that passes between peers, and the times that decide whether a peer is there.
- */
+/** Size limits and liveness timeouts for peer streams. */
 import { MESSAGE_BYTES_MAX } from "../../replication/message-limits.js";
 
 /** Nodes with different versions refuse each other. */
 export const PROTOCOL_VERSION = 4;
 
-/** Bytes of an id, a topic or an operation id (64 characters of at most 4 bytes). */
+/** Maximum size of an id, topic or operation id (64 characters of up to 4 bytes each). */
 export const ID_BYTES_MAX = 256;
-/** Characters of an error message for people; what is longer is cut when it is sent. */
+/** Maximum length of an error message, in characters. Longer messages are truncated when sent. */
 export const TEXT_LENGTH_MAX = 4096;
-/** Bytes that so many characters may take. */
+/** Maximum encoded size of `TEXT_LENGTH_MAX` characters. */
 export const TEXT_BYTES_MAX = 4 * TEXT_LENGTH_MAX;
-/** Entries, rows or positions in one message. */
+/** Maximum number of entries, rows or positions in one message. */
 export const ELEMENTS_MAX = 65_536;
-/** Messages in one frame. */
+/** Maximum number of messages in one frame. */
 export const RECORDS_MAX = 65_536;
 
 export interface PeerLimits {
-  /** A frame is closed once it holds as many bytes. Larger frames cost less per message and delay what follows more. */
+  /** A frame is closed once it reaches this size. Larger frames cost less per message but delay later messages more. */
   readonly frameBytes: number;
-  /** The largest message, and so with `frameBytes` the largest frame. Both ends must agree. */
+  /** Maximum message size. Together with `frameBytes`, it bounds the frame size. Both ends must use the same value. */
   readonly messageBytesMax: number;
-  /** Bytes that may wait for one stream. Past it the stream is closed and what waited is lost. */
+  /** Maximum bytes queued for one stream. Beyond this, the stream is closed and its queue is lost. */
   readonly queueBytesMax: number;
-  /** Bytes handed to HTTP/2 and not yet written to the socket; what comes meanwhile gathers into larger frames. */
+  /**
+   * Maximum bytes handed to HTTP/2 but not yet written to the socket. At the limit, new messages accumulate into larger
+   * frames.
+   */
   readonly inFlightBytesMax: number;
   /** How often each end pings. */
   readonly heartbeatMs: number;
-  /** A stream is given up when nothing came for as many heartbeats, or when it is not open by then. At least 2. */
+  /** A stream is closed if it receives nothing, or fails to open, within this many heartbeats. At least 2. */
   readonly silentHeartbeatsMax: number;
-  /** Bounds of the pause before the opener tries again; it doubles from the first to the second, less up to a half. */
+  /**
+   * Bounds of the reconnect backoff, which doubles from the minimum to the maximum. Jitter shortens it by up to half.
+   */
   readonly backoffMinMs: number;
   readonly backoffMaxMs: number;
-  /** How long `stop` waits for streams to close by themselves. */
+  /** How long `stop` waits for streams to close gracefully. */
   readonly stopTimeoutMs: number;
 }
 
 const BULK_PATIENCE = 5;
 
 /**
- * The bulk stream is given up later than the exchange: a large chunk on a slow network shows no sign of life until all of
- * it is there. That costs nothing when the peer is gone, because the bulk stream falls with the exchange.
+ * Gives the bulk stream a longer timeout than the exchange stream, because a large chunk on a slow network does not
+ * count as activity until it has fully arrived. This does not delay failure detection, because the bulk stream closes
+ * with the exchange stream.
  */
 export function bulkLimits(limits: PeerLimits): PeerLimits {
   return { ...limits, silentHeartbeatsMax: BULK_PATIENCE * limits.silentHeartbeatsMax };

@@ -1,9 +1,9 @@
 /**
- * All that connects this node with one other: the exchange lane, and the bulk lane that is opened when it is first
- * needed and falls with the exchange.
+ * The link between this node and one peer. It consists of the exchange lane and a bulk lane, which opens on first use
+ * and closes with the exchange lane.
  *
- * The link is up when the exchange is open and both ends have named the same cluster. Until both have one, the exchange
- * carries control messages only: that is how nodes form a cluster and how a new one joins (R34).
+ * The link is up when the exchange lane is open and both ends have named the same cluster. Until both belong to a
+ * cluster, it carries only control messages, which nodes use to bootstrap or join (R34).
  */
 import type { NodeId, StoreId } from "../../core/ids.js";
 import type { PeerMessage } from "../../replication/messages.js";
@@ -14,17 +14,16 @@ import type { PeerAddress, PeerContext } from "./peer-context.js";
 import type { StreamKind } from "./peer-service.js";
 import type { PeerStream, StreamCounters } from "./peer-stream.js";
 
-/** Messages that wait for the peer to open the bulk lane. A transfer asks for one chunk at a time. */
+/** Maximum number of messages waiting for the peer to open the bulk lane. A transfer requests one chunk at a time. */
 const PARKED_MAX = 64;
 
 export interface LaneStatistics extends Readonly<StreamCounters> {
   readonly open: boolean;
   readonly dropped: number;
-  /** How often the lane was opened again. */
   readonly reconnects: number;
   readonly queuedBytes: number;
   readonly roundTripMs: number | undefined;
-  /** Why it is not open; `undefined` while it is, or when it never was. */
+  /** Why the lane closed. `undefined` while it is open, or if it has never closed. */
   readonly lastGoodbye: GoodbyeReason | undefined;
 }
 
@@ -56,7 +55,7 @@ export class PeerLink implements LaneOwner {
     return this.#peer;
   }
 
-  /** The store at the other end: the one that is expected or, when any will do, the one that is there. */
+  /** The peer's expected store id or, if none is expected, the one in its hello. */
   get storeId(): StoreId | undefined {
     return this.#peer.storeId ?? this.#exchange.peerHello?.storeId;
   }
@@ -65,12 +64,15 @@ export class PeerLink implements LaneOwner {
     return this.#up && this.#exchange.isHeard;
   }
 
-  /** What waits to leave on the exchange. */
+  /** Bytes queued on the exchange lane. */
   get waitingBytes(): number {
     return this.#exchange.queuedBytes;
   }
 
-  /** Takes a new address, for when the link is made next. False: it is another store, so this link is of no use. */
+  /**
+   * Updates the address for the next connection attempt. Returns false if `peer` has a different store, in which case
+   * the link must be replaced.
+   */
   moveTo(peer: PeerAddress): boolean {
     if (peer.storeId !== undefined && this.storeId !== undefined && peer.storeId !== this.storeId)
       return false;
@@ -99,7 +101,7 @@ export class PeerLink implements LaneOwner {
     else this.#park(message);
   }
 
-  /** Takes a stream that the peer opened, or closes it. */
+  /** Accepts or rejects a stream that the peer opened. */
   accept(kind: StreamKind, stream: PeerStream, hello: Hello): void {
     const refusal = judgeHello(hello, {
       self: this.#context.identity(),
@@ -126,7 +128,7 @@ export class PeerLink implements LaneOwner {
     this.#bulk.retryNow();
   }
 
-  /** Our cluster id is known now. */
+  /** Announces this node's cluster id once it is known. */
   greetAgain(): void {
     this.#exchange.greetAgain();
     this.onLaneChange(this.#exchange);
@@ -176,7 +178,7 @@ export class PeerLink implements LaneOwner {
     if (this.#up) this.#bulk.dial();
   }
 
-  /** Both ends were of no cluster when they met, and have joined different ones since. */
+  /** Closes the exchange lane and returns true if the two nodes have joined different clusters since they connected. */
   #parted(hello: Hello, clusterId: string): boolean {
     if (hello.clusterId === "" || clusterId === "" || hello.clusterId === clusterId) return false;
     this.#exchange.close(

@@ -1,13 +1,13 @@
 /**
- * One gRPC stream to a peer, from either end: hellos, frames out and in, heartbeats, the end.
+ * One gRPC stream to a peer, as seen from either end. It handles the handshake, frames, heartbeats and closing.
  *
- * A stream is `greeting` until both hellos were accepted, then `open`, then `closed` for ever. Frames leave at the end of
- * the turn in which something was sent. While a frame is on its way to the socket, what comes gathers in the outbox:
- * a slow peer makes frames bigger, not more.
+ * A stream is `greeting` until both hellos are accepted, then `open`, and finally `closed`. Frames are flushed at the
+ * end of the turn in which a message was sent. While a write is in flight, new messages accumulate in the outbox, so a
+ * slow peer gets larger frames rather than more of them.
  *
- * Established connections hang rather than close when the network is cut, so an end counts its own heartbeats since it
- * last heard anything and gives up after a few. It counts heartbeats, not time: a process that was paused fires one late
- * heartbeat, then reads what had waited, and does not blame its peers for its own sleep.
+ * In a network partition, established connections hang instead of closing. Each end therefore counts its own heartbeats
+ * since it last received data, and gives up after a few. Counting heartbeats instead of time tolerates process pauses:
+ * a resumed process fires one late heartbeat and then reads the pending data, so it does not drop healthy peers.
  */
 import type { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
@@ -23,30 +23,35 @@ import type { PeerLimits } from "./peer-limits.js";
 import { RememberedStrings } from "./remembered-strings.js";
 
 /**
- * One heartbeat in so many asks for an answer, which tells the round trip. The others are empty frames: each end sends its
- * own, so answers would only wake both ends once more.
+ * One in this many heartbeats is a ping, which measures the round trip. The rest are empty frames. Each end sends its
+ * own, so replying to them would only cause extra wakeups.
  */
 const PING_EVERY = 4;
 const EMPTY_FRAME = Buffer.alloc(0);
 /** Room for a hello, a goodbye and heartbeats in a frame. */
 const FRAME_SIGNALS_BYTES = 65_536;
 
-/** Whoever answers for a stream. Called synchronously; may close the stream within any call. */
+/** The current owner of a stream. Its callbacks run synchronously, and any of them may close the stream. */
 export interface StreamOwner {
-  /** The first hello of the peer, or one that tells its cluster id or certificate. The owner closes the stream or opens it. */
+  /**
+   * Called for the peer's first hello, and for later ones that announce its cluster id or certificate. The owner must
+   * open or close the stream.
+   */
   onHello(stream: PeerStream, hello: Hello): void;
   onMessage(stream: PeerStream, message: PeerMessage): void;
-  /** The first message of a kind that this version does not know; `kind` is its number in Record. Later ones are counted. */
+  /**
+   * Called for the first message of an unknown kind. `kind` is its field number in Record. Later ones are only counted.
+   */
   onUnknownKind(stream: PeerStream, kind: number): void;
   onBulkWanted(stream: PeerStream): void;
-  /** Once. `by` tells who ended the stream. */
+  /** Called once. `by` says which side ended the stream. */
   onClosed(stream: PeerStream, goodbye: Goodbye, by: "us" | "peer" | "network"): void;
 }
 
 export interface StreamCounters {
   framesSent: number;
   bytesSent: number;
-  /** Messages taken for sending. */
+  /** Messages accepted into the send queue. */
   messagesSent: number;
   framesReceived: number;
   bytesReceived: number;
@@ -70,7 +75,7 @@ export function newCounters(): StreamCounters {
 interface StreamContext {
   readonly clock: Clock;
   readonly queueMemory: MemoryShare;
-  /** Absent: plaintext. */
+  /** If absent, the stream uses plaintext. */
   readonly certificates?: NodeCertificates | undefined;
 }
 
@@ -134,7 +139,7 @@ export class PeerStream {
     return this.#outbox.bytes + this.#call.inFlightBytes;
   }
 
-  /** Messages that wait here; when the stream closes they are lost. */
+  /** Number of queued messages. They are lost if the stream closes. */
   get queuedMessages(): number {
     return this.#outbox.messages;
   }
@@ -143,18 +148,18 @@ export class PeerStream {
     return this.#roundTripMs;
   }
 
-  /** True when the peer was heard within the last heartbeat or two. */
+  /** True if the stream is open and has been silent for fewer than `silentHeartbeatsMax` heartbeats. */
   get isHeard(): boolean {
     return this.#state === "open" && this.#silentHeartbeats < this.#limits.silentHeartbeatsMax;
   }
 
-  /** Hands the stream to a new owner, who counts its traffic from now on. */
+  /** Transfers the stream to a new owner, whose counters record its traffic from now on. */
   adopt(owner: StreamOwner, counters: StreamCounters): void {
     this.#owner = owner;
     this.#counters = counters;
   }
 
-  /** Leaves at once, before anything that waits: the peer drops what comes before a hello. */
+  /** Sends a hello immediately, ahead of the queue, because the peer rejects messages that arrive before it. */
   sendHello(hello: Hello): void {
     if (this.#state === "closed") return;
     const frame = new FrameWriter();
@@ -162,7 +167,7 @@ export class PeerStream {
     this.#call.write(frame.take());
   }
 
-  /** Both hellos are accepted; what was sent meanwhile may leave. */
+  /** Opens the stream once both hellos are accepted, and flushes queued messages. */
   open(): void {
     if (this.#state !== "greeting") return;
     this.#state = "open";
@@ -170,7 +175,7 @@ export class PeerStream {
     this.#scheduleFlush();
   }
 
-  /** Takes messages while greeting too, and sends them once open. */
+  /** Queues a message. During the handshake, it is held until the stream opens. */
   send(message: PeerMessage): Offer {
     const offer = this.#outbox.offer(message);
     if (offer === "taken") {
@@ -186,13 +191,16 @@ export class PeerStream {
     this.#scheduleFlush();
   }
 
-  /** Closes the stream unless the other end has a certificate that is trusted now and fits its hello, if any (C2, C5). */
+  /**
+   * Closes the stream unless the peer's certificate is currently trusted and matches its hello, if one has arrived (C2,
+   * C5).
+   */
   checkCertificate(): void {
     const problem = this.#identity?.problem(this.#peer ?? {});
     if (problem !== undefined) this.close("certificate", problem);
   }
 
-  /** To be called every `heartbeatMs`. */
+  /** Must be called every `heartbeatMs`. */
   heartbeat(): void {
     if (this.isOpen) this.checkCertificate();
     if (this.#state === "closed") return;
@@ -202,7 +210,7 @@ export class PeerStream {
     } else if (this.#state !== "open") {
       return;
     } else if (this.#heartbeats++ % PING_EVERY > 0) {
-      // What waits or is on its way is a sign of life too.
+      // Queued or in-flight data already serves as a heartbeat.
       if (this.queuedBytes === 0) this.#call.write(EMPTY_FRAME);
     } else {
       this.#pings++;
@@ -213,7 +221,7 @@ export class PeerStream {
     }
   }
 
-  /** Ends the stream after telling the peer why. What waits is lost. */
+  /** Sends a goodbye with the reason and ends the stream. Queued messages are lost. */
   close(reason: GoodbyeReason, detail: string): void {
     if (this.#state === "closed") return;
     const frame = new FrameWriter();
@@ -224,8 +232,8 @@ export class PeerStream {
   }
 
   /**
-   * Ends the stream without waiting for a peer that may not read. Only the opener does so: an acceptor's last words
-   * wait, within the bound of what may be in flight, until the peer reads or the call's time to end is over.
+   * Ends the stream when the peer may not be reading. The opener cancels immediately. The acceptor closes normally, so
+   * its final frames, bounded by the in-flight limit, stay buffered until the peer reads them or the close times out.
    */
   abandon(reason: GoodbyeReason, detail: string): void {
     if (this.#state === "closed") return;
@@ -237,7 +245,7 @@ export class PeerStream {
     this.#ended({ reason, detail }, "us");
   }
 
-  /** Cuts off a closed stream that does not end by itself. */
+  /** Aborts a closed stream that has not finished on its own. */
   cancel(): void {
     this.#call.cancel();
   }
@@ -268,7 +276,7 @@ export class PeerStream {
       this.#owner.onUnknownKind(this, frame.unknown[0]!);
     }
     for (const message of frame.messages) {
-      // Any message may lead its receiver to close the stream, and a closed stream delivers nothing.
+      // Any message handler may close the stream, and a closed stream must deliver nothing.
       if (this.#isOver()) return;
       this.#owner.onMessage(this, message);
     }

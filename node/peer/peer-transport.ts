@@ -1,9 +1,9 @@
 /**
- * The Transport of a running node: a link to every peer, over gRPC streams (see lane.ts for who opens them, peer-link.ts
- * for what a link is, peer-stream.ts for how frames leave).
+ * The Transport of a running node, with one link per peer over gRPC streams. See lane.ts for which side opens them,
+ * peer-link.ts for links, and peer-stream.ts for framing.
  *
- * Nothing here waits for anybody: a message is encoded into its peer's next frame, or dropped and counted when there is
- * no link or its queue is full. Replication repeats what matters.
+ * Sending never blocks. A message is encoded into the peer's next frame, or dropped and counted if the link is down or
+ * its queue is full. Replication retries as needed.
  */
 import { status } from "@grpc/grpc-js";
 import type { ServerHttp2Stream } from "node:http2";
@@ -29,28 +29,33 @@ import { PEER_PATHS, type StreamKind } from "./peer-service.js";
 import { PeerStream, type StreamOwner } from "./peer-stream.js";
 
 export interface PeerTransportOptions {
-  /** What changes in it is told with the next stream. */
+  /** Changes to this object are announced in the next hello. */
   readonly self: PeerSelf;
-  /** Whether a peer's start found less than is remembered of its store: then it is not heard. Default: nothing is. */
+  /**
+   * Returns true if a peer started from an older copy of its store than this node remembers. Such a peer is refused.
+   * Defaults to always false.
+   */
   readonly isOutdated?: (start: StoreStart) => boolean;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
   readonly listener: TransportListener;
   readonly limits?: Partial<PeerLimits> | undefined;
-  /** What all that waits to leave is taken from. Default: no bound but each stream's. */
+  /** The memory share that send queues are charged to. By default, only the per-stream limit applies. */
   readonly queueMemory?: MemoryShare | undefined;
-  /** The one that this node's id is made of, if it is made of one. */
+  /** The key from which this node's id is derived, if any. */
   readonly key?: NodeKey | undefined;
-  /** For mutual TLS (C2). Absent: plaintext. */
+  /** Certificates for mutual TLS (C2). If absent, links use plaintext. */
   readonly certificates?: NodeCertificates | undefined;
 }
 
-/** Streams that were accepted and have not said hello. More than a cluster could have at once come from elsewhere. */
+/**
+ * Maximum number of accepted streams that have not sent a hello. A real cluster never has this many at the same time.
+ */
 const STRANGERS_MAX = 256;
 
 export class PeerTransport implements Transport {
-  /** For the node's gRPC server. */
+  /** Handlers to register with the node's gRPC server. */
   readonly methods: BareMethods = new Map([
     [PEER_PATHS.exchange, (stream) => this.#meet("exchange", stream)],
     [PEER_PATHS.bulk, (stream) => this.#meet("bulk", stream)],
@@ -61,7 +66,7 @@ export class PeerTransport implements Transport {
   readonly #links = new Map<NodeId, PeerLink>();
   readonly #strangers = new Set<PeerStream>();
   readonly #unfinished = new Set<PeerStream>();
-  /** Streams that others opened, by the connection that carries them: their openers give each one of its own. */
+  /** Accepted streams, keyed by remote address. Openers use a separate connection for each stream. */
   readonly #accepted = new Map<string, PeerStream>();
   #fenced: ReadonlySet<StoreId> = new Set();
   #clusterId: ClusterId = "";
@@ -93,13 +98,13 @@ export class PeerTransport implements Transport {
     };
   }
 
-  /** Begins the heartbeats. Peers may be set before or after. */
+  /** Starts the heartbeats. `setPeers` may be called before or after this. */
   start(): void {
     const { clock, limits } = this.#context;
     this.#cancelHeartbeat = clock.every(limits.heartbeatMs, () => this.#heartbeat());
   }
 
-  /** The cluster this node belongs to, once it is known; until then only control messages pass. Never changes again. */
+  /** Sets this node's cluster id, which cannot change afterwards. Until it is set, only control messages pass. */
   setClusterId(clusterId: ClusterId): void {
     if (clusterId === this.#clusterId) return;
     if (this.#clusterId !== "") throw new Error(`this node already belongs to cluster ${this.#clusterId}`);
@@ -107,7 +112,7 @@ export class PeerTransport implements Transport {
     for (const link of this.#links.values()) link.greetAgain();
   }
 
-  /** Store ids that were replaced or removed (R16). Streams of such a store are closed and refused. */
+  /** Sets the ids of replaced or removed stores (R16). Their existing streams are closed and new ones are refused. */
   setFencedStores(fenced: ReadonlySet<StoreId>): void {
     this.#fenced = fenced;
     for (const [nodeId, link] of this.#links) {
@@ -119,8 +124,8 @@ export class PeerTransport implements Transport {
   }
 
   /**
-   * The nodes to be linked to, all of them; this node among them is left out. A peer that is gone, or that has another
-   * store, loses its link; another address is used when the link is made next.
+   * Sets the complete list of peers, ignoring this node. A link is closed if its peer is no longer listed or has a
+   * different store. A new address takes effect on the next connection attempt.
    */
   setPeers(
     peers: ReadonlyMap<NodeId, { readonly storeId?: StoreId | undefined; readonly address: string }>,
@@ -136,7 +141,7 @@ export class PeerTransport implements Transport {
     }
   }
 
-  /** Gossip sees the peer again: try now instead of after the pause. */
+  /** Reconnects without waiting for the backoff. Called when gossip sees the peer again. */
   peerAlive(nodeId: NodeId): void {
     this.#links.get(nodeId)?.retryNow();
   }
@@ -157,25 +162,25 @@ export class PeerTransport implements Transport {
     return this.#links.get(to)?.waitingBytes ?? 0;
   }
 
-  /** The node that has an open stream to this one on the connection from `remote` ("address:port"). */
+  /** Returns the node that has an open stream on the connection from `remote` ("address:port"). */
   peerFrom(remote: string): NodeId | undefined {
     const stream = this.#accepted.get(remote);
     return stream?.isOpen === true ? stream.peer?.nodeId : undefined;
   }
 
-  /** Messages dropped since the start because no frame can carry them. Each is a bug of its sender. */
+  /** Number of messages dropped because they cannot fit in a frame. Each one indicates a bug in the sender. */
   get oversizedMessages(): number {
     return this.#oversizedMessages;
   }
 
-  /** One for every peer, for metrics. */
+  /** Returns statistics for each peer. */
   links(): LinkStatistics[] {
     return [...this.#links.values()].map((link) => link.statistics());
   }
 
   /**
-   * Says goodbye to all peers and resolves when every stream has ended, which is at most `stopTimeoutMs` later. The
-   * server that serves `methods` is stopped afterwards, by its owner.
+   * Sends a goodbye to all peers and resolves when every stream has ended, at most `stopTimeoutMs` later. The caller
+   * stops the gRPC server afterwards.
    */
   async stop(): Promise<void> {
     this.#stopped = true;
@@ -205,10 +210,11 @@ export class PeerTransport implements Transport {
     link.start();
   }
 
-  /** A stream that somebody opened: its first frame must say who. */
+  /** Handles an incoming stream, whose first frame must be a hello. */
   #meet(kind: StreamKind, http2Stream: ServerHttp2Stream): void {
     const call = new AcceptedCall(http2Stream, this.#context.clock);
-    // No goodbye: by not taking it, a stranger could keep the call open and send into the clients' memory.
+    // Send no goodbye. By not reading it, an unauthenticated caller could keep the call open and use up the clients'
+    // memory share.
     if (this.#context.certificates !== undefined && call.getAuthContext() === null)
       return refuse(http2Stream, status.UNAUTHENTICATED, "the caller has no certificate of this cluster");
     const door: StreamOwner = {
@@ -247,7 +253,7 @@ export class PeerTransport implements Transport {
     stream.close(refusal.reason, refusal.detail);
   }
 
-  /** Once for the same refusals in a row: an opener keeps trying. */
+  /** Logs a repeated refusal only once, because openers keep retrying. */
   #reportRefusal(
     kind: StreamKind,
     peer: NodeId | undefined,

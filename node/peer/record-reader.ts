@@ -1,9 +1,8 @@
 /**
- * Record of peer.proto → PeerMessage. Called once for every message that reaches the node.
+ * Decodes a peer.proto Record into a PeerMessage. It runs for every message that the node receives.
  *
- * Everything here came from a peer. Whatever does not follow the contract throws a WireError; lists and strings are
- * bounded before anything is made for them. Kinds and fields of a newer version are passed over. Byte fields are views
- * of the received frame.
+ * The input is untrusted. Malformed data throws a WireError, and the lengths of lists and strings are checked before
+ * allocation. Kinds and fields from newer versions are skipped. Byte fields are views into the received frame.
  */
 import type { Ballot } from "../../core/ballot.js";
 import type { PeerMessage } from "../../replication/messages.js";
@@ -16,19 +15,21 @@ const SCHEMAS: (Schema<PeerMessage> | undefined)[] = [];
 for (const { number, fields } of Object.values(RECORDS) as RecordSchema<PeerMessage>[])
   SCHEMAS[number] = fields;
 
-/** The `message` argument of a schema that reads. */
+/** Placeholder for a schema's `message` argument when reading. */
 const NOTHING: object = Object.freeze({});
 
 export class RecordReader implements FieldIo {
   readonly #from: WireReader;
-  /** The ballot that an absent one stands for. */
+  /** The default for an omitted ballot field. */
   #ballot: Ballot | undefined;
 
   constructor(from: WireReader) {
     this.#from = from;
   }
 
-  /** Reads the record field that was just entered by its key. A number: of a kind that this version does not know. */
+  /**
+   * Reads the record whose key was just consumed. For an unknown kind, returns its field number instead of a message.
+   */
   record(): PeerMessage | number {
     const from = this.#from;
     let message: PeerMessage | number = 0;

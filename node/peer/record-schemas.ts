@@ -1,16 +1,17 @@
 /**
- * How each kind of PeerMessage is written as a Record of peer.proto: one schema per kind, for writing and for reading.
+ * Defines how each kind of PeerMessage is encoded as a peer.proto Record. One schema per kind serves for both writing
+ * and reading.
  *
  * A schema is a function that returns the message as an object literal, with the number and type of every field:
  *
  *     matchIndex: io.unsigned(8, message.matchIndex)
  *
- * With a RecordWriter as `io`, this writes the field and returns its value. With a RecordReader, it returns the received
- * value, and `message` is empty. The compiler checks the literal against the message's type, and the engine runs it as
+ * With a RecordWriter as `io`, this writes the field and returns its value. With a RecordReader, it returns the
+ * received value, and `message` is empty. The compiler checks the literal against the message's type, and V8 runs it as
  * fast as separate code for each direction.
  *
- * To add a kind, add its type to replication/messages.ts, its message to peer.proto, and its schema here. Fields are in
- * ascending order of their numbers, because readers rely on it.
+ * To add a kind, add its type to replication/messages.ts, its message to peer.proto, and its schema here. List the
+ * fields in ascending order of their numbers, because readers rely on it.
  */
 import type { Ballot } from "../../core/ballot.js";
 import { ERROR_CODES } from "../../core/errors.js";
@@ -29,30 +30,32 @@ export interface FieldIo {
   unsigned32(field: number, value: number): number;
   fixed32(field: number, value: number): number;
   boolean(field: number, value: boolean): boolean;
-  /** One of `choices`, as its place in the list, counted from 1. */
+  /** One of `choices`, encoded as its 1-based index. */
   choice<T extends string>(field: number, choices: readonly T[], value: T): T;
-  /** One of `words`, as it is. */
+  /** One of `words`, encoded as a string. */
   word<T extends string>(field: number, words: readonly T[], value: T): T;
   /** An id or another short name. */
   id(field: number, value: string): string;
-  /** A text for people, cut to a bounded length. */
+  /** Human-readable text, truncated to a maximum length. */
   text(field: number, value: string): string;
-  /** A received value is a view of the frame. */
+  /** A received value is a view into the frame. */
   bytes(field: number, value: Uint8Array): Uint8Array;
   optionalBytes(field: number, value: Uint8Array | undefined): Uint8Array | undefined;
-  /** Absent: the same as the first ballot of the message. */
+  /** Omitted on the wire if it equals the message's first ballot. */
   ballot(field: number, value: Ballot): Ballot;
-  /** Absent: the same as that of the entry before, or as the first ballot of the message. */
+  /**
+   * Omitted on the wire if it equals the previous entry's ballot or, for the first entry, the message's first ballot.
+   */
   entryBallot(field: number, value: Ballot): Ballot;
   optional<T>(field: number, schema: Schema<T>, value: T | undefined): T | undefined;
   list<T>(field: number, schema: Schema<T>, value: readonly T[]): readonly T[];
 }
 
-/** Returns all fields, the optional ones too. */
+/** A schema must return all fields, including optional ones. */
 export type Schema<T> = (io: FieldIo, value: T) => { readonly [Name in keyof Required<T>]: T[Name] };
 
 export interface RecordSchema<T> {
-  /** The number of the kind's field in Record. */
+  /** The kind's field number in Record. */
   readonly number: number;
   readonly fields: Schema<T>;
 }
@@ -364,7 +367,7 @@ function record<T>(number: number, fields: Schema<T>): RecordSchema<T> {
   return { number, fields };
 }
 
-/** Rounded up: a request does not gain time on its way. */
+/** Rounds up, so that forwarding never makes a request look younger than it is. */
 function wholeMs(ms: number): number {
   return Math.max(0, Math.ceil(ms));
 }

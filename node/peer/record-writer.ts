@@ -1,10 +1,10 @@
 /**
- * PeerMessage → Record of peer.proto, in the protobuf wire format.
+ * Encodes a PeerMessage as a peer.proto Record in the protobuf wire format.
  *
- * protobufjs writes the same bytes. This exists because the peer stream is the hottest code between nodes: measured for
- * Accepts of 400 bytes, protobufjs costs two to three times as much to write, with generated code as well as by hand, and
- * almost four times as much to read (README.md has the figures): integers of 64 bits pass through objects, and the node
- * ids that repeat in every message become new strings.
+ * protobufjs would write the same bytes, but this is the hottest code between nodes. For 400-byte Accepts, protobufjs
+ * takes two to three times as long to write, with generated or hand-written code, and almost four times as long to read
+ * (see README.md). It wraps 64-bit integers in objects, and allocates new strings for the node ids that repeat in every
+ * message.
  *
  * Source: Protocol Buffers, "Encoding" (base 128 varints, length-delimited records).
  */
@@ -15,14 +15,14 @@ import { DELIMITED, fieldKey, FIXED32, FRAME, VARINT } from "./peer-fields.js";
 import { ELEMENTS_MAX, TEXT_LENGTH_MAX } from "./peer-limits.js";
 import { RECORDS, type FieldIo, type RecordSchema, type Schema } from "./record-schemas.js";
 
-/** Values of 0, false and "" are left out, as proto3 wants it. */
+/** Omits 0, false and "", as proto3 requires. */
 export class RecordWriter implements FieldIo {
   readonly #out: ByteWriter;
-  /** The ballot that an absent one stands for. */
+  /** The default for an omitted ballot field. */
   #ballot: Ballot | undefined;
   /**
-   * How many bytes the length of the last record of each kind took, and that of the last element of a list: the next one
-   * will take as many, and need not be moved to make room for them.
+   * Size of the length prefix of the last record of each kind, and of the last list element. The next one usually needs
+   * the same, so reserving that size avoids moving its data.
    */
   readonly #room: number[] = [];
   #elementRoom = 1;
@@ -31,8 +31,10 @@ export class RecordWriter implements FieldIo {
     this.#out = out;
   }
 
-  /** Appends one record to the frame. Throws RangeError, with a half-written frame, for a number that no field can carry
-   * or a list beyond its bound. */
+  /**
+   * Appends one record to the frame. Throws RangeError for an out-of-range number or an overlong list, leaving the
+   * record partly written.
+   */
   record(message: PeerMessage): void {
     const { number, fields } = RECORDS[message.kind] as RecordSchema<PeerMessage>;
     this.#ballot = undefined;
@@ -116,7 +118,7 @@ export class RecordWriter implements FieldIo {
   }
 
   list<T>(field: number, schema: Schema<T>, value: readonly T[]): readonly T[] {
-    // A receiver would refuse the whole stream.
+    // The receiver would close the whole stream.
     if (value.length > ELEMENTS_MAX) throw new RangeError(`a list of ${value.length} elements is too long`);
     const out = this.#out;
     for (const element of value) {
@@ -128,7 +130,7 @@ export class RecordWriter implements FieldIo {
     return value;
   }
 
-  /** Opens a message field. What is written until `#end` with the returned mark belongs to it. */
+  /** Starts a nested message field. Pass the returned mark to `#end` to finish it. */
   #begin(field: number): number {
     return this.#out.varint(fieldKey(field, DELIMITED)).begin(1);
   }
@@ -137,7 +139,10 @@ export class RecordWriter implements FieldIo {
     this.#out.end(mark, 1);
   }
 
-  /** As `ballotSchema` has it, but written by hand: nearly every message has one, and it saves a tenth of an Accepted. */
+  /**
+   * Hand-written equivalent of `ballotSchema`. Nearly every message has a ballot, and this saves a tenth of the cost of
+   * an Accepted.
+   */
   #writeBallot(field: number, ballot: Ballot): Ballot {
     const mark = this.#begin(field);
     this.unsigned(1, ballot.round);

@@ -1,6 +1,6 @@
 /**
- * Makes strings of received bytes, and remembers short ones: the same few node ids stand in every message, and finding
- * one again costs a third of making it anew. One small table, replaced slot by slot, never grows.
+ * Decodes strings and caches short ones. The same few node ids appear in every message, and a cache hit costs a third
+ * as much as decoding. The cache is a small fixed-size table whose slots are overwritten.
  */
 
 const SLOTS = 256;
@@ -9,7 +9,7 @@ const LENGTH_MAX = 32;
 export class RememberedStrings {
   readonly #slots: string[] = new Array<string>(SLOTS).fill("");
 
-  /** The UTF-8 string at `at`; ill-formed bytes become U+FFFD. */
+  /** Decodes the UTF-8 string at `at`. Invalid bytes become U+FFFD. */
   read(bytes: Uint8Array, at: number, length: number): string {
     if (length > LENGTH_MAX) return decode(bytes, at, length);
     let hash = length;

@@ -1,7 +1,6 @@
 /**
- * Asks other nodes about stores, and answers them (cluster/store-memory.ts). The questions have connections of
- * their own, opened by the asker to an address that it knows: an answer on a stream that the other end opened could be
- * anybody's.
+ * Sends and serves store queries between nodes (cluster/store-memory.ts). Queries use their own connections, which the
+ * caller opens to a known address, because a reply on a stream opened by the other side could come from anyone.
  */
 import { status, type Client, type handleUnaryCall, type ServiceError } from "@grpc/grpc-js";
 import type { IssuedCertificate, NodeCertificates } from "../../access/tls/node-certificates.js";
@@ -17,7 +16,7 @@ const ANSWER_MS = 1_000;
 /** A channel is replaced after this many timeouts in a row. gRPC would keep a silent connection for minutes. */
 const TIMEOUTS_MAX = 5;
 
-/** What the failed call to a node says that may answer the next one. */
+/** Statuses that indicate a node that may reply to a retry. */
 const IS_THERE: ReadonlySet<status> = new Set([status.FAILED_PRECONDITION, status.DEADLINE_EXCEEDED]);
 
 const CHANNEL_OPTIONS = {
@@ -32,10 +31,10 @@ const CHANNEL_OPTIONS = {
 
 interface Channel {
   readonly address: string;
-  /** What it was opened with. */
+  /** The certificate that the channel was opened with. */
   readonly issued: IssuedCertificate | undefined;
   readonly client: Client;
-  /** Consecutive questions that timed out. */
+  /** Number of consecutive timeouts. */
   timeouts: number;
 }
 
@@ -45,7 +44,7 @@ export class StoreQuestions {
   readonly #clients = new Map<NodeId, Channel>();
   readonly #certificates: NodeCertificates | undefined;
 
-  /** `self` is the asker's store. Without `certificates`: plaintext. */
+  /** `self` is this node's store id. Without `certificates`, queries use plaintext. */
   constructor(self: StoreId, clock: Clock, certificates?: NodeCertificates) {
     this.#certificates = certificates;
     this.#self = self;
@@ -94,7 +93,10 @@ export class StoreQuestions {
   }
 }
 
-/** `report` is undefined until the node has opened its store. With `certificates`, a node can ask only for its own store (C2). */
+/**
+ * Creates the service that replies to store queries. `report` returns undefined until the node has opened its store.
+ * With `certificates`, a caller can ask only about its own store (C2).
+ */
 export function createStoresService(
   self: NodeId,
   report: (asker: StoreId) => StoreReport | undefined,

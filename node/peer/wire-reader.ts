@@ -1,16 +1,16 @@
 /**
- * Reads the protobuf wire format. What it reads came from a peer: every length is checked against what is really there,
- * and anything malformed throws a WireError, which the codec turns into a refusal.
+ * Reads the protobuf wire format from untrusted peer data. Every length is bounds-checked, and malformed input throws a
+ * WireError, which the codec turns into a refusal.
  *
- * Nothing is copied: byte fields are views of the received buffer, so keeping one keeps the whole buffer alive.
+ * Nothing is copied. Byte fields are views into the received buffer, so holding one keeps the whole buffer in memory.
  */
 import type { RememberedStrings } from "./remembered-strings.js";
 import { DELIMITED, FIXED32, VARINT } from "./peer-fields.js";
 
-/** The bytes do not follow the contract. Never leaves the codec. */
+/** Thrown for malformed input. It is always caught inside the codec. */
 export class WireError extends Error {}
 
-/** What an absent byte field holds. */
+/** The value of an absent byte field. */
 export const NO_BYTES: Uint8Array = new Uint8Array(0);
 
 const FIXED64 = 1;
@@ -20,7 +20,7 @@ export class WireReader {
   readonly #strings: RememberedStrings;
   #position = 0;
   #end: number;
-  /** The key that `next` took or passed over last. */
+  /** The last key that `next` consumed or skipped. */
   #passed = 0;
 
   constructor(bytes: Uint8Array, strings: RememberedStrings) {
@@ -34,7 +34,7 @@ export class WireReader {
     return this.#position < this.#end;
   }
 
-  /** The next field's key: number and wire type, as `fieldKey` makes it. */
+  /** Reads the next field's key, which combines number and wire type as in `fieldKey`. */
   key(): number {
     const key = this.unsigned();
     if (key < 8 || key > 0xffffffff) throw new WireError(`field key ${key}`);
@@ -42,8 +42,8 @@ export class WireReader {
   }
 
   /**
-   * Takes `key` if it is the next one. For messages whose fields are read in ascending order: passes over lower fields,
-   * which this version does not know.
+   * Consumes `key` and returns true if it is the next field. Fields must be read in ascending order. Unknown fields
+   * with lower numbers are skipped.
    */
   next(key: number): boolean {
     const at = this.#position;
@@ -96,7 +96,7 @@ export class WireReader {
     return (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)) >>> 0;
   }
 
-  /** A view of the received buffer. */
+  /** Returns a view into the received buffer. */
   bytes(): Uint8Array {
     const length = this.unsigned();
     const at = this.#advance(length);
@@ -110,7 +110,7 @@ export class WireReader {
     return this.#strings.read(this.#bytes, this.#advance(length), length);
   }
 
-  /** Enters the message field whose key was just read. Answers what `leave` wants to go back to the outer message. */
+  /** Enters the nested message whose key was just read. Returns the outer message's end, to pass to `leave`. */
   enter(): number {
     const length = this.unsigned();
     const outerEnd = this.#end;
@@ -124,14 +124,16 @@ export class WireReader {
     this.#end = outerEnd;
   }
 
-  /** Leaves a message that was read with `next` and whose own key is `key`. */
+  /**
+   * Skips the remaining fields of a message that was read with `next`, and leaves it. `key` is the message's own key.
+   */
   finish(outerEnd: number, key: number): void {
     while (this.more) this.#pass(this.key());
     this.#end = outerEnd;
     this.#passed = key;
   }
 
-  /** Passes over the value of a field that this version does not know. */
+  /** Skips the value of an unknown field. */
   skip(key: number): void {
     switch (key & 7) {
       case VARINT:

@@ -1,21 +1,24 @@
 /**
- * The time that a node spends on one principal before any policy has allowed the work (W9): opening calls, unpacking,
- * parsing and validating. An allowed request clears the account, so an application with rights is never held back, and its
- * requests pay with one look at the clock.
+ * Limits the CPU time that a node spends on one principal before any policy has allowed the work (W9): opening calls,
+ * decompressing, parsing and validating. An authorized request resets the budget, so a legitimate application is never
+ * throttled and pays only one clock read per request.
  *
- * A session has a burst of its own, and beyond that draws on the allowance of its role. So a revoked session cannot lock
- * the others out, and many of them get no larger part of the time than one.
+ * Each session has its own burst, and then draws on its role's budget. A revoked session therefore cannot lock out the
+ * others, and many sessions get no larger share of the time than one.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, type Outcome } from "../../core/errors.js";
 
-/** Of the node's time. */
+/** Refill rate, as a fraction of the node's time. */
 const PART = 1 / 20;
-/** May be spent at once. */
+/** CPU time that may be spent in one burst. */
 const BURST_MS = 200;
-/** Bounds the wait of a principal that has just got its rights, to half a minute. */
+/** Caps the debt, so that a principal that has just been granted permissions waits at most half a minute. */
 const SPENT_MS_MAX = BURST_MS + 30_000 * PART;
-/** The first piece of work this long after an allowed request is free: the whole process may have been paused. */
+/**
+ * After an authorized request, the first charge of at least this length is waived, because the whole process may have
+ * been paused.
+ */
 const PAUSE_MS = 50;
 
 export class Allowance {
@@ -23,7 +26,7 @@ export class Allowance {
   readonly #onExhausted: () => void;
   readonly #ofRole: Allowance | undefined;
   #spentMs = 0;
-  /** When `#spentMs` was last brought up to date. */
+  /** Time of the last refill. */
   #updatedMs = 0;
   #startedMs = 0;
   #isTiming = false;
@@ -37,7 +40,7 @@ export class Allowance {
     this.#ofRole = ofRole;
   }
 
-  /** While true, the principal's requests are to be refused unread, with `allowanceExhausted`. */
+  /** While true, the principal's requests must be refused with `allowanceExhausted` before they are read. */
   get isExhausted(): boolean {
     if (this.#spentMs <= BURST_MS) return false;
     if (this.#ofRole !== undefined) return this.#ofRole.isExhausted;
@@ -49,7 +52,7 @@ export class Allowance {
     return this.#timesAllowed;
   }
 
-  /** To be asked before a request is unpacked or decoded. */
+  /** Returns true if a request may be decompressed or decoded. */
   admitDecoding(): boolean {
     if (this.isExhausted) return false;
     this.#hasDecoded = true;
@@ -57,8 +60,8 @@ export class Allowance {
   }
 
   /**
-   * To be asked before a request is parsed and judged. One is always admitted after decoding: a request whose decoding
-   * takes the whole burst would otherwise be refused at every attempt.
+   * Returns true if a request may be parsed and authorized. One request is always admitted after decoding. Otherwise a
+   * request whose decoding uses up the whole burst would be refused on every attempt.
    */
   admitJudging(): boolean {
     const isAdmitted = this.#hasDecoded || !this.isExhausted;
@@ -66,7 +69,7 @@ export class Allowance {
     return isAdmitted;
   }
 
-  /** Charges the time until `stop`, unless a request is allowed meanwhile. Nothing may be awaited between the two. */
+  /** Charges the time until `stop`, unless a request is authorized in between. Do not await between the two calls. */
   start(): void {
     this.#isTiming = true;
     this.#startedMs = this.#clock.monotonicMs();
@@ -92,7 +95,7 @@ export class Allowance {
     this.#spentMs = Math.min(this.#spentMs + ms, SPENT_MS_MAX);
   }
 
-  /** A policy has allowed one of the principal's requests. */
+  /** Resets the budget. Called when a policy allows one of the principal's requests. */
   allowed(): void {
     this.#timesAllowed++;
     this.#spentMs = 0;

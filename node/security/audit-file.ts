@@ -40,7 +40,7 @@ export class AuditFile {
     this.#writing ??= this.#writeAll();
   }
 
-  /** Resolves when no line waits any more. */
+  /** Resolves when no lines are pending. */
   async flush(): Promise<void> {
     await this.#writing;
   }

@@ -1,6 +1,6 @@
 /**
- * The one gate of the DynamoDB endpoint, gRPC and the admin port (P2): who sends a request, and what they may do. A request
- * passes in two steps, `check` for its head and `admit` for its body, so that the body of a stranger is never collected.
+ * Authenticates and authorizes requests to the DynamoDB endpoint, gRPC and the admin port (P2). There are two steps,
+ * `check` for the head and `admit` for the body, so that the body of a request with an unknown key is never buffered.
  */
 import type { AuditEvent, AuditLog } from "../../access/audit-log.js";
 import type { Need } from "../../access/need.js";
@@ -23,30 +23,33 @@ import { unrecognized, userOrRoleOf, type Change, type Pass } from "./pass.js";
 export type Authentication = "verify" | "any" | "none";
 
 export interface GateOptions {
-  /** With `any` and `none` the gate only keeps the audit log. */
+  /** With `any` and `none`, the gate only writes the audit log. */
   readonly authentication: Authentication;
-  /** Absent: the node has no cluster secret, and no key is valid. */
+  /** Undefined if the node has no cluster secret, in which case no key is valid. */
   readonly keys: (AccessKeys & { readonly isAttached: boolean; refresh(): Promise<unknown> }) | undefined;
-  /** Of the copy that `keys` reads. Absent: that copy is always current. */
+  /** Keeps the copy of the identities behind `keys` fresh. If absent, that copy is assumed to be current. */
   readonly freshness?: Pick<Freshness, "recent">;
   readonly audit: AuditLog | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
-/** A socket will do. The same object for all requests on it. */
+/** A socket satisfies this interface. All requests on a connection must use the same object. */
 export interface Connection extends ConnectionEnds {
   readonly encrypted?: boolean | undefined;
 }
 
 export interface GateRequest extends SignedHead {
   readonly connection: Connection;
-  /** What is asked for, for logs. Short. */
+  /** Short name of the operation, for logs. */
   readonly name: string;
   readonly requestId?: string | undefined;
 }
 
-/** Other ids are neither looked for at other nodes nor logged: they may be a secret in the wrong field. */
+/**
+ * Ids of any other form are neither looked up on other nodes nor logged, because they may be a secret in the wrong
+ * field.
+ */
 const ACCESS_KEY_ID = /^A[KS]IA[A-Z0-9]{8,32}$/;
 const WARNINGS_MAX = 10_000;
 const ALLOWANCES_MAX = 10_000;
@@ -67,7 +70,7 @@ export class Gate {
   readonly #authenticated = new WeakSet<Connection>();
   readonly #flooding = new WeakSet<Connection>();
   readonly #warned = new Set<string>();
-  /** By user, role or a session's access key id, oldest first. */
+  /** Keyed by user, role or session access key id, oldest first. */
   readonly #allowances = new BoundedMap<string, Allowance>(ALLOWANCES_MAX);
 
   constructor(options: GateOptions) {
@@ -78,7 +81,10 @@ export class Gate {
     }, options.clock);
   }
 
-  /** Judges the head; the result is for `admit`. Waits only for an unknown key (A7). Throws or rejects with CoveyError. */
+  /**
+   * Checks the request head and returns the claim to pass to `admit`. Asynchronous only if the key is unknown (A7).
+   * Throws or rejects with CoveyError.
+   */
   check(request: GateRequest): SignatureClaim | undefined | Promise<SignatureClaim | undefined> {
     const { authentication, keys, clock } = this.#options;
     if (authentication === "any" || authentication === "none") return undefined;
@@ -94,7 +100,7 @@ export class Gate {
     }
   }
 
-  /** `body` is as sent. Throws CoveyError. */
+  /** Verifies the signature over the raw `body` and returns the auth context. Throws CoveyError. */
   admit(request: GateRequest, claim: SignatureClaim | undefined, body: Uint8Array): Pass {
     if (claim === undefined) return this.#anonymousPass(request);
     try {
@@ -114,7 +120,7 @@ export class Gate {
     }
   }
 
-  /** Whether the connection is to be closed after the refusal that it is getting (W3). */
+  /** Returns true if the connection must be closed after the current refusal (W3). */
   mustClose(connection: Connection): boolean {
     return this.#flooding.has(connection);
   }
@@ -133,7 +139,7 @@ export class Gate {
     return this.#options.keys?.find(signer.accessKeyId, sessionToken);
   }
 
-  /** A node whose clock is ahead issues sessions that would last too long, and escape a revocation (U4). */
+  /** Detects sessions issued by a node whose clock is ahead. They would last too long and escape revocation (U4). */
   #isFromFuture({ principal: { issuedAtMs } }: AccessKey): boolean {
     return issuedAtMs !== undefined && issuedAtMs > this.#options.clock.wallMs() + SKEW_MS;
   }
@@ -162,7 +168,7 @@ export class Gate {
       if (key.principal !== caller.principal) caller = { ...caller, principal: key.principal };
       return true;
     };
-    // The administrator's key and rights do not come from the system group.
+    // The administrator needs no refresh, because its key and permissions do not come from the system group.
     if (principal.kind !== "administrator") {
       authorize.confirm = () =>
         this.#options.freshness?.recent()?.then(() => {
@@ -176,7 +182,7 @@ export class Gate {
       authorize,
       renew,
       record: (change) => {
-        // Principals without rights must not be able to fill the disk.
+        // Unauthorized principals must not be able to fill the disk.
         if (change.errorCode === undefined || wasAllowed) this.#record(request, change, caller);
       },
     };
@@ -215,7 +221,7 @@ export class Gate {
   }
 
   #record({ requestId }: GateRequest, change: Change, caller: Partial<Caller>): void {
-    // It is in the log as a refusal.
+    // Already logged as a refusal.
     if (change.errorCode?.startsWith("AccessDenied") === true) return;
     this.#options.audit?.changed({ ...change, ...caller, requestId });
   }
@@ -234,13 +240,14 @@ export class Gate {
     });
   }
 
-  /** The error's message stays out of logs: some quote the signature. */
+  /** Does not log the error message, because some messages quote the signature. */
   #refuseSignature(request: GateRequest, claim: SignatureClaim | undefined, error: unknown): never {
     if (!(error instanceof CoveyError)) throw error;
     const { connection, services, name, requestId } = request;
     const sourceIp = addressOf(connection);
     const isFlood = !isPassing(error) && this.#failures.add(sourceIp, this.#options.clock.monotonicMs());
-    // Behind a load balancer, clients share their address with strangers, and even their connections.
+    // Keep authenticated connections open. Behind a load balancer, legitimate clients share addresses, and even
+    // connections, with attackers.
     if (isFlood && !this.#authenticated.has(connection) && !this.#flooding.has(connection)) {
       this.#flooding.add(connection);
       this.counts.connectionsClosed++;
@@ -258,7 +265,10 @@ export class Gate {
   }
 }
 
-/** A listener on `::` sees IPv4 clients as `::ffff:192.0.2.1`. */
+/**
+ * Returns the client's IP address. A listener on `::` reports IPv4 clients as `::ffff:192.0.2.1`, so that prefix is
+ * removed.
+ */
 function addressOf({ remoteAddress = "" }: Connection): string {
   return remoteAddress.startsWith("::ffff:") ? remoteAddress.slice("::ffff:".length) : remoteAddress;
 }

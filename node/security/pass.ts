@@ -1,4 +1,4 @@
-/** What the gate gives a request, or a gRPC stream, that it has let in. */
+/** The auth context that the gate gives to an admitted request or gRPC stream. */
 import type { AuditEvent } from "../../access/audit-log.js";
 import type { Authorize } from "../../access/need.js";
 import type { Caller, Principal } from "../../access/principal.js";
@@ -10,18 +10,24 @@ export type Change = Pick<AuditEvent, "service" | "name" | "parameters" | "error
 /** Caller, scope and `authorize` are absent if no signature was verified, which `auth = "verify"` rules out. */
 export interface Pass {
   readonly caller?: Caller;
-  /** Of its operation ids and transaction tokens (A5). */
+  /** Namespace for the caller's operation ids and transaction tokens (A5). */
   readonly scope?: string;
   readonly authorize?: Authorize;
   /** Absent for the administrator, and if no signature was verified. */
   readonly allowance?: Allowance | undefined;
-  /** For streams and for requests that wait: takes up changed policies. False when the access key or session has ended (A6). */
+  /**
+   * Reloads the caller's policies, for streams and requests that wait. Returns false if the access key or session is no
+   * longer valid (A6).
+   */
   renew(): boolean;
   /** Adds a change, or a failed attempt at one, to the audit log. */
   record(change: Change): void;
 }
 
-/** To whom its connection is counted (W5). All sessions of a role count as one, since their names are free. */
+/**
+ * Returns the user or role that the connection is charged to (W5). All sessions of a role count as one, because callers
+ * can choose any session name.
+ */
 export function ownerOf(pass: Pass | undefined): string | undefined {
   const principal = pass?.caller?.principal;
   return principal && userOrRoleOf(principal);
@@ -31,7 +37,10 @@ export function userOrRoleOf({ roleArn, arn }: Principal): string {
   return roleArn ?? arn;
 }
 
-/** Clients repeat the call on a new stream, whose opening either succeeds with new credentials or tells what is wrong. */
+/**
+ * Returns a retryable error. Clients retry on a new stream, which either opens with new credentials or fails with the
+ * specific error.
+ */
 export function passEnded(): CoveyError {
   return new CoveyError("ServiceUnavailable", "the credentials that opened this stream are no longer valid");
 }
@@ -44,11 +53,14 @@ export function unrecognized(): CoveyError {
 }
 
 const TEXT_LENGTH_MAX = 1_024;
-/** That of the longest valid resource policy. */
+/** Length of the longest valid resource policy. */
 const POLICY_LENGTH_MAX = 20 * 1024;
 const MEMBERS_MAX = 24;
 
-/** Returns `answer`, and records the outcome of this change to a table (W4). `input` is not validated yet. */
+/**
+ * Writes the outcome of a table change to the audit log (W4), and returns `answer` unchanged. `input` has not been
+ * validated yet.
+ */
 export function audited<Answer>(
   pass: Pass,
   operation: string,

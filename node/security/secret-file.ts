@@ -1,11 +1,11 @@
-/** The secret that Covey creates for a cluster on loopback that was given none (K4). */
+/** The secret that Covey generates for a loopback cluster that has none configured (K4). */
 import { existsSync } from "node:fs";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { replaceFile, systemFileSync } from "../../storage/directory/file-sync.js";
 
 export { SECRET_FILE_NAME } from "../../storage/directory/data-directory.js";
 
-/** Creates the file unless it exists, durably and for its owner only. */
+/** Creates the file if it does not exist. The file is synced and readable only by its owner. */
 export async function ensureSecretFile(path: string): Promise<void> {
   if (!existsSync(path)) await replaceFile(path, new ClusterSecret().toLine(), systemFileSync);
 }

@@ -1,6 +1,6 @@
 /**
- * A node's cluster secrets: checked against its data directory (K3), and read again while it runs, so that a rotation needs no
- * restart (K2).
+ * Manages a node's cluster secrets. It checks them against the data directory (K3), and reloads them periodically so
+ * that a rotation needs no restart (K2).
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -25,9 +25,9 @@ export interface SecretKeeperOptions {
 }
 
 export interface SecretReport {
-  /** Of the node's secrets. The first one seals. */
+  /** Fingerprints of the node's secrets. The first secret is used for encryption. */
   readonly fingerprints: readonly string[];
-  /** Of the secrets that stored keys are wrapped with. */
+  /** Fingerprints of the secrets that stored keys are wrapped with. */
   readonly inUse: readonly string[];
 }
 
@@ -38,7 +38,7 @@ export class SecretKeeper {
   readonly #holders: WrappedKeys[] = [];
   #cancelTimer: (() => void) | undefined;
   #reloading: Promise<void> | undefined;
-  /** Why the last reload was ignored: it is logged once. */
+  /** The last reload error, kept so that it is logged only once. */
   #problem = "";
   #hasHadAll = false;
 
@@ -48,7 +48,7 @@ export class SecretKeeper {
     this.secrets = new ClusterSecrets(secrets);
   }
 
-  /** Undefined if the node has no secret. Rejects with StartError. */
+  /** Resolves to undefined if the node has no secret. Rejects with StartError. */
   static async open(options: SecretKeeperOptions): Promise<SecretKeeper | undefined> {
     const source = await sourceOf(options);
     const secrets = await readSecrets(source);
@@ -70,7 +70,7 @@ export class SecretKeeper {
     await this.#reloading;
   }
 
-  /** From now on, a secret that these keys need is not dropped. */
+  /** Prevents a reload from dropping any secret that these keys need. */
   protect(holder: WrappedKeys): void {
     this.#holders.push(holder);
   }
@@ -81,8 +81,11 @@ export class SecretKeeper {
   }
 
   /**
-   * Why the node is not ready, or "". Ask once the stored keys are loaded. It stops a rolling restart after a secret was dropped
-   * too early, while other nodes still have it in memory. Once empty it stays so: one bad key must not take all nodes out of service.
+   * Returns a not-ready reason if stored keys need a missing secret, otherwise "". Call it after the stored keys are
+   * loaded.
+   *
+   * This halts a rolling restart when a secret was dropped too early, while other nodes still have it in memory. Once
+   * the check has passed it always passes, so that one bad key cannot take all nodes out of service.
    */
   startupComplaint(): string {
     if (this.#hasHadAll) return "";
@@ -92,14 +95,14 @@ export class SecretKeeper {
     return missing === undefined ? "" : stillNeeded(missing);
   }
 
-  /** Wraps all stored keys with the first secret. Resolves to how many changed. Throws CoveyError. */
+  /** Wraps all stored keys with the first secret. Resolves to the number of keys changed. Rejects with CoveyError. */
   async rewrap(): Promise<number> {
     let count = 0;
     for (const holder of this.#holders) count += await holder.rewrap();
     return count;
   }
 
-  /** Secrets that cannot be used are logged and ignored. */
+  /** Reloads the secrets. Unusable secrets are logged and ignored. */
   async reload(): Promise<void> {
     try {
       await this.#adopt((await readSecrets(this.#source))!);
@@ -123,7 +126,10 @@ export class SecretKeeper {
   }
 }
 
-/** A node that founds a cluster alone, and was given no secret, keeps one in its data directory (K4). */
+/**
+ * Returns the source of the secret. A node that bootstraps a cluster alone without a configured secret generates one in
+ * its data directory (K4).
+ */
 async function sourceOf({ config, directory, logger }: SecretKeeperOptions): Promise<SecretSource> {
   if (config.clusterSecretFile !== undefined || config.clusterSecretCommand !== undefined) return config;
   const file = join(directory.path, SECRET_FILE_NAME);
@@ -137,7 +143,9 @@ async function sourceOf({ config, directory, logger }: SecretKeeperOptions): Pro
   return { clusterSecretFile: file };
 }
 
-/** Throws StartError if the directory holds data that belong to other secrets (K3). */
+/**
+ * Records the secrets' fingerprints in the data directory. Throws StartError if its data belongs to other secrets (K3).
+ */
 async function record(secrets: readonly ClusterSecret[], directory: DataDirectory): Promise<void> {
   const given = fingerprintsOf(secrets);
   const known = directory.secretFingerprints;

@@ -1,4 +1,4 @@
-/** What a node's listeners and dialers need for TLS. */
+/** TLS configuration for a node's listeners and outgoing connections. */
 import type { ClusterSecrets } from "../../access/secret/cluster-secrets.js";
 import { NodeCertificates } from "../../access/tls/node-certificates.js";
 import type { Clock } from "../../core/clock.js";
@@ -10,7 +10,7 @@ import { OperatorCertificate } from "./operator-certificate.js";
 
 export interface NodeTls {
   readonly certificates: NodeCertificates;
-  /** Absent: clients get the node's own certificate. */
+  /** If absent, clients get the node's own certificate. */
   readonly operator?: OperatorCertificate | undefined;
   readonly handshakeTimeoutMs: number;
   readonly clock: Clock;
@@ -24,7 +24,7 @@ interface NodeTlsOptions {
   readonly logger: Logger;
 }
 
-/** Undefined if the node uses no TLS. Rejects with StartError. */
+/** Resolves to undefined if TLS is off. Rejects with StartError. */
 export async function openTls(
   { config, directory: { nodeId, storeId }, clock, logger }: NodeTlsOptions,
   secrets: ClusterSecrets | undefined,

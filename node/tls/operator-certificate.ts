@@ -1,4 +1,4 @@
-/** The operator's own certificate for clients, read again while the node runs (C3). */
+/** The operator-supplied certificate for clients, reloaded while the node runs (C3). */
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { createSecureContext } from "node:tls";
@@ -13,7 +13,7 @@ interface Files {
   readonly tlsKeyFile: string;
 }
 
-/** As PEM. */
+/** A certificate and its private key, in PEM format. */
 export interface KeyPair {
   readonly cert: string;
   readonly key: string;
@@ -23,7 +23,7 @@ export class OperatorCertificate {
   readonly #files: Files;
   readonly #logger: Logger;
   #current: KeyPair;
-  /** Why the last reload was ignored: it is logged once. */
+  /** The last reload error, kept so that it is logged only once. */
   #problem = "";
 
   private constructor(files: Files, logger: Logger, pair: KeyPair) {
@@ -44,12 +44,12 @@ export class OperatorCertificate {
     }
   }
 
-  /** The same object until the files change. */
+  /** Returns the same object until the files change. */
   get current(): KeyPair {
     return this.#current;
   }
 
-  /** Reloads regularly, until the returned function is called. */
+  /** Reloads periodically until the returned function is called. */
   watch(clock: Clock): () => void {
     let reloading: Promise<void> | undefined;
     return clock.every(RELOAD_MS, () => {
@@ -57,7 +57,7 @@ export class OperatorCertificate {
     });
   }
 
-  /** Files that cannot be used are logged and ignored. */
+  /** Reloads the files. Unusable files are logged and ignored. */
   async reload(): Promise<void> {
     try {
       const pair = await readPair(this.#files);
@@ -82,7 +82,7 @@ async function readPair({ tlsCertFile, tlsKeyFile }: Files): Promise<KeyPair> {
 /** Throws unless a server can use the pair. */
 function checkPair(pair: KeyPair): X509Certificate {
   const certificate = new X509Certificate(pair.cert);
-  // OpenSSL would accept a key of another type, and fail each handshake.
+  // OpenSSL would accept a key of a different type, and then fail every handshake.
   if (!certificate.checkPrivateKey(createPrivateKey(pair.key)))
     throw new Error("the key does not match the certificate");
   createSecureContext(pair);

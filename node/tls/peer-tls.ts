@@ -5,7 +5,7 @@ import { createSecureContext, type PeerCertificate, type SecureContext } from "n
 import { ANY_NODE_NAME } from "../../access/tls/authority.js";
 import type { ExpectedNode, NodeCertificates } from "../../access/tls/node-certificates.js";
 
-/** A gRPC call, at either end. */
+/** Either end of a gRPC call. */
 interface Call {
   getAuthContext(): { readonly sslPeerCertificate?: PeerCertificate | undefined } | null;
 }
@@ -17,7 +17,10 @@ interface PeerTlsOptions {
   readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined;
 }
 
-/** A channel that sends nothing unless that node answers, whatever its host name. Without `certificates`: plaintext. */
+/**
+ * Returns a client that sends nothing unless the server proves to be the expected node. The host name is not checked.
+ * Without `certificates`, it uses plaintext.
+ */
 export function dialPeer(
   peer: ExpectedNode & { readonly address: string },
   certificates: NodeCertificates | undefined,
@@ -29,7 +32,7 @@ export function dialPeer(
   return new Client(peer.address, mutual, { ...options, "grpc.ssl_target_name_override": servername });
 }
 
-/** For a connection that fails unless that node answers, whatever its host name. */
+/** Returns TLS options that accept only the expected node's certificate, regardless of host name. */
 export function peerTlsOptions(peer: ExpectedNode, certificates: NodeCertificates): PeerTlsOptions {
   return {
     secureContext: createSecureContext({ ...certificates.current.pem, minVersion: "TLSv1.3" }),
@@ -42,12 +45,15 @@ export function peerTlsOptions(peer: ExpectedNode, certificates: NodeCertificate
   };
 }
 
-/** What identifies the other end of a call: the certificate of the handshake, or a later one for the same key (C5). */
+/** Identifies the other end of a call by its handshake certificate, or by a newer certificate for the same key (C5). */
 export class PeerIdentity {
   readonly #call: Call;
   readonly #certificates: NodeCertificates;
   #accepted: X509Certificate | undefined;
-  /** Kept even if it is not trusted yet: the peer may have learned of a new secret first. */
+  /**
+   * The peer's newest certificate. It is kept even if it is not trusted yet, because the peer may have loaded a new
+   * secret first.
+   */
   #offered: X509Certificate | undefined;
 
   constructor(call: Call, certificates: NodeCertificates) {
@@ -55,7 +61,10 @@ export class PeerIdentity {
     this.#certificates = certificates;
   }
 
-  /** Takes the peer's newest certificate, as DER. False if it is malformed, or not for the key of this connection. */
+  /**
+   * Records the peer's newest certificate, given as DER. Returns false if it is malformed or does not match this
+   * connection's key.
+   */
   offer(der: Uint8Array): boolean {
     try {
       const offered = new X509Certificate(der);
@@ -67,7 +76,7 @@ export class PeerIdentity {
     }
   }
 
-  /** Why the other end does not count as that node now; undefined if it does. */
+  /** Returns the reason why the peer cannot currently be trusted as the expected node, or undefined if it can. */
   problem(expected: ExpectedNode): string | undefined {
     if (
       this.#offered !== undefined &&

@@ -1,7 +1,7 @@
 /**
- * Puts TLS in front of a plain HTTP/1.1 or HTTP/2 server. The server still listens and counts connections, but its handlers
- * get a socket only after the handshake. Until then the socket is watched here (C6): the TLS servers of Node.js would not
- * close unfinished handshakes when they stop.
+ * Terminates TLS in front of a plain HTTP/1.1 or HTTP/2 server. The server still listens and counts connections, but
+ * its handlers get a socket only after the handshake. This class tracks sockets until then (C6), because Node.js TLS
+ * servers do not close unfinished handshakes when they stop.
  */
 import type { Server, Socket } from "node:net";
 import { createSecureContext, createServer, type TLSSocket } from "node:tls";
@@ -14,7 +14,7 @@ import type { KeyPair } from "./operator-certificate.js";
 
 /** The first byte of every TLS connection. */
 const HANDSHAKE_RECORD = 0x16;
-/** Anyone can cause a refusal, so they are logged at most this often. */
+/** Minimum interval between logged refusals, because anyone can trigger one. */
 const REFUSAL_LOG_MS = 1_000;
 
 const HINT = 'This port uses TLS: use https://, and trust the certificates that "covey ca" prints';
@@ -26,7 +26,7 @@ const HINT_BODY = JSON.stringify({
 });
 const PLAIN_HTTP_ANSWER = `HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\nContent-Length: ${HINT_BODY.length}\r\nConnection: close\r\n\r\n${HINT_BODY}`;
 
-/** As ALPN names it. `h2` is the gRPC port, where peers present their certificates. */
+/** ALPN protocol name. `h2` is used on the gRPC port, where peers present their certificates. */
 type Protocol = "http/1.1" | "h2";
 
 interface Handshake {
@@ -39,12 +39,12 @@ export class TlsAcceptor {
   readonly #tls: NodeTls;
   readonly #protocol: Protocol;
   readonly #handOver: (socket: TLSSocket) => void;
-  /** By `connectionKey`, oldest first. */
+  /** Keyed by `connectionKey`, oldest first. */
   readonly #handshakes = new Map<string, Handshake>();
   #terminator: { own: IssuedCertificate; operator: KeyPair | undefined; server: Server } | undefined;
   #refusalLoggedMs = -Infinity;
 
-  /** Takes over the `connection` listeners that `server` has now. It must not have accepted a connection yet. */
+  /** Takes over the current `connection` listeners of `server`, which must not have accepted a connection yet. */
   constructor(server: Server, tls: NodeTls, protocol: Protocol, strangers?: Strangers) {
     this.#strangers = strangers;
     this.#tls = tls;
@@ -66,7 +66,7 @@ export class TlsAcceptor {
     const key = connectionKey(socket);
     const cancelTimeout = this.#tls.clock.after(this.#tls.handshakeTimeoutMs, () => socket.destroy());
     this.#handshakes.set(key, { socket, cancelTimeout });
-    // `close` follows, and nobody is left to tell.
+    // Ignore errors, because `close` follows and the client is gone.
     socket.on("error", () => undefined);
     socket.once("close", () => {
       cancelTimeout();
@@ -84,12 +84,15 @@ export class TlsAcceptor {
       socket.destroy();
     } else {
       if (this.#protocol === "h2") this.#logRefusal(socket, "the other end does not use TLS");
-      // The rest is read and dropped: closing with unread bytes would reset the connection, answer and all.
+      // Discard further input, because closing with unread bytes would reset the connection and lose the response.
       socket.on("data", () => undefined).end(PLAIN_HTTP_ANSWER);
     }
   }
 
-  /** A TLS server that never listens. New certificates get a new one, which resumes no earlier session. */
+  /**
+   * Returns a TLS server that only performs handshakes and never listens. It is replaced when the certificates change,
+   * so that earlier sessions cannot be resumed.
+   */
   #currentTerminator(): Server {
     const own = this.#tls.certificates.current;
     const operator = this.#tls.operator?.current;
@@ -108,7 +111,7 @@ export class TlsAcceptor {
       SNICallback: (name, choose) => choose(null, name === ANY_NODE_NAME ? ownContext : undefined),
       ...TLS_SETTINGS,
       ALPNProtocols: [this.#protocol],
-      // Clients have no certificate. The services for peers insist on one (C2).
+      // Clients have no certificate, so it is optional here. The peer services require one (C2).
       requestCert: hasPeers,
       rejectUnauthorized: false,
     });
@@ -132,7 +135,7 @@ export class TlsAcceptor {
     handshake.cancelTimeout();
     this.#handshakes.delete(key);
     this.#strangers?.wrap(socket);
-    // Node.js calls a resumed TLS 1.3 session authorized even if it never had a certificate.
+    // Node.js reports a resumed TLS 1.3 session as authorized even if it never had a certificate.
     if (socket.authorized && socket.getPeerCertificate().raw !== undefined) this.#strangers?.trust(socket);
     this.#handOver(socket);
   }

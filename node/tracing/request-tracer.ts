@@ -1,9 +1,9 @@
 /**
- * Follows requests over the nodes. What a request does is reported in parts: as OpenTelemetry spans, if the process was
- * started with an OpenTelemetry SDK and its sampler takes the request; and as log lines at the level `debug`. Without either
- * there is no tracer at all, and requests cost what they did.
+ * Traces requests across nodes. Each part of a request is reported as an OpenTelemetry span, if the process has an
+ * OpenTelemetry SDK and the request is sampled, and as a log line if the level is `debug`. If neither is enabled, no
+ * tracer is created and tracing costs nothing.
  *
- * The trace is continued across nodes by W3C's `traceparent`; beside it travels the id that the client got.
+ * Traces propagate between nodes as a W3C `traceparent`, together with the request id that the client received.
  */
 import {
   ProxyTracerProvider,
@@ -26,9 +26,9 @@ const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 interface TracerParts {
   /** This node's name. */
   readonly node: string;
-  /** Absent: no SDK is there. */
+  /** Undefined if no OpenTelemetry SDK is registered. */
   readonly tracer: Tracer | undefined;
-  /** Absent: nothing is logged. */
+  /** Undefined if debug logging is off. */
   readonly logger: Logger | undefined;
   readonly clock: Pick<Clock, "monotonicMs">;
 }
@@ -40,7 +40,7 @@ export class RequestTracer {
     this.#parts = parts;
   }
 
-  /** Undefined when there is nobody to report to. */
+  /** Returns undefined if there is neither an SDK nor debug logging. */
   static create(node: string, logger: Logger, clock: Pick<Clock, "monotonicMs">): RequestTracer | undefined {
     const tracer = hasSdk() ? trace.getTracer("covey") : undefined;
     const debug = logger.isLevelEnabled("debug") ? logger : undefined;
@@ -48,7 +48,10 @@ export class RequestTracer {
     return new RequestTracer({ node, tracer, logger: debug, clock });
   }
 
-  /** A client's request. `traceparent` is the client's own, if it sent one. Undefined: it is not traced. */
+  /**
+   * Starts tracing a client request. `traceparent` is the client's header, if it sent one. Returns undefined if the
+   * request is not traced.
+   */
   begin(operation: string, requestId: string, traceparent?: string): TracePart | undefined {
     const parent = contextOf(traceparent) ?? ROOT_CONTEXT;
     const place = new Place(this.#parts, requestId, parent, SpanKind.SERVER);
@@ -56,18 +59,18 @@ export class RequestTracer {
     return part.isReported ? part : undefined;
   }
 
-  /** A request that another node traces. */
+  /** Continues a trace that another node started. */
   readonly continueTrace = (text: string): RequestTrace | undefined => {
     const [requestId = "", traceparent = ""] = text.split(" ");
     return new Place(this.#parts, requestId, contextOf(traceparent), SpanKind.SERVER);
   };
 }
 
-/** A place in a trace at which parts can begin. */
+/** A position in a trace under which child parts can start. */
 class Place implements RequestTrace {
   readonly #parts: TracerParts;
   readonly #requestId: string;
-  /** Undefined: no span is to be made here. */
+  /** If undefined, no spans are created here. */
   readonly #context: Context | undefined;
   readonly #kind: SpanKind;
 
@@ -130,7 +133,10 @@ class Part extends Place implements TracePart {
   }
 }
 
-/** The API hands out a stand-in until an SDK has registered itself, which `--import` lets it do before the node starts. */
+/**
+ * The OpenTelemetry API returns a proxy until an SDK registers. An SDK loaded with `--import` registers before the node
+ * starts.
+ */
 function hasSdk(): boolean {
   const provider = trace.getTracerProvider();
   return !(provider instanceof ProxyTracerProvider) || provider.getDelegateTracer("covey") !== undefined;

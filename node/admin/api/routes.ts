@@ -185,7 +185,7 @@ export const ADMIN_ROUTES = {
     input: noInput,
     output: node.rewrapResult,
     audit: "call",
-    // One commit for each table and user.
+    // Rewrapping takes one commit per table and user.
     timeoutMs: 10 * COMMIT_TIMEOUT_MS,
   },
   rotateKey: {

@@ -1,11 +1,11 @@
 /**
- * One client connection on the fast path: requests as SDKs send them are read and answered on the bare socket, for a
- * quarter less than `node:http` takes (docs/adr/0006). The first that is anything else, the connection and the bytes not yet
- * read are handed over to `node:http`, and stay there.
+ * One client connection on the fast path. SDK-style requests are parsed and served directly on the socket, which costs
+ * a quarter less than `node:http` (docs/adr/0006). At the first request of any other form, the connection and its
+ * unread bytes are handed over to `node:http` permanently.
  *
- * One request is worked on at a time; while it is, nothing further is read, so a client that pipelines or does not
- * fetch its answers holds no more here than one answer and what two reads of the socket brought. The next request waits
- * for the next turn of the event loop: the other connections come first.
+ * Requests are processed one at a time, and reading pauses meanwhile. A client that pipelines requests or does not read
+ * its responses can therefore tie up only one response and two socket reads. A pipelined request waits for the next
+ * event-loop turn, so that other connections go first.
  */
 import type { Socket } from "node:net";
 import type { Clock } from "../../../core/clock.js";
@@ -22,13 +22,13 @@ export interface FastPathOptions {
   readonly clock: Clock;
   readonly limits: HttpLimits;
   readonly gather: RequestGather;
-  /** Gives a socket, with what was read of it put back and paused, to `node:http`. */
+  /** Hands a paused socket to `node:http`, with the bytes already read pushed back. */
   readonly handOver: (socket: Socket) => void;
 }
 
-/** A longer body is left to `node:http`, as is one that is too long. */
+/** Longer bodies go to `node:http`, as do bodies over the request size limit. */
 const BODY_BYTES_MAX = 64 * 1024;
-/** A request that comes in more pieces is left to `node:http`, which does not join them anew for each. */
+/** A request that arrives in more chunks goes to `node:http`, which does not re-concatenate the data for each chunk. */
 const PIECES_MAX = 8;
 
 const NO_BYTES = Buffer.alloc(0);
@@ -37,25 +37,28 @@ export class FastConnection {
   readonly #socket: Socket;
   readonly #options: FastPathOptions;
   readonly #left: (connection: FastConnection) => void;
-  /** Received and not worked on yet. */
+  /** Bytes received but not yet processed. */
   #bytes: Buffer = NO_BYTES;
   #pieces = 0;
-  /** Of the request whose body is not complete yet. */
+  /** Head of the request whose body is still arriving. */
   #head: RequestHead | undefined;
-  /** How much of its body has come, as taken from the memory for bodies. */
+  /** Bytes of that body charged to memory so far. */
   #bytesTaken = 0;
-  /** Complete, and about to begin. */
+  /** A complete request that is about to start. */
   #request: Post | undefined;
-  /** A request is worked on, its answer is still to be taken by the client, or no further one is to be read. */
+  /** True while a request is in progress or its response is undelivered, and once the connection stops reading. */
   #busy = false;
   #answered = false;
-  /** The client has not taken all of the last answer yet; so much of it counts as held. */
+  /** True while the last response is not fully delivered. `#heldBytes` is the memory charged for it. */
   #sending = false;
   #heldBytes = 0;
-  /** In whose part of the memory the unfinished body or the answer is. */
+  /** The principal that the partial body or the response is charged to. */
   #owner: string | undefined;
   #draining = false;
-  /** When the connection was made, the last answer was taken, or the first piece of the next request came. */
+  /**
+   * Start of the current timeout: when the connection opened, the last response was delivered, or the next request
+   * began to arrive.
+   */
   #sinceMs: number;
 
   /** `left` is called when the connection is closed or handed over. */
@@ -71,7 +74,7 @@ export class FastConnection {
     socket.on("close", this.#onClose);
   }
 
-  /** Closes the connection when nothing has come on it for too long. */
+  /** Closes the connection if its send, receive, header or keep-alive timeout has expired. */
   expire(nowMs: number): void {
     const { httpHeadersTimeoutMs, httpReceiveTimeoutMs, httpSendTimeoutMs, httpKeepAliveTimeoutMs } =
       this.#options.limits;
@@ -87,7 +90,7 @@ export class FastConnection {
     }
   }
 
-  /** Closes the connection once the request that is worked on, or on its way, is answered. */
+  /** Closes the connection after responding to the request that is in progress or still arriving. */
   drain(): void {
     this.#draining = true;
     if (!this.#busy && this.#bytes.length === 0) this.#end();
@@ -108,7 +111,7 @@ export class FastConnection {
     this.#read();
   };
 
-  /** What has come is looked at: a request, a part of one, or something else. */
+  /** Parses the buffered bytes, then accepts the request, waits for more data, or hands the connection over. */
   #read(): void {
     const head = this.#head ?? readHead(this.#bytes);
     if (head === OTHER) {
@@ -126,7 +129,7 @@ export class FastConnection {
     }
   }
 
-  /** A part of a body counts as a whole one does. False when it does not fit. */
+  /** Charges a partial body to memory, just like a complete one. Returns false if it does not fit. */
   #takes(bytes: number): boolean {
     this.#owner = this.#options.strangers.ownerOf(this.#socket);
     const memory = this.#options.handler.memory.requests.of(this.#owner);
@@ -138,7 +141,7 @@ export class FastConnection {
     return true;
   }
 
-  /** The request of which a part had come is complete, or no longer ours. */
+  /** Releases the memory of a partial body once the request is complete, handed over or aborted. */
   #release(): void {
     this.#head = undefined;
     this.#options.handler.memory.requests.of(this.#owner).release(this.#bytesTaken);
@@ -190,14 +193,14 @@ export class FastConnection {
     if (isLast) this.#end();
   }
 
-  /** The client has taken the last answer, or is gone. */
+  /** Releases the last response's memory once it is delivered or the client has disconnected. */
   #taken(): void {
     this.#sending = false;
     this.#options.handler.memory.answers.of(this.#owner).release(this.#heldBytes);
     this.#heldBytes = 0;
   }
 
-  /** The last answer is out of our hands. */
+  /** Moves on to the next request after the last response has been flushed. */
   #goOn(): void {
     const { clock } = this.#options;
     if (this.#heldBytes > 0 || this.#sending) this.#taken();
@@ -208,7 +211,7 @@ export class FastConnection {
     else this.#readOn();
   }
 
-  /** Something came while the last request was worked on. */
+  /** Processes bytes that arrived during the previous request. */
   readonly #readNext = (): void => {
     if (!this.#socket.writable) return;
     this.#pieces = 1;
@@ -222,18 +225,18 @@ export class FastConnection {
     if (this.#socket.isPaused()) this.#socket.resume();
   }
 
-  /** The client has taken the last answer; until then it was busy. */
+  /** The last response has been flushed, so the connection can continue. */
   readonly #onDrain = (): void => {
     if (this.#socket.writable) this.#goOn();
   };
 
-  /** The client sends nothing more; as with `node:http`, it gets no answers either. */
+  /** The client has half-closed the connection. As with `node:http`, it gets no further responses. */
   readonly #onEnd = (): void => {
     if (this.#bytes.length > 0 && !this.#busy) this.#refuse("400 Bad Request");
     else this.#end();
   };
 
-  /** `close` follows, and nobody is left to tell. */
+  /** Ignores errors, because `close` follows and the client is gone. */
   readonly #onError = (): void => undefined;
 
   readonly #onClose = (): void => {
@@ -243,19 +246,22 @@ export class FastConnection {
     this.#left(this);
   };
 
-  /** Closes the connection when what was answered is out; what still comes is no longer looked at. */
+  /** Closes the connection once pending responses are flushed, and ignores further input. */
   #end(): void {
     this.#busy = true;
     this.#socket.destroySoon();
   }
 
-  /** As `node:http` words it, and without waiting for the client to take it. */
+  /** Sends the same error response as `node:http`, and closes without waiting for delivery. */
   #refuse(status: string): void {
     this.#socket.write(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`);
     this.#socket.destroy();
   }
 
-  /** `node:http` gets all that was read in one piece: it reads the rest past the socket's own buffer. */
+  /**
+   * Hands the connection to `node:http`. All buffered data is pushed back as one chunk, because later reads by
+   * `node:http` bypass the socket's buffer.
+   */
   #handOver(): void {
     const socket = this.#socket;
     socket.off("data", this.#onData);

@@ -1,6 +1,6 @@
 /**
- * The connections on the fast path (see fast-connection.ts): every new one begins here, and those that turn out to be
- * something else than an SDK's go on under `node:http`.
+ * Manages the connections on the fast path (see fast-connection.ts). Every connection starts here, and moves to
+ * `node:http` if it sends a request that an SDK would not.
  */
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
@@ -13,8 +13,8 @@ export class FastPath {
   #stopSweeping: (() => void) | undefined;
 
   /**
-   * Stands between `server`, before it listens, and the handler of its connections. `onHandOver` is called for every
-   * connection that goes on under `node:http`.
+   * Installs the fast path in front of the connection listener of `server`, which must not be listening yet.
+   * `onHandOver` is called for each connection that moves to `node:http`.
    */
   static before(
     server: Server,
@@ -40,12 +40,12 @@ export class FastPath {
     this.#options = options;
   }
 
-  /** From now on a connection ends with its next answer; those that wait for none end now. */
+  /** Closes idle connections now, and the others after their next response. */
   drain(): void {
     for (const connection of this.#connections) connection.drain();
   }
 
-  /** Closes what is still open. */
+  /** Closes all remaining connections immediately. */
   close(): void {
     for (const connection of this.#connections) connection.close();
   }

@@ -1,25 +1,29 @@
 /**
- * Under load, begins the requests of one event-loop turn together at its end. They then go through each step one after the
- * other, while its code is in the processor's caches, and their responses leave together, which wakes a client once for many.
- * Requests that come alone or in small numbers do not wait.
+ * Under load, defers the requests of one event-loop turn and starts them together at its end. They then pass through
+ * each step back to back, while its code is still in the CPU caches, and their responses leave together, so a client
+ * wakes once for many. Under light load, requests start immediately.
  */
 import type { Clock } from "../../../core/clock.js";
 
-/** Gathering starts after so many requests in quick succession, and lasts while turns bring so many. */
+/**
+ * Batching starts after this many requests in quick succession, and continues while each turn has at least this many.
+ */
 const CROWD_MIN = 4;
-/** Requests that are further apart are not in quick succession. */
+/** Maximum gap between requests that count as being in quick succession. */
 const GAP_MS_MAX = 0.2;
-/** So many begin without waiting for more, so that clients have work while a long turn goes on. */
+/** A batch of this size starts immediately, so that clients are not left idle during a long turn. */
 const WAITING_MAX = 32;
 
-/** Begins a connection's complete request, and does not throw. The same function for all its requests. */
+/**
+ * Starts a connection's complete request. Must not throw. Each connection uses the same function for all its requests.
+ */
 type Begin = () => void;
 
 export class RequestGather {
   readonly #clock: Pick<Clock, "monotonicMs" | "atTurnEnd">;
   #waiting: Begin[] = [];
   #isCrowded = false;
-  /** Requests in this turn while it is crowded; otherwise in quick succession. */
+  /** While batching, the number of requests in this turn. Otherwise, the number in quick succession. */
   #count = 0;
   #last: Begin | undefined;
   #lastMs = -Infinity;
@@ -28,7 +32,7 @@ export class RequestGather {
     this.#clock = clock;
   }
 
-  /** Calls `begin` now or by the end of this turn, in the order of these calls. */
+  /** Calls `begin` now or by the end of this turn, preserving the order of calls. */
   add(begin: Begin): void {
     if (!this.#isCrowded) {
       this.#watchForCrowd(begin);

@@ -1,7 +1,7 @@
 /**
- * The heads of the requests that an SDK sends, read in one pass: the fast path's grammar (see fast-connection.ts). It takes
- * a part of what HTTP/1.1 allows and never more: a request whose end could be in doubt, or that asks for anything but an
- * answer to one POST of a known length, is left to `node:http`, with all that that refuses.
+ * Single-pass parser for the request heads that SDKs send (see fast-connection.ts). It accepts a strict subset of
+ * HTTP/1.1. A request with ambiguous framing, or anything other than a plain POST of known length, is left to
+ * `node:http` to serve or reject.
  *
  * RFC 9112, sections 2 to 6; RFC 9110, section 5.
  */
@@ -10,20 +10,20 @@ import { addHeader, noHeaders, type RequestHeaders } from "../request-headers.js
 
 export interface RequestHead {
   readonly headers: RequestHeaders;
-  /** Where the body begins in the bytes that were given, and how long it is. */
+  /** Offset of the body in the input, and its length. */
   readonly bodyStart: number;
   readonly bodyBytes: number;
 }
 
-/** More bytes are needed to tell. */
+/** More bytes are needed to parse the head. */
 export const INCOMPLETE = Symbol("incomplete");
-/** A request that is none of the fast path's, or no request at all. */
+/** The input is not a fast-path request. */
 export const OTHER = Symbol("other");
 
-/** A longer head is left to `node:http`, which has the same bound. */
+/** Longer heads go to `node:http`, which has the same limit. */
 export const HEAD_BYTES_MAX = 16 * 1024;
 
-/** More fields than an SDK sends are left to `node:http`, which looks at the first 1000 only. */
+/** Requests with more header fields than SDKs send go to `node:http`, which reads only the first 1000. */
 const FIELDS_MAX = 100;
 
 const REQUEST_LINE = Buffer.from("POST / HTTP/1.1\r\n");
@@ -32,15 +32,15 @@ const COLON = 0x3a;
 const SPACE = 0x20;
 
 /**
- * The field lines after the first line: a token, a colon, visible ASCII and spaces. Neither folded lines nor bytes beyond
- * ASCII; nor tabs, which readers differ about.
+ * Matches the field lines after the request line: a token, a colon, then visible ASCII and spaces. It excludes folded
+ * lines, non-ASCII bytes, and tabs, which parsers treat inconsistently.
  */
 const FIELD_LINES = /^.*\r\n(?:[!#$%&'*+\-.^_`|~\w]+:[\x20-\x7e]*\r\n)+$/;
 
-/** Whole and short enough to be a safe integer. */
+/** Digits only, and short enough to be a safe integer. */
 const LENGTH = /^\d{1,15}$/;
 
-/** Headers that change where a request ends, what its bytes mean, or what becomes of its connection. */
+/** Headers that affect message framing, body encoding or the connection. They send the request to `node:http`. */
 const LEFT_TO_OTHERS = new Set([
   "content-encoding",
   "expect",
@@ -52,7 +52,7 @@ const LEFT_TO_OTHERS = new Set([
   "upgrade",
 ]);
 
-/** What the head at the beginning of `bytes` says. */
+/** Parses the request head at the start of `bytes`. */
 export function readHead(bytes: Buffer): RequestHead | typeof INCOMPLETE | typeof OTHER {
   const compared = Math.min(bytes.length, REQUEST_LINE.length);
   for (let i = 0; i < compared; i++) if (bytes[i] !== REQUEST_LINE[i]) return OTHER;
@@ -83,7 +83,10 @@ export function readHead(bytes: Buffer): RequestHead | typeof INCOMPLETE | typeo
   return { headers, bodyStart: end + 4, bodyBytes: contentLength };
 }
 
-/** A second one of a header that must be unique is refused in `createHttpServer`. */
+/**
+ * Returns true if the fast path can handle this header. Duplicates of a unique header are left for `createHttpServer`
+ * to reject.
+ */
 function isOrdinary(name: string, value: string, before: RequestHeaders): boolean {
   switch (name) {
     case "host":

@@ -13,7 +13,8 @@ export class AcceptedCall extends FrameCall {
     this.#stream = stream;
     stream.once("wantTrailers", () => {
       stream.sendTrailers({ "grpc-status": status.OK });
-      // Trailers leave at the end of the turn. A caller that keeps its side open would then still hold a place.
+      // Close after the trailers go out at the end of the turn. Otherwise a caller that keeps its side open would
+      // occupy a slot.
       clock.atTurnEnd(() => stream.close());
     });
   }
@@ -32,7 +33,9 @@ export class AcceptedCall extends FrameCall {
     this.#stream.destroy();
   }
 
-  /** As late as possible: until then the intake can refuse the call with a status of its own. */
+  /**
+   * Sends the response headers as late as possible, so that the intake can still refuse the call with its own status.
+   */
   #respond(): void {
     const stream = this.#stream;
     if (stream.headersSent || stream.closed || stream.destroyed) return;

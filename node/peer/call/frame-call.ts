@@ -1,4 +1,4 @@
-/** One end of a gRPC call that streams frames both ways, directly on its HTTP/2 stream (docs/adr/0012). */
+/** One end of a bidirectional streaming gRPC call, implemented directly on its HTTP/2 stream (docs/adr/0012). */
 import type { Http2Stream } from "node:http2";
 import type { PeerCertificate, TLSSocket } from "node:tls";
 import type { Clock } from "../../../core/clock.js";
@@ -6,19 +6,22 @@ import { MessageReader, withPrefix } from "./grpc-messages.js";
 
 export const CONTENT_TYPE = "application/grpc+proto";
 
-/** Keeps one round trip of a fast network full. With HTTP/2's 64 KiB, a stream stops after every few frames. */
+/**
+ * Flow-control window, sized for one round trip on a fast network. With HTTP/2's default of 64 KiB, a stream stalls
+ * every few frames.
+ */
 const WINDOW_BYTES = 4 * 1024 * 1024;
-/** How long the last words may take. A cut network would otherwise keep the connection for ever. */
+/** Time limit for flushing the final frames. Without it, a network partition would keep the connection open forever. */
 const ENDING_MS = 15_000;
 
-/** Never called from within a method of the call. */
+/** These callbacks are never invoked synchronously from a method of the call. */
 export interface CallListener {
   readonly onFrame: (frame: Buffer) => void;
   /** A frame has been handed to the socket. */
   readonly onWritten: () => void;
-  /** The bytes do not follow gRPC's format, or a frame is too large. Nothing more is read. */
+  /** The data is not valid gRPC framing, or a frame is too large. Reading stops. */
   readonly onMalformed: (why: string) => void;
-  /** No more frames will come. May be called more than once. */
+  /** No more frames will arrive. May be called more than once. */
   readonly onLost: (why: string) => void;
 }
 
@@ -44,13 +47,13 @@ export abstract class FrameCall {
     return this.#stream.writableLength;
   }
 
-  /** To be called once, in the turn in which the call was made. */
+  /** Starts reading. Call it once, in the same turn in which the call was created. */
   listen(frameBytesMax: number, listener: CallListener): void {
     const stream = this.#stream;
     this.#onWritten = listener.onWritten;
     this.#reader = new MessageReader(frameBytesMax, listener.onFrame);
     stream.on("data", (chunk: Buffer) => {
-      // What the intake has refused is no longer in the memory account.
+      // Drop data after the intake has refused the call, because it is no longer charged to the memory account.
       if (!this.isOpener && stream.writableEnded) return;
       const refusal = this.#reader?.read(chunk);
       if (refusal === undefined) return;
@@ -59,21 +62,21 @@ export abstract class FrameCall {
     });
     stream.on("error", (error: Error) => listener.onLost(error.message));
     stream.on("end", () => {
-      // A destroyed stream ends before it tells its error.
+      // A destroyed stream emits "end" before its error, so wait for the error.
       if (!stream.destroyed) listener.onLost("the peer ended the stream");
     });
     stream.on("close", () => listener.onLost("the stream was closed"));
   }
 
-  /** As grpc-js tells it: only a certificate that the handshake has verified. */
+  /** Returns the peer's certificate in the same form as grpc-js, but only if the handshake verified it. */
   getAuthContext(): { readonly sslPeerCertificate: PeerCertificate } | null {
     const socket = this.#stream.session?.socket as TLSSocket | undefined;
     const certificate = socket?.authorized === true ? socket.getPeerCertificate() : undefined;
-    // Node.js calls a resumed TLS 1.3 session authorized even if it never had a certificate.
+    // Node.js reports a resumed TLS 1.3 session as authorized even if it never had a certificate.
     return certificate?.raw === undefined ? null : { sslPeerCertificate: certificate };
   }
 
-  /** Lets the peer send far ahead, once it is known who that is. */
+  /** Enlarges the flow-control window. Call it once the peer has been identified. */
   widenWindow(): void {
     const { session } = this.#stream;
     if (session === undefined || session.destroyed) return;
@@ -81,17 +84,18 @@ export abstract class FrameCall {
     session.settings({ initialWindowSize: WINDOW_BYTES });
   }
 
-  /** Drops the frame if the call is over, of which the listener hears. */
+  /** Writes a frame, or drops it if the call has ended. The listener is notified of the end separately. */
   write(frame: Buffer): void {
     if (!this.#isEnded && this.#stream.writable) this.#stream.write(withPrefix(frame), this.#onWritten);
   }
 
-  /** Ends the call after what was written. What still comes is dropped. */
+  /** Ends the call after flushing pending writes. Further incoming data is dropped. */
   end(): void {
     if (this.#isEnded) return;
     this.#isEnded = true;
     this.#reader = undefined;
-    // Not at once: the intake resets a stream that has ended before it sees it, last words and all.
+    // Deferred, because the intake would reset a stream that has already ended when it first sees it, losing the final
+    // frames.
     process.nextTick(() => this.#stream.end());
     void this.finished.then(this.#clock.after(ENDING_MS, () => this.cancel()));
   }

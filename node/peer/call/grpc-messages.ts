@@ -1,4 +1,4 @@
-/** Messages as gRPC puts them on an HTTP/2 stream: a byte for compression, four for the length, the message. */
+/** gRPC message framing on an HTTP/2 stream: one compression byte, four length bytes, then the message. */
 const PREFIX_BYTES = 5;
 const NOTHING = Buffer.alloc(0);
 
@@ -14,19 +14,21 @@ export class MessageReader {
   readonly #bytesMax: number;
   readonly #onMessage: (message: Buffer) => void;
   #prefixBytes = 0;
-  /** What the part of the prefix that has arrived says. */
+  /** The message length, accumulated from the prefix bytes read so far. */
   #length = 0;
   /** Holds the start of a message that spans chunks. */
   #body = NOTHING;
   #bodyBytes = 0;
 
-  /** A message that lies within one chunk is passed on as a view of it. */
+  /** A message contained in one chunk is passed to `onMessage` as a view, without copying. */
   constructor(bytesMax: number, onMessage: (message: Buffer) => void) {
     this.#bytesMax = bytesMax;
     this.#onMessage = onMessage;
   }
 
-  /** Takes the next bytes of the stream. Returns why they are refused, if so; the reader is then of no more use. */
+  /**
+   * Consumes the next chunk. Returns an error message if the data is invalid, after which the reader must not be used.
+   */
   read(chunk: Buffer): string | undefined {
     let at = 0;
     while (at < chunk.length) {
@@ -44,7 +46,7 @@ export class MessageReader {
     return undefined;
   }
 
-  /** Memory follows what has arrived, not what the prefix announces. */
+  /** Grows the buffer as data arrives, instead of trusting the length in the prefix. */
   #collect(part: Buffer): void {
     const bytes = this.#bodyBytes + part.length;
     if (bytes > this.#body.length) {

@@ -1,6 +1,6 @@
 /**
- * The client's end of a call. Each has a connection of its own, which closes with it: neither the bulk stream nor a
- * connection that hangs can hold up the exchange.
+ * The client's end of a call. Each call has its own connection, which closes with it, so neither the bulk stream nor a
+ * hung connection can block the exchange stream.
  */
 import {
   connect,
@@ -17,14 +17,14 @@ import { CONTENT_TYPE, FrameCall, type CallListener } from "./frame-call.js";
 
 const ADDRESS = /^(?:\[([\w:.%-]+)\]|([\w.-]+)):(\d+)$/;
 const PORT_MAX = 65_535;
-/** Node.js's 10 are less than one frame may take. PeerLimits bound what a session holds. */
+/** Node.js's default of 10 MB is less than one frame can need. PeerLimits already bounds a session's memory. */
 const SESSION_MEGABYTES_MAX = 1_024;
 
 export interface CallTarget {
   /** `host:port` or `[v6]:port`. */
   readonly address: string;
   readonly path: string;
-  /** Absent: plaintext. */
+  /** If undefined, the call uses plaintext. */
   readonly tls: ConnectionOptions | undefined;
 }
 
@@ -34,7 +34,7 @@ export class OpenedCall extends FrameCall {
   readonly #session: ClientHttp2Session;
   readonly #stream: ClientHttp2Stream;
 
-  /** Does not throw: the listener hears of every failure, that of a malformed address too. */
+  /** Never throws. Every failure, including a malformed address, is reported to the listener. */
   constructor({ address, path, tls }: CallTarget, clock: Clock) {
     const endpoint = endpointOf(address);
     const socket = tls ? connectTls({ ...endpoint, ...tls, ALPNProtocols: ["h2"] }) : connectTcp(endpoint);
@@ -70,12 +70,12 @@ export class OpenedCall extends FrameCall {
 
   cancel(): void {
     this.#session.destroy();
-    // The session would wait until the socket has written everything.
+    // Destroy the socket too, because the session would wait for it to flush.
     this.#socket.destroy();
   }
 }
 
-/** Addresses come from gossip. A malformed one fails as an unknown host does. */
+/** Parses an address from gossip. A malformed address fails later, in the same way as an unknown host. */
 function endpointOf(address: string): TcpNetConnectOpts {
   const [, v6, host = v6, port] = ADDRESS.exec(address) ?? [];
   if (host !== undefined && Number(port) <= PORT_MAX) return { host, port: Number(port) };
