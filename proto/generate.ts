@@ -1,12 +1,12 @@
 /**
- * Makes the static code in `proto/generated` from every .proto file below `proto`: one ES module and its types. Beside them
- * stands what covey.v1.Database looks like, for the node to convert its messages by.
- * `npm run proto` runs it after a build; a test compares the result with what is committed.
+ * Generates `proto/generated` from all .proto files under `proto`: one ES module, its types, and a JSON description of
+ * covey.v1.Database that the node uses to convert messages. `npm run proto` runs this after a build, and a test checks
+ * that the committed output is up to date.
  *
- * Static code needs only protobufjs's reader and writer at run time, not its reflection. One thing is changed in it:
- * protobufjs reads 64-bit integers as Long objects wherever the package `long` is installed, and can be told otherwise
- * only for the whole process. The generated module gets a reader of its own instead, so that our numbers are
- * plain numbers and other users of protobufjs in the process keep their Longs.
+ * The static code needs only protobufjs's reader and writer at run time, not its reflection. We patch one thing.
+ * protobufjs decodes 64-bit integers as Long objects whenever the `long` package is installed, and this can only be
+ * disabled for the whole process. The generated module therefore gets its own reader, which returns plain numbers
+ * without affecting other protobufjs users in the process.
  */
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -28,7 +28,7 @@ export class NumberReader extends $protobuf.BufferReader {
 }
 `;
 
-/** Takes the place of protobufjs's reader in the generated module. Integers beyond 2^53 are rounded. */
+/** Replaces protobufjs's reader in the generated module. Integers above 2^53 are rounded. */
 const NUMBER_READER = `
 // Reads 64-bit integers as numbers.
 class $Reader extends $protobuf.BufferReader {
@@ -82,7 +82,7 @@ function $number(value) {
 }
 `;
 
-/** Generates from the .proto files below `protoDirectory` into `outputDirectory`, which is made when missing. */
+/** Generates code from the .proto files under `protoDirectory` into `outputDirectory`, creating it if needed. */
 export async function generate(protoDirectory: string, outputDirectory: string): Promise<void> {
   const sources = (await readdir(protoDirectory, { recursive: true }))
     .filter((name) => name.endsWith(".proto"))
@@ -90,7 +90,7 @@ export async function generate(protoDirectory: string, outputDirectory: string):
     .map((name) => join(protoDirectory, name));
   const scratch = await mkdtemp(join(tmpdir(), "covey-proto-"));
   try {
-    // The types are made from the comments of the module, which the module itself can do without.
+    // Run twice, because the types are generated from the module's comments but the final module omits them.
     await runPbjs(["--dts", "--out", join(scratch, MODULE), ...options(protoDirectory), ...sources]);
     const types = await readFile(join(scratch, TYPES), "utf8");
     await runPbjs(["--no-comments", "--out", join(scratch, MODULE), ...options(protoDirectory), ...sources]);
@@ -135,7 +135,10 @@ function withoutLong(types: string): string {
   return replaceOnce(types, 'import Long = require("long");\n', "");
 }
 
-/** Fails when a new version of the generator writes something else: better here than in a test of the wire. */
+/**
+ * Throws unless there is exactly one match, so that a change in the generator's output fails here instead of in a
+ * protocol test.
+ */
 function replaceOnce(text: string, from: string, to: string): string {
   if (text.split(from).length !== 2) throw new Error(`the generator did not write exactly one: ${from}`);
   return text.replace(from, () => to);

@@ -1,11 +1,11 @@
 /**
- * The services of the contracts, in the form that `@grpc/grpc-js` takes on both ends: paths, and how each message
- * becomes bytes. A test compares every method with the .proto files.
+ * Service definitions for `@grpc/grpc-js` clients and servers: method paths and serializers. A test checks every method
+ * against the .proto files.
  */
 import { covey, NumberReader } from "./generated/covey.js";
 import type { Writer } from "protobufjs/minimal.js";
 
-/** A message class of the generated code. */
+/** A generated message class. */
 interface MessageType<Message> {
   encode(message: Message): Writer;
   decode(bytes: Uint8Array | NumberReader): Message;
@@ -21,15 +21,18 @@ export interface Method<Request, Response> {
   responseDeserialize(bytes: Buffer): Response;
 }
 
-/** Decoding costs by fields, not by bytes, and comes before authorization (W8). A field takes at least two bytes. */
+/**
+ * Maximum fields per request. Decoding happens before authorization, and its cost depends on the field count rather
+ * than the size (W8). Each field takes at least two bytes.
+ */
 const FIELDS_MAX = 1_000_000;
 
-/** V8 hashes strings from this length on by their length alone, so as names they take quadratic time (W8). */
+/** V8 hashes strings this long by their length alone, so using them as keys takes quadratic time (W8). */
 export const LONG_NAME_LENGTH = 16_384;
-/** In one request. An item has room for 24. */
+/** Maximum long names per request. At most 24 fit in one item. */
 export const LONG_NAMES_MAX = 128;
 
-/** The most calls in one frame of a pipeline (W8). */
+/** Maximum calls per pipeline frame (W8). */
 export const FRAME_CALLS_MAX = 4_096;
 
 class BoundedReader extends NumberReader {
@@ -49,7 +52,6 @@ class BoundedReader extends NumberReader {
   }
 }
 
-/** One request, one response. */
 function unaryMethod<Request, Response>(
   path: string,
   request: MessageType<Request>,
@@ -75,7 +77,9 @@ type Properties<Name> = Name extends keyof Messages
     : never
   : never;
 
-/** Unary methods by name. Their messages are named after them: `PutItemRequest` and `PutItemResponse`. */
+/**
+ * Unary methods keyed by name. Message types are named after the method, as in `PutItemRequest` and `PutItemResponse`.
+ */
 type Methods<Name extends string> = {
   readonly [N in Name]: Method<Properties<`${N}Request`>, Properties<`${N}Response`>>;
 };
@@ -89,7 +93,7 @@ function methodsOf<Name extends string>(service: string, names: readonly Name[])
   return Object.fromEntries(methods) as Methods<Name>;
 }
 
-/** covey.v1.Database without its streams: every method is named after the operation that it runs. */
+/** The unary methods of covey.v1.Database. Each is named after the operation that it runs. */
 export const databaseMethods = methodsOf("Database", [
   "CreateTable",
   "DescribeTable",
@@ -146,22 +150,22 @@ export const clusterService = methodsOf("Cluster", ["GetTopology", "GetStatus"])
 
 const { CompareStoresRequest, CompareStoresResponse } = covey.peer.v1;
 
-/** covey.peer.v1.Stores. The Peer service beside it has frames of its own (node/peer). */
+/** The covey.peer.v1.Stores service. The Peer service has its own frame codec in node/peer. */
 export const storesService = {
   Compare: unaryMethod("/covey.peer.v1.Stores/Compare", CompareStoresRequest, CompareStoresResponse),
 };
 
-/** The service in the scope of a call's signature (A6). No other port accepts it. */
+/** The service name in a gRPC call's signature scope (A6). No other port accepts it. */
 export const SIGNING_SERVICE = "covey-grpc";
 
-/** The trailing metadata of a failed unary call: an encoded covey.v1.Error. */
+/** Trailer of a failed unary call. It holds an encoded covey.v1.Error. */
 export const ERROR_METADATA = "covey-error-bin";
 
-/** The metadata of a unary call that names a write over its retries (R11). */
+/** Metadata key for the operation id of a unary write (R11). */
 export const OPERATION_ID_METADATA = "covey-operation-id";
 
 /**
- * The largest message that either end takes, in bytes. A DynamoDB answer holds at most 16 MB of items; written as JSON,
- * with binaries in base64, it takes at most about twice that.
+ * Maximum message size for clients and servers. A DynamoDB response holds at most 16 MB of items, which take up to
+ * about twice that as JSON with base64 binaries.
  */
 export const MESSAGE_BYTES_MAX = 32 * 1024 * 1024;

@@ -30,10 +30,10 @@ export namespace covey {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** The asker's. */
+                /** The caller's store id. */
                 storeId: string;
 
-                /** Whom the asker expects. */
+                /** The node that the caller expects to reach. */
                 targetNodeId: string;
 
                 /**
@@ -68,10 +68,10 @@ export namespace covey {
                 /** Properties of a CompareStoresRequest. */
                 interface $Properties {
 
-                    /** The asker's. */
+                    /** The caller's store id. */
                     storeId?: (string|null);
 
-                    /** Whom the asker expects. */
+                    /** The node that the caller expects to reach. */
                     targetNodeId?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -89,7 +89,10 @@ export namespace covey {
             interface ICompareStoresResponse extends covey.peer.v1.CompareStoresResponse.$Properties {
             }
 
-            /** Fails with FAILED_PRECONDITION while the node has not opened its store, and with NOT_FOUND when it is not the target. */
+            /**
+             * The call fails with FAILED_PRECONDITION if the node has not opened its store yet, and with NOT_FOUND if it is not the
+             * target node.
+             */
             class CompareStoresResponse {
 
                 /**
@@ -104,7 +107,7 @@ export namespace covey {
                 /** CompareStoresResponse own. */
                 own?: (covey.peer.v1.StoreState.$Properties|null);
 
-                /** The newest state of the asker's store that is remembered; absent when there is none. */
+                /** The latest known state of the caller's store. Absent if none is known. */
                 yours?: (covey.peer.v1.StoreState.$Properties|null);
 
                 /**
@@ -142,7 +145,7 @@ export namespace covey {
                     /** CompareStoresResponse own */
                     own?: (covey.peer.v1.StoreState.$Properties|null);
 
-                    /** The newest state of the asker's store that is remembered; absent when there is none. */
+                    /** The latest known state of the caller's store. Absent if none is known. */
                     yours?: (covey.peer.v1.StoreState.$Properties|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -175,16 +178,16 @@ export namespace covey {
                 /** StoreState storeId. */
                 storeId: string;
 
-                /** Grows with every open of the store, and about once a second while it is written. */
+                /** The store generation. Increases each time the store is opened, and about once a second while it is being written. */
                 edition: number;
 
                 /** StoreState bootCount. */
                 bootCount: number;
 
-                /** Unique to the node's start that had this edition. */
+                /** Identifies the node start during which the store had this generation. */
                 startId: string;
 
-                /** The edition that this start found. Only of the node's own store. */
+                /** The generation that the store had when this start opened it. Set only for the sender's own store. */
                 startEdition: number;
 
                 /**
@@ -222,16 +225,16 @@ export namespace covey {
                     /** StoreState storeId */
                     storeId?: (string|null);
 
-                    /** Grows with every open of the store, and about once a second while it is written. */
+                    /** The store generation. Increases each time the store is opened, and about once a second while it is being written. */
                     edition?: (number|null);
 
                     /** StoreState bootCount */
                     bootCount?: (number|null);
 
-                    /** Unique to the node's start that had this edition. */
+                    /** Identifies the node start during which the store had this generation. */
                     startId?: (string|null);
 
-                    /** The edition that this start found. Only of the node's own store. */
+                    /** The generation that the store had when this start opened it. Set only for the sender's own store. */
                     startEdition?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -261,14 +264,14 @@ export namespace covey {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** In the first frame of a stream, and again when the sender learns its cluster id. */
+                /** Sent in a stream's first frame, and again when the sender learns its cluster id. */
                 hello?: (covey.peer.v1.Hello.$Properties|null);
 
-                /** The sender's last words on this stream. */
+                /** The sender's final message on this stream. */
                 goodbye?: (covey.peer.v1.Goodbye.$Properties|null);
 
                 /**
-                 * Sent at one heartbeat in four; the receiver sends the number back as `pong`. 0: none. The other heartbeats are empty
+                 * Sent with every fourth heartbeat, and echoed back as `pong`. 0 means no ping. The other heartbeats are empty
                  * frames.
                  */
                 ping: number;
@@ -276,10 +279,10 @@ export namespace covey {
                 /** Frame pong. */
                 pong: number;
 
-                /** The acceptor has bulk to send: the opener should open a Bulk stream. */
+                /** Asks the opener to open a Bulk stream because the sender has bulk data to send. */
                 bulkWanted: boolean;
 
-                /** In the order in which they were sent. */
+                /** In send order. */
                 records: covey.peer.v1.Record.$Properties[];
 
                 /**
@@ -314,14 +317,14 @@ export namespace covey {
                 /** Properties of a Frame. */
                 interface $Properties {
 
-                    /** In the first frame of a stream, and again when the sender learns its cluster id. */
+                    /** Sent in a stream's first frame, and again when the sender learns its cluster id. */
                     hello?: (covey.peer.v1.Hello.$Properties|null);
 
-                    /** The sender's last words on this stream. */
+                    /** The sender's final message on this stream. */
                     goodbye?: (covey.peer.v1.Goodbye.$Properties|null);
 
                     /**
-                     * Sent at one heartbeat in four; the receiver sends the number back as `pong`. 0: none. The other heartbeats are empty
+                     * Sent with every fourth heartbeat, and echoed back as `pong`. 0 means no ping. The other heartbeats are empty
                      * frames.
                      */
                     ping?: (number|null);
@@ -329,10 +332,10 @@ export namespace covey {
                     /** Frame pong */
                     pong?: (number|null);
 
-                    /** The acceptor has bulk to send: the opener should open a Bulk stream. */
+                    /** Asks the opener to open a Bulk stream because the sender has bulk data to send. */
                     bulkWanted?: (boolean|null);
 
-                    /** In the order in which they were sent. */
+                    /** In send order. */
                     records?: (covey.peer.v1.Record.$Properties[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -358,7 +361,7 @@ export namespace covey {
             interface IHello extends covey.peer.v1.Hello.$Properties {
             }
 
-            /** Who speaks, and with whom the speaker believes to be speaking. */
+            /** Identifies the sender and the peer that it expects. */
             class Hello {
 
                 /**
@@ -370,52 +373,52 @@ export namespace covey {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** 1. Streams between different versions are closed. */
+                /** Currently 1. The stream is closed if the versions differ. */
                 protocolVersion: number;
 
-                /** Empty while the sender belongs to no cluster yet. Unless both ends name the same cluster, only Control passes. */
+                /** Empty until the sender joins a cluster. Unless both ends name the same cluster, only Control messages are accepted. */
                 clusterId: string;
 
                 /** Hello nodeId. */
                 nodeId: string;
 
-                /** The sender's formatted data directory. */
+                /** Identifies the sender's data directory. */
                 storeId: string;
 
-                /** How often the sender's process was started. */
+                /** How many times the sender's process has started. */
                 bootCount: number;
 
                 /**
-                 * Grows with every stream of one kind that the sender opens to this peer since its start: of two streams the one
-                 * with the greater (boot_count, attempt) is the living one.
+                 * Counts the streams of this kind that the sender has opened to this peer since it started. If there are two streams,
+                 * the one with the greater (boot_count, attempt) wins.
                  */
                 attempt: number;
 
-                /** Whom the sender expects at the other end. An empty store id expects any. */
+                /** The node and store that the sender expects to reach. An empty store id matches any store. */
                 targetNodeId: string;
 
                 /** Hello targetStoreId. */
                 targetStoreId: string;
 
                 /**
-                 * Of a node whose id is the fingerprint of a key: the public key (32 bytes) and an Ed25519 signature (64 bytes) of
-                 * "covey peer greeting", a zero byte and the JSON list of cluster_id, node_id, store_id, boot_count, attempt and
-                 * target_node_id. A greeting in such a node's name without it is refused.
+                 * Required if the node id is a key fingerprint; a Hello from such a node is rejected without it. Holds the public key
+                 * (32 bytes) and an Ed25519 signature (64 bytes). The signed data is "covey peer greeting", a zero byte, and the JSON
+                 * list of cluster_id, node_id, store_id, boot_count, attempt and target_node_id.
                  */
                 proof: Uint8Array;
 
-                /** Names of optional abilities. None is defined yet. */
+                /** Names of optional features. None are defined yet. */
                 capabilities: string[];
 
-                /** As in StoreState. The receiver closes the stream when it remembers a later edition from an earlier start. */
+                /** See StoreState. The receiver closes the stream if it has seen a later generation from an earlier start. */
                 startId: string;
 
                 /** Hello startEdition. */
                 startEdition: number;
 
                 /**
-                 * With TLS: the sender's newest certificate (DER), for the key that it used in the handshake. A node repeats its hello
-                 * when it has a new certificate, so that the stream outlives the old one.
+                 * With TLS, the sender's newest certificate (DER) for the key that it used in the handshake. A node resends its Hello
+                 * when it gets a new certificate, so that the stream stays open after the old one expires.
                  */
                 certificate: Uint8Array;
 
@@ -451,52 +454,52 @@ export namespace covey {
                 /** Properties of a Hello. */
                 interface $Properties {
 
-                    /** 1. Streams between different versions are closed. */
+                    /** Currently 1. The stream is closed if the versions differ. */
                     protocolVersion?: (number|null);
 
-                    /** Empty while the sender belongs to no cluster yet. Unless both ends name the same cluster, only Control passes. */
+                    /** Empty until the sender joins a cluster. Unless both ends name the same cluster, only Control messages are accepted. */
                     clusterId?: (string|null);
 
                     /** Hello nodeId */
                     nodeId?: (string|null);
 
-                    /** The sender's formatted data directory. */
+                    /** Identifies the sender's data directory. */
                     storeId?: (string|null);
 
-                    /** How often the sender's process was started. */
+                    /** How many times the sender's process has started. */
                     bootCount?: (number|null);
 
                     /**
-                     * Grows with every stream of one kind that the sender opens to this peer since its start: of two streams the one
-                     * with the greater (boot_count, attempt) is the living one.
+                     * Counts the streams of this kind that the sender has opened to this peer since it started. If there are two streams,
+                     * the one with the greater (boot_count, attempt) wins.
                      */
                     attempt?: (number|null);
 
-                    /** Whom the sender expects at the other end. An empty store id expects any. */
+                    /** The node and store that the sender expects to reach. An empty store id matches any store. */
                     targetNodeId?: (string|null);
 
                     /** Hello targetStoreId */
                     targetStoreId?: (string|null);
 
                     /**
-                     * Of a node whose id is the fingerprint of a key: the public key (32 bytes) and an Ed25519 signature (64 bytes) of
-                     * "covey peer greeting", a zero byte and the JSON list of cluster_id, node_id, store_id, boot_count, attempt and
-                     * target_node_id. A greeting in such a node's name without it is refused.
+                     * Required if the node id is a key fingerprint; a Hello from such a node is rejected without it. Holds the public key
+                     * (32 bytes) and an Ed25519 signature (64 bytes). The signed data is "covey peer greeting", a zero byte, and the JSON
+                     * list of cluster_id, node_id, store_id, boot_count, attempt and target_node_id.
                      */
                     proof?: (Uint8Array|null);
 
-                    /** Names of optional abilities. None is defined yet. */
+                    /** Names of optional features. None are defined yet. */
                     capabilities?: (string[]|null);
 
-                    /** As in StoreState. The receiver closes the stream when it remembers a later edition from an earlier start. */
+                    /** See StoreState. The receiver closes the stream if it has seen a later generation from an earlier start. */
                     startId?: (string|null);
 
                     /** Hello startEdition */
                     startEdition?: (number|null);
 
                     /**
-                     * With TLS: the sender's newest certificate (DER), for the key that it used in the handshake. A node repeats its hello
-                     * when it has a new certificate, so that the stream outlives the old one.
+                     * With TLS, the sender's newest certificate (DER) for the key that it used in the handshake. A node resends its Hello
+                     * when it gets a new certificate, so that the stream stays open after the old one expires.
                      */
                     certificate?: (Uint8Array|null);
 
@@ -530,7 +533,7 @@ export namespace covey {
                 /** Goodbye reason. */
                 reason: covey.peer.v1.Goodbye.Reason;
 
-                /** For people. */
+                /** Human-readable explanation. */
                 detail: string;
 
                 /**
@@ -568,7 +571,7 @@ export namespace covey {
                     /** Goodbye reason */
                     reason?: (covey.peer.v1.Goodbye.Reason|null);
 
-                    /** For people. */
+                    /** Human-readable explanation. */
                     detail?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -584,7 +587,7 @@ export namespace covey {
                     /** REASON_UNSPECIFIED value */
                     REASON_UNSPECIFIED = 0,
 
-                    /** The node shuts down. */
+                    /** The sender is shutting down. */
                     STOPPING = 1,
 
                     /** PROTOCOL_VERSION value */
@@ -596,34 +599,34 @@ export namespace covey {
                     /** The receiver is not the node that the opener expects, or the node with the greater id opened the stream. */
                     WRONG_NODE = 4,
 
-                    /** Another data directory than expected. */
+                    /** The store id is not the expected one. */
                     WRONG_STORE = 5,
 
-                    /** A data directory that was replaced or removed; it never comes back. */
+                    /** The data directory was replaced or removed, and is permanently rejected. */
                     FENCED_STORE = 6,
 
-                    /** The acceptor has not heard of the opener (yet). */
+                    /** The acceptor does not know the opener, at least not yet. */
                     UNKNOWN_NODE = 7,
 
                     /** A newer stream of the same kind between the same nodes is in use. */
                     REPLACED = 8,
 
-                    /** What was received breaks this contract. */
+                    /** The sender received data that violates this protocol. */
                     PROTOCOL_ERROR = 9,
 
-                    /** The sender's queue overflowed; what was in it is lost. */
+                    /** The sender's queue overflowed, and the queued messages were lost. */
                     OVERFLOW = 10,
 
-                    /** Nothing was heard for too long. */
+                    /** The sender has received nothing for too long. */
                     SILENT = 11,
 
-                    /** The peer is no longer among those that the sender should be linked to, or has another address. */
+                    /** The sender no longer needs a link to this peer, or the peer's address has changed. */
                     RELEASED = 12,
 
-                    /** The sender remembers a later edition of the receiver's store. */
+                    /** The sender has seen a later generation of the receiver's store. */
                     OUTDATED_STORE = 13,
 
-                    /** The receiver's TLS certificate is missing, not trusted, or not for the node and store of its hello. */
+                    /** The receiver's TLS certificate is missing, untrusted, or does not match the node and store in its Hello. */
                     CERTIFICATE = 14
                 }
             }
@@ -928,7 +931,7 @@ export namespace covey {
             interface IBallot extends covey.peer.v1.Ballot.$Properties {
             }
 
-            /** All fields zero: lower than every ballot that a node can make. */
+            /** The all-zero ballot is lower than any ballot that a node can create. */
             class Ballot {
 
                 /**
@@ -1020,7 +1023,7 @@ export namespace covey {
                 /** LogEntry index. */
                 index: number;
 
-                /** Absent: the ballot of the entry before it in the same message, or, for the first one, the message's own ballot. */
+                /** If absent, this is the previous entry's ballot, or the message's ballot for the first entry. */
                 ballot?: (covey.peer.v1.Ballot.$Properties|null);
 
                 /** LogEntry bytes. */
@@ -1061,7 +1064,7 @@ export namespace covey {
                     /** LogEntry index */
                     index?: (number|null);
 
-                    /** Absent: the ballot of the entry before it in the same message, or, for the first one, the message's own ballot. */
+                    /** If absent, this is the previous entry's ballot, or the message's ballot for the first entry. */
                     ballot?: (covey.peer.v1.Ballot.$Properties|null);
 
                     /** LogEntry bytes */
@@ -1655,10 +1658,10 @@ export namespace covey {
                 /** Accept entries. */
                 entries: covey.peer.v1.LogEntry.$Properties[];
 
-                /** Up to here the log of every replica is known to equal the proposer's. */
+                /** Every replica's log is known to match the leader's up to this index. */
                 matchIndex: number;
 
-                /** Of entries whose requests are traced, one a line: an id and a W3C traceparent. */
+                /** One line per entry whose request is traced, holding an id and a W3C traceparent. */
                 traces: string;
 
                 /**
@@ -1714,10 +1717,10 @@ export namespace covey {
                     /** Accept entries */
                     entries?: (covey.peer.v1.LogEntry.$Properties[]|null);
 
-                    /** Up to here the log of every replica is known to equal the proposer's. */
+                    /** Every replica's log is known to match the leader's up to this index. */
                     matchIndex?: (number|null);
 
-                    /** Of entries whose requests are traced, one a line: an id and a W3C traceparent. */
+                    /** One line per entry whose request is traced, holding an id and a W3C traceparent. */
                     traces?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -2079,7 +2082,7 @@ export namespace covey {
             interface ICommitQuestion extends covey.peer.v1.CommitQuestion.$Properties {
             }
 
-            /** How far is the log committed? An eventual read waits for it. */
+            /** Asks for the commit index on behalf of a waiting eventual read. */
             class CommitQuestion {
 
                 /**
@@ -2097,7 +2100,7 @@ export namespace covey {
                 /** CommitQuestion epoch. */
                 epoch: number;
 
-                /** Names the question. */
+                /** Request id, echoed in the reply. */
                 round: number;
 
                 /**
@@ -2138,7 +2141,7 @@ export namespace covey {
                     /** CommitQuestion epoch */
                     epoch?: (number|null);
 
-                    /** Names the question. */
+                    /** Request id, echoed in the reply. */
                     round?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -2417,7 +2420,7 @@ export namespace covey {
                 /** CaughtUp epoch. */
                 epoch: number;
 
-                /** The first entry always has its ballot. */
+                /** The first entry always includes its ballot. */
                 entries: covey.peer.v1.LogEntry.$Properties[];
 
                 /** CaughtUp commitIndex. */
@@ -2464,7 +2467,7 @@ export namespace covey {
                     /** CaughtUp epoch */
                     epoch?: (number|null);
 
-                    /** The first entry always has its ballot. */
+                    /** The first entry always includes its ballot. */
                     entries?: (covey.peer.v1.LogEntry.$Properties[]|null);
 
                     /** CaughtUp commitIndex */
@@ -2509,7 +2512,7 @@ export namespace covey {
                 /** TransferRequest transferId. */
                 transferId: number;
 
-                /** Absent: from the beginning. */
+                /** If absent, starts at the first key. */
                 afterKey?: (Uint8Array|null);
 
                 /**
@@ -2553,7 +2556,7 @@ export namespace covey {
                     /** TransferRequest transferId */
                     transferId?: (number|null);
 
-                    /** Absent: from the beginning. */
+                    /** If absent, starts at the first key. */
                     afterKey?: (Uint8Array|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -2862,7 +2865,7 @@ export namespace covey {
                 /** ScrubReply appliedIndex. */
                 appliedIndex: number;
 
-                /** 1,024 leaves of 8 bytes. Empty: the sender has no tree at the asked index. */
+                /** 1,024 leaves of 8 bytes each. Empty if the sender has no tree at the requested index. */
                 tree: Uint8Array;
 
                 /** ScrubReply rowCount. */
@@ -2912,7 +2915,7 @@ export namespace covey {
                     /** ScrubReply appliedIndex */
                     appliedIndex?: (number|null);
 
-                    /** 1,024 leaves of 8 bytes. Empty: the sender has no tree at the asked index. */
+                    /** 1,024 leaves of 8 bytes each. Empty if the sender has no tree at the requested index. */
                     tree?: (Uint8Array|null);
 
                     /** ScrubReply rowCount */
@@ -2954,10 +2957,10 @@ export namespace covey {
                 /** ScrubRowsRequest scrubId. */
                 scrubId: number;
 
-                /** Absent: from the beginning. */
+                /** If absent, starts at the first key. */
                 afterKey?: (Uint8Array|null);
 
-                /** One bit for each leaf; the lowest bit of the first byte is leaf 0. */
+                /** Bitmap of leaves. Leaf 0 is the lowest bit of the first byte. */
                 leaves: Uint8Array;
 
                 /**
@@ -3001,10 +3004,10 @@ export namespace covey {
                     /** ScrubRowsRequest scrubId */
                     scrubId?: (number|null);
 
-                    /** Absent: from the beginning. */
+                    /** If absent, starts at the first key. */
                     afterKey?: (Uint8Array|null);
 
-                    /** One bit for each leaf; the lowest bit of the first byte is leaf 0. */
+                    /** Bitmap of leaves. Leaf 0 is the lowest bit of the first byte. */
                     leaves?: (Uint8Array|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -3144,7 +3147,7 @@ export namespace covey {
                 /** ScrubHeal scrubId. */
                 scrubId: number;
 
-                /** A row with an empty value is to be deleted. */
+                /** An empty value means that the row must be deleted. */
                 rows: covey.peer.v1.TransferChunk.Row.$Properties[];
 
                 /** ScrubHeal last. */
@@ -3194,7 +3197,7 @@ export namespace covey {
                     /** ScrubHeal scrubId */
                     scrubId?: (number|null);
 
-                    /** A row with an empty value is to be deleted. */
+                    /** An empty value means that the row must be deleted. */
                     rows?: (covey.peer.v1.TransferChunk.Row.$Properties[]|null);
 
                     /** ScrubHeal last */
@@ -3417,7 +3420,7 @@ export namespace covey {
                 /** HintRequest fromIndex. */
                 fromIndex: number;
 
-                /** The node whose replica is away. */
+                /** The node whose replica is unavailable. */
                 target: string;
 
                 /**
@@ -3461,7 +3464,7 @@ export namespace covey {
                     /** HintRequest fromIndex */
                     fromIndex?: (number|null);
 
-                    /** The node whose replica is away. */
+                    /** The node whose replica is unavailable. */
                     target?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -3497,7 +3500,7 @@ export namespace covey {
                 /** Hints epoch. */
                 epoch: number;
 
-                /** The first entry always has its ballot. */
+                /** The first entry always includes its ballot. */
                 entries: covey.peer.v1.LogEntry.$Properties[];
 
                 /** Hints commitIndex. */
@@ -3547,7 +3550,7 @@ export namespace covey {
                     /** Hints epoch */
                     epoch?: (number|null);
 
-                    /** The first entry always has its ballot. */
+                    /** The first entry always includes its ballot. */
                     entries?: (covey.peer.v1.LogEntry.$Properties[]|null);
 
                     /** Hints commitIndex */
@@ -3672,7 +3675,7 @@ export namespace covey {
                 /** Digest partitions. */
                 partitions: covey.peer.v1.Digest.Position.$Properties[];
 
-                /** The sender's wall clock, in milliseconds since the epoch. */
+                /** The sender's wall clock, in milliseconds since the Unix epoch. */
                 wallMs: number;
 
                 /**
@@ -3710,7 +3713,7 @@ export namespace covey {
                     /** Digest partitions */
                     partitions?: (covey.peer.v1.Digest.Position.$Properties[]|null);
 
-                    /** The sender's wall clock, in milliseconds since the epoch. */
+                    /** The sender's wall clock, in milliseconds since the Unix epoch. */
                     wallMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -3844,25 +3847,25 @@ export namespace covey {
                 /** Forward payload. */
                 payload: Uint8Array;
 
-                /** Empty: none. */
+                /** Empty if the request has no operation id. */
                 operationId: string;
 
-                /** What is left of the request's time when it was sent, rounded up. */
+                /** Time left until the request's deadline at send time, rounded up. */
                 timeoutMs: number;
 
                 /** Forward hopsLeft. */
                 hopsLeft: number;
 
-                /** An earlier attempt at the same operation may still be under way. */
+                /** An earlier attempt at the same operation may still be in flight. */
                 retry: boolean;
 
-                /** For how long the client may have been trying the operation when this was sent, rounded up. */
+                /** How long the client may have been retrying the operation at send time, rounded up. */
                 ageMs: number;
 
-                /** An eventual read must show everything up to here. */
+                /** An eventual read must reflect all entries up to this index. */
                 afterIndex: number;
 
-                /** An id and a W3C traceparent. Empty: the request is not traced. */
+                /** An id and a W3C traceparent. Empty if the request is not traced. */
                 trace: string;
 
                 /**
@@ -3912,25 +3915,25 @@ export namespace covey {
                     /** Forward payload */
                     payload?: (Uint8Array|null);
 
-                    /** Empty: none. */
+                    /** Empty if the request has no operation id. */
                     operationId?: (string|null);
 
-                    /** What is left of the request's time when it was sent, rounded up. */
+                    /** Time left until the request's deadline at send time, rounded up. */
                     timeoutMs?: (number|null);
 
                     /** Forward hopsLeft */
                     hopsLeft?: (number|null);
 
-                    /** An earlier attempt at the same operation may still be under way. */
+                    /** An earlier attempt at the same operation may still be in flight. */
                     retry?: (boolean|null);
 
-                    /** For how long the client may have been trying the operation when this was sent, rounded up. */
+                    /** How long the client may have been retrying the operation at send time, rounded up. */
                     ageMs?: (number|null);
 
-                    /** An eventual read must show everything up to here. */
+                    /** An eventual read must reflect all entries up to this index. */
                     afterIndex?: (number|null);
 
-                    /** An id and a W3C traceparent. Empty: the request is not traced. */
+                    /** An id and a W3C traceparent. Empty if the request is not traced. */
                     trace?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -3998,10 +4001,10 @@ export namespace covey {
                 /** ForwardReply error. */
                 error?: (covey.peer.v1.ForwardReply.Failure.$Properties|null);
 
-                /** Empty: unknown. */
+                /** Empty if the leader is unknown. */
                 proposer: string;
 
-                /** Of a write: its entry's index. */
+                /** The log index of a write's entry. */
                 index: number;
 
                 /**
@@ -4048,10 +4051,10 @@ export namespace covey {
                     /** ForwardReply error */
                     error?: (covey.peer.v1.ForwardReply.Failure.$Properties|null);
 
-                    /** Empty: unknown. */
+                    /** Empty if the leader is unknown. */
                     proposer?: (string|null);
 
-                    /** Of a write: its entry's index. */
+                    /** The log index of a write's entry. */
                     index?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -4080,7 +4083,7 @@ export namespace covey {
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
 
-                    /** A stable code of core/errors.ts. */
+                    /** A stable error code from core/errors.ts. */
                     code: string;
 
                     /** Failure message. */
@@ -4124,7 +4127,7 @@ export namespace covey {
                     /** Properties of a Failure. */
                     interface $Properties {
 
-                        /** A stable code of core/errors.ts. */
+                        /** A stable error code from core/errors.ts. */
                         code?: (string|null);
 
                         /** Failure message */
@@ -4165,7 +4168,7 @@ export namespace covey {
             interface IControl extends covey.peer.v1.Control.$Properties {
             }
 
-            /** Topology and bootstrap documents, understood by their topic's owner. */
+            /** Carries topology and bootstrap documents. The topic's handler decodes the bytes. */
             class Control {
 
                 /**
@@ -4241,7 +4244,7 @@ export namespace covey {
         interface IAttributeValue extends covey.v1.AttributeValue.$Properties {
         }
 
-        /** One value of an attribute. Exactly one member is set. */
+        /** An attribute value. Exactly one field is set. */
         class AttributeValue {
 
             /**
@@ -4253,34 +4256,34 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Text; in a key it is ordered by its UTF-8 bytes. */
+            /** Text. Keys sort by their UTF-8 bytes. */
             stringValue?: (string|null);
 
-            /** A decimal number of up to 38 significant digits, such as "3.14" or "-12e5". Text, so that no language rounds it. */
+            /** A decimal number with up to 38 significant digits, such as "3.14" or "-12e5". Sent as text to avoid rounding. */
             numberValue?: (string|null);
 
-            /** Raw bytes; in a key they are ordered as unsigned bytes. */
+            /** Raw bytes. Keys sort as unsigned bytes. */
             binaryValue?: (Uint8Array|null);
 
             /** AttributeValue boolValue. */
             boolValue?: (boolean|null);
 
-            /** The null value; the member is always true. */
+            /** The null value. Always true when set. */
             nullValue?: (boolean|null);
 
-            /** Values in order, of any types. */
+            /** An ordered list of values of any type. */
             listValue?: (covey.v1.ListValue.$Properties|null);
 
-            /** Values by name, of any types. */
+            /** A map from names to values of any type. */
             mapValue?: (covey.v1.MapValue.$Properties|null);
 
-            /** Distinct texts, at least one. */
+            /** A non-empty set of strings. */
             stringSetValue?: (covey.v1.StringSet.$Properties|null);
 
-            /** Distinct numbers, at least one; written as in number_value. */
+            /** A non-empty set of numbers, formatted like number_value. */
             numberSetValue?: (covey.v1.NumberSet.$Properties|null);
 
-            /** Distinct byte strings, at least one. */
+            /** A non-empty set of byte strings. */
             binarySetValue?: (covey.v1.BinarySet.$Properties|null);
 
             /** AttributeValue value. */
@@ -4318,34 +4321,34 @@ export namespace covey {
             /** Properties of an AttributeValue. */
             interface $Properties {
 
-                /** Text; in a key it is ordered by its UTF-8 bytes. */
+                /** Text. Keys sort by their UTF-8 bytes. */
                 stringValue?: (string|null);
 
-                /** A decimal number of up to 38 significant digits, such as "3.14" or "-12e5". Text, so that no language rounds it. */
+                /** A decimal number with up to 38 significant digits, such as "3.14" or "-12e5". Sent as text to avoid rounding. */
                 numberValue?: (string|null);
 
-                /** Raw bytes; in a key they are ordered as unsigned bytes. */
+                /** Raw bytes. Keys sort as unsigned bytes. */
                 binaryValue?: (Uint8Array|null);
 
                 /** AttributeValue boolValue */
                 boolValue?: (boolean|null);
 
-                /** The null value; the member is always true. */
+                /** The null value. Always true when set. */
                 nullValue?: (boolean|null);
 
-                /** Values in order, of any types. */
+                /** An ordered list of values of any type. */
                 listValue?: (covey.v1.ListValue.$Properties|null);
 
-                /** Values by name, of any types. */
+                /** A map from names to values of any type. */
                 mapValue?: (covey.v1.MapValue.$Properties|null);
 
-                /** Distinct texts, at least one. */
+                /** A non-empty set of strings. */
                 stringSetValue?: (covey.v1.StringSet.$Properties|null);
 
-                /** Distinct numbers, at least one; written as in number_value. */
+                /** A non-empty set of numbers, formatted like number_value. */
                 numberSetValue?: (covey.v1.NumberSet.$Properties|null);
 
-                /** Distinct byte strings, at least one. */
+                /** A non-empty set of byte strings. */
                 binarySetValue?: (covey.v1.BinarySet.$Properties|null);
 
                 /** AttributeValue value */
@@ -4711,7 +4714,7 @@ export namespace covey {
         interface IItem extends covey.v1.Item.$Properties {
         }
 
-        /** An item, a part of one, or a primary key: attributes by name. */
+        /** A map of attributes that holds an item, part of an item, or a primary key. */
         class Item {
 
             /**
@@ -4915,12 +4918,12 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** The identity of the cluster, agreed once. */
+            /** The cluster's id, fixed at bootstrap. */
             clusterId: string;
 
             /**
-             * The version of the document that says which nodes own the ring; grows with every change of ownership. Node states
-             * and proposers are this node's present view and change without it.
+             * The topology version, which increases with every change of ownership. Node states and leaders reflect this node's
+             * current view and can change within an epoch.
              */
             epoch: number;
 
@@ -4928,8 +4931,8 @@ export namespace covey {
             nodes: covey.v1.Node.$Properties[];
 
             /**
-             * Exactly as many as the cluster has partitions, a power of two. Partition p is the p-th of equal, contiguous ranges
-             * of tokens; the token of an item is MurmurHash3 (x86, 32 bits, seed 0) of its partition key's encoding.
+             * One entry per partition; the count is a power of two. The token space is split into equal, contiguous ranges, and
+             * partition p owns range p. An item's token is the MurmurHash3 (x86, 32-bit, seed 0) of its encoded partition key.
              */
             partitions: covey.v1.Partition.$Properties[];
 
@@ -4965,12 +4968,12 @@ export namespace covey {
             /** Properties of a Topology. */
             interface $Properties {
 
-                /** The identity of the cluster, agreed once. */
+                /** The cluster's id, fixed at bootstrap. */
                 clusterId?: (string|null);
 
                 /**
-                 * The version of the document that says which nodes own the ring; grows with every change of ownership. Node states
-                 * and proposers are this node's present view and change without it.
+                 * The topology version, which increases with every change of ownership. Node states and leaders reflect this node's
+                 * current view and can change within an epoch.
                  */
                 epoch?: (number|null);
 
@@ -4978,8 +4981,8 @@ export namespace covey {
                 nodes?: (covey.v1.Node.$Properties[]|null);
 
                 /**
-                 * Exactly as many as the cluster has partitions, a power of two. Partition p is the p-th of equal, contiguous ranges
-                 * of tokens; the token of an item is MurmurHash3 (x86, 32 bits, seed 0) of its partition key's encoding.
+                 * One entry per partition; the count is a power of two. The token space is split into equal, contiguous ranges, and
+                 * partition p owns range p. An item's token is the MurmurHash3 (x86, 32-bit, seed 0) of its encoded partition key.
                  */
                 partitions?: (covey.v1.Partition.$Properties[]|null);
 
@@ -5010,19 +5013,19 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Made once in the node's data directory: 16 hexadecimal digits. */
+            /** 16 hexadecimal digits, generated once and stored in the node's data directory. */
             nodeId: string;
 
-            /** For people. */
+            /** Human-readable name. */
             name: string;
 
-            /** Where the node serves this API: "host:port". */
+            /** The "host:port" of this API. */
             grpcAddress: string;
 
-            /** Where the node serves the DynamoDB API: "host:port". */
+            /** The "host:port" of the DynamoDB API. */
             httpAddress: string;
 
-            /** The failure domain. Empty: none given. */
+            /** The failure domain. Empty if not configured. */
             zone: string;
 
             /** Node state. */
@@ -5060,19 +5063,19 @@ export namespace covey {
             /** Properties of a Node. */
             interface $Properties {
 
-                /** Made once in the node's data directory: 16 hexadecimal digits. */
+                /** 16 hexadecimal digits, generated once and stored in the node's data directory. */
                 nodeId?: (string|null);
 
-                /** For people. */
+                /** Human-readable name. */
                 name?: (string|null);
 
-                /** Where the node serves this API: "host:port". */
+                /** The "host:port" of this API. */
                 grpcAddress?: (string|null);
 
-                /** Where the node serves the DynamoDB API: "host:port". */
+                /** The "host:port" of the DynamoDB API. */
                 httpAddress?: (string|null);
 
-                /** The failure domain. Empty: none given. */
+                /** The failure domain. Empty if not configured. */
                 zone?: (string|null);
 
                 /** Node state */
@@ -5086,7 +5089,7 @@ export namespace covey {
             type $Shape = covey.v1.Node.$Properties;
         }
 
-        /** A node as gossip sees it. */
+        /** A node's state according to gossip. */
         enum NodeState {
 
             /** NODE_STATE_UNSPECIFIED value */
@@ -5095,7 +5098,7 @@ export namespace covey {
             /** NODE_STATE_ALIVE value */
             NODE_STATE_ALIVE = 1,
 
-            /** It does not answer; it has a little time to refute that. */
+            /** The node is not responding, and has a short time to refute the suspicion. */
             NODE_STATE_SUSPECT = 2,
 
             /** NODE_STATE_DEAD value */
@@ -5127,7 +5130,7 @@ export namespace covey {
             /** The nodes that hold the partition, in preference order. */
             replicaNodeIds: string[];
 
-            /** The replica that its peers last promised to follow; send writes and strong reads there. Empty: not known. */
+            /** The last known leader. Send writes and strong reads to this node. Empty if unknown. */
             proposerNodeId: string;
 
             /**
@@ -5165,7 +5168,7 @@ export namespace covey {
                 /** The nodes that hold the partition, in preference order. */
                 replicaNodeIds?: (string[]|null);
 
-                /** The replica that its peers last promised to follow; send writes and strong reads there. Empty: not known. */
+                /** The last known leader. Send writes and strong reads to this node. Empty if unknown. */
                 proposerNodeId?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -5263,16 +5266,16 @@ export namespace covey {
             /** GetStatusResponse epoch. */
             epoch: number;
 
-            /** The version of the program. */
+            /** The Covey version. */
             version: string;
 
             /** Milliseconds since the process started. */
             uptimeMs: number;
 
-            /** Whether the node takes requests. */
+            /** Whether the node accepts requests. */
             ready: boolean;
 
-            /** What the node waits for while it is not ready. */
+            /** The reason why the node is not ready. */
             waitingFor: string;
 
             /**
@@ -5316,16 +5319,16 @@ export namespace covey {
                 /** GetStatusResponse epoch */
                 epoch?: (number|null);
 
-                /** The version of the program. */
+                /** The Covey version. */
                 version?: (string|null);
 
                 /** Milliseconds since the process started. */
                 uptimeMs?: (number|null);
 
-                /** Whether the node takes requests. */
+                /** Whether the node accepts requests. */
                 ready?: (boolean|null);
 
-                /** What the node waits for while it is not ready. */
+                /** The reason why the node is not ready. */
                 waitingFor?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -5358,7 +5361,7 @@ export namespace covey {
             /** CreateTableRequest tableName. */
             tableName: string;
 
-            /** The attributes that the keys of the table and its indexes use, and no others. */
+            /** Must list exactly the attributes used in the table and index keys. */
             attributeDefinitions: covey.v1.AttributeDefinition.$Properties[];
 
             /** The partition key, and at most one sort key. */
@@ -5388,7 +5391,7 @@ export namespace covey {
             /** CreateTableRequest tags. */
             tags: covey.v1.Tag.$Properties[];
 
-            /** In the IAM policy language: JSON of up to 20 KB. */
+            /** An IAM policy document: JSON, up to 20 KB. */
             resourcePolicy?: (string|null);
 
             /**
@@ -5426,7 +5429,7 @@ export namespace covey {
                 /** CreateTableRequest tableName */
                 tableName?: (string|null);
 
-                /** The attributes that the keys of the table and its indexes use, and no others. */
+                /** Must list exactly the attributes used in the table and index keys. */
                 attributeDefinitions?: (covey.v1.AttributeDefinition.$Properties[]|null);
 
                 /** The partition key, and at most one sort key. */
@@ -5456,7 +5459,7 @@ export namespace covey {
                 /** CreateTableRequest tags */
                 tags?: (covey.v1.Tag.$Properties[]|null);
 
-                /** In the IAM policy language: JSON of up to 20 KB. */
+                /** An IAM policy document: JSON, up to 20 KB. */
                 resourcePolicy?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -5681,10 +5684,10 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** The last name of the page before. */
+            /** The last table name from the previous page. */
             exclusiveStartTableName?: (string|null);
 
-            /** Names in a page: 1 to 100, the default. */
+            /** Page size, from 1 to 100. Default 100. */
             limit?: (number|null);
 
             /**
@@ -5719,10 +5722,10 @@ export namespace covey {
             /** Properties of a ListTablesRequest. */
             interface $Properties {
 
-                /** The last name of the page before. */
+                /** The last table name from the previous page. */
                 exclusiveStartTableName?: (string|null);
 
-                /** Names in a page: 1 to 100, the default. */
+                /** Page size, from 1 to 100. Default 100. */
                 limit?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -5755,7 +5758,7 @@ export namespace covey {
             /** ListTablesResponse tableNames. */
             tableNames: string[];
 
-            /** Set when there may be more: the next page's exclusive_start_table_name. */
+            /** Set if there may be more pages. Pass it as the next exclusive_start_table_name. */
             lastEvaluatedTableName?: (string|null);
 
             /**
@@ -5793,7 +5796,7 @@ export namespace covey {
                 /** ListTablesResponse tableNames */
                 tableNames?: (string[]|null);
 
-                /** Set when there may be more: the next page's exclusive_start_table_name. */
+                /** Set if there may be more pages. Pass it as the next exclusive_start_table_name. */
                 lastEvaluatedTableName?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -5928,7 +5931,7 @@ export namespace covey {
         interface IGlobalSecondaryIndexUpdate extends covey.v1.GlobalSecondaryIndexUpdate.$Properties {
         }
 
-        /** Exactly one member is set. */
+        /** Exactly one field is set. */
         class GlobalSecondaryIndexUpdate {
 
             /**
@@ -6419,7 +6422,7 @@ export namespace covey {
         interface IConsumedCapacity extends covey.v1.ConsumedCapacity.$Properties {
         }
 
-        /** What a request would have cost in DynamoDB's units. */
+        /** The capacity units that the request would have consumed in DynamoDB. */
         class ConsumedCapacity {
 
             /**
@@ -6690,13 +6693,13 @@ export namespace covey {
             /** PutItemRequest item. */
             item?: (covey.v1.Item.$Properties|null);
 
-            /** The item is put only if this holds of the one it would replace. */
+            /** The put succeeds only if the existing item satisfies this condition. */
             conditionExpression?: (string|null);
 
-            /** What `#name` stands for in the expressions. */
+            /** Substitutions for `#name` placeholders in the expressions. */
             expressionAttributeNames: { [k: string]: string };
 
-            /** What `:value` stands for in the expressions. */
+            /** Substitutions for `:value` placeholders in the expressions. */
             expressionAttributeValues: { [k: string]: covey.v1.AttributeValue.$Properties };
 
             /** NONE or ALL_OLD. */
@@ -6749,13 +6752,13 @@ export namespace covey {
                 /** PutItemRequest item */
                 item?: (covey.v1.Item.$Properties|null);
 
-                /** The item is put only if this holds of the one it would replace. */
+                /** The put succeeds only if the existing item satisfies this condition. */
                 conditionExpression?: (string|null);
 
-                /** What `#name` stands for in the expressions. */
+                /** Substitutions for `#name` placeholders in the expressions. */
                 expressionAttributeNames?: ({ [k: string]: string }|null);
 
-                /** What `:value` stands for in the expressions. */
+                /** Substitutions for `:value` placeholders in the expressions. */
                 expressionAttributeValues?: ({ [k: string]: covey.v1.AttributeValue.$Properties }|null);
 
                 /** NONE or ALL_OLD. */
@@ -6808,7 +6811,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** What return_values asked for. */
+            /** The attributes selected by return_values. */
             attributes?: (covey.v1.Item.$Properties|null);
 
             /** PutItemResponse consumedCapacity. */
@@ -6849,7 +6852,7 @@ export namespace covey {
             /** Properties of a PutItemResponse. */
             interface $Properties {
 
-                /** What return_values asked for. */
+                /** The attributes selected by return_values. */
                 attributes?: (covey.v1.Item.$Properties|null);
 
                 /** PutItemResponse consumedCapacity */
@@ -6896,10 +6899,13 @@ export namespace covey {
             /** GetItemRequest key. */
             key?: (covey.v1.Item.$Properties|null);
 
-            /** True: the answer reflects every write acknowledged before. Default: any replica's recent state. */
+            /**
+             * If true, the read reflects all previously acknowledged writes. By default, it returns the recent state of any
+             * replica.
+             */
             consistentRead?: (boolean|null);
 
-            /** The attributes wanted. Absent: all. */
+            /** The attributes to return. Defaults to all. */
             projectionExpression?: (string|null);
 
             /** GetItemRequest expressionAttributeNames. */
@@ -6946,10 +6952,13 @@ export namespace covey {
                 /** GetItemRequest key */
                 key?: (covey.v1.Item.$Properties|null);
 
-                /** True: the answer reflects every write acknowledged before. Default: any replica's recent state. */
+                /**
+                 * If true, the read reflects all previously acknowledged writes. By default, it returns the recent state of any
+                 * replica.
+                 */
                 consistentRead?: (boolean|null);
 
-                /** The attributes wanted. Absent: all. */
+                /** The attributes to return. Defaults to all. */
                 projectionExpression?: (string|null);
 
                 /** GetItemRequest expressionAttributeNames */
@@ -6993,7 +7002,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Absent: there is no such item. */
+            /** Absent if the item does not exist. */
             item?: (covey.v1.Item.$Properties|null);
 
             /** GetItemResponse consumedCapacity. */
@@ -7031,7 +7040,7 @@ export namespace covey {
             /** Properties of a GetItemResponse. */
             interface $Properties {
 
-                /** Absent: there is no such item. */
+                /** Absent if the item does not exist. */
                 item?: (covey.v1.Item.$Properties|null);
 
                 /** GetItemResponse consumedCapacity */
@@ -7199,7 +7208,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** What return_values asked for. */
+            /** The attributes selected by return_values. */
             attributes?: (covey.v1.Item.$Properties|null);
 
             /** UpdateItemResponse consumedCapacity. */
@@ -7240,7 +7249,7 @@ export namespace covey {
             /** Properties of an UpdateItemResponse. */
             interface $Properties {
 
-                /** What return_values asked for. */
+                /** The attributes selected by return_values. */
                 attributes?: (covey.v1.Item.$Properties|null);
 
                 /** UpdateItemResponse consumedCapacity */
@@ -7405,7 +7414,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** What return_values asked for. */
+            /** The attributes selected by return_values. */
             attributes?: (covey.v1.Item.$Properties|null);
 
             /** DeleteItemResponse consumedCapacity. */
@@ -7446,7 +7455,7 @@ export namespace covey {
             /** Properties of a DeleteItemResponse. */
             interface $Properties {
 
-                /** What return_values asked for. */
+                /** The attributes selected by return_values. */
                 attributes?: (covey.v1.Item.$Properties|null);
 
                 /** DeleteItemResponse consumedCapacity */
@@ -7509,13 +7518,13 @@ export namespace covey {
             /** QueryRequest tableName. */
             tableName: string;
 
-            /** Absent: the table itself. */
+            /** If absent, the table itself is queried. */
             indexName?: (string|null);
 
-            /** An equality of the partition key, and at most one condition on the sort key. */
+            /** An equality test on the partition key, plus an optional condition on the sort key. */
             keyConditionExpression?: (string|null);
 
-            /** Drops items after they were read. */
+            /** Filters items after they have been read. */
             filterExpression?: (string|null);
 
             /** QueryRequest projectionExpression. */
@@ -7527,13 +7536,13 @@ export namespace covey {
             /** QueryRequest expressionAttributeValues. */
             expressionAttributeValues: { [k: string]: covey.v1.AttributeValue.$Properties };
 
-            /** False: descending order of the sort key. Default true. */
+            /** Set to false for descending sort key order. Default true. */
             scanIndexForward?: (boolean|null);
 
-            /** Items read for a page, at least 1. A page also ends at 1 MB. */
+            /** Maximum items to evaluate per page, at least 1. A page also ends at 1 MB. */
             limit?: (number|null);
 
-            /** The last_evaluated_key of the page before. */
+            /** The previous page's last_evaluated_key. */
             exclusiveStartKey?: (covey.v1.Item.$Properties|null);
 
             /** QueryRequest consistentRead. */
@@ -7580,13 +7589,13 @@ export namespace covey {
                 /** QueryRequest tableName */
                 tableName?: (string|null);
 
-                /** Absent: the table itself. */
+                /** If absent, the table itself is queried. */
                 indexName?: (string|null);
 
-                /** An equality of the partition key, and at most one condition on the sort key. */
+                /** An equality test on the partition key, plus an optional condition on the sort key. */
                 keyConditionExpression?: (string|null);
 
-                /** Drops items after they were read. */
+                /** Filters items after they have been read. */
                 filterExpression?: (string|null);
 
                 /** QueryRequest projectionExpression */
@@ -7598,13 +7607,13 @@ export namespace covey {
                 /** QueryRequest expressionAttributeValues */
                 expressionAttributeValues?: ({ [k: string]: covey.v1.AttributeValue.$Properties }|null);
 
-                /** False: descending order of the sort key. Default true. */
+                /** Set to false for descending sort key order. Default true. */
                 scanIndexForward?: (boolean|null);
 
-                /** Items read for a page, at least 1. A page also ends at 1 MB. */
+                /** Maximum items to evaluate per page, at least 1. A page also ends at 1 MB. */
                 limit?: (number|null);
 
-                /** The last_evaluated_key of the page before. */
+                /** The previous page's last_evaluated_key. */
                 exclusiveStartKey?: (covey.v1.Item.$Properties|null);
 
                 /** QueryRequest consistentRead */
@@ -7667,7 +7676,7 @@ export namespace covey {
             /** How many items were read. */
             scannedCount: number;
 
-            /** Set when there may be more: the next page's exclusive_start_key. */
+            /** Set if there may be more pages. Pass it as the next exclusive_start_key. */
             lastEvaluatedKey?: (covey.v1.Item.$Properties|null);
 
             /** QueryResponse consumedCapacity. */
@@ -7714,7 +7723,7 @@ export namespace covey {
                 /** How many items were read. */
                 scannedCount?: (number|null);
 
-                /** Set when there may be more: the next page's exclusive_start_key. */
+                /** Set if there may be more pages. Pass it as the next exclusive_start_key. */
                 lastEvaluatedKey?: (covey.v1.Item.$Properties|null);
 
                 /** QueryResponse consumedCapacity */
@@ -7757,10 +7766,10 @@ export namespace covey {
             /** ScanRequest tableName. */
             tableName: string;
 
-            /** Absent: the table itself. */
+            /** If absent, the table itself is scanned. */
             indexName?: (string|null);
 
-            /** Drops items after they were read. */
+            /** Filters items after they have been read. */
             filterExpression?: (string|null);
 
             /** ScanRequest projectionExpression. */
@@ -7772,13 +7781,13 @@ export namespace covey {
             /** ScanRequest expressionAttributeValues. */
             expressionAttributeValues: { [k: string]: covey.v1.AttributeValue.$Properties };
 
-            /** Items read for a page, at least 1. A page also ends at 1 MB. */
+            /** Maximum items to evaluate per page, at least 1. A page also ends at 1 MB. */
             limit?: (number|null);
 
-            /** The last_evaluated_key of the page before. */
+            /** The previous page's last_evaluated_key. */
             exclusiveStartKey?: (covey.v1.Item.$Properties|null);
 
-            /** Which of `total_segments` parts to read: 0 to total_segments - 1. Both or neither. */
+            /** The segment to read, from 0 to total_segments - 1. Set both fields or neither. */
             segment?: (number|null);
 
             /** ScanRequest totalSegments. */
@@ -7828,10 +7837,10 @@ export namespace covey {
                 /** ScanRequest tableName */
                 tableName?: (string|null);
 
-                /** Absent: the table itself. */
+                /** If absent, the table itself is scanned. */
                 indexName?: (string|null);
 
-                /** Drops items after they were read. */
+                /** Filters items after they have been read. */
                 filterExpression?: (string|null);
 
                 /** ScanRequest projectionExpression */
@@ -7843,13 +7852,13 @@ export namespace covey {
                 /** ScanRequest expressionAttributeValues */
                 expressionAttributeValues?: ({ [k: string]: covey.v1.AttributeValue.$Properties }|null);
 
-                /** Items read for a page, at least 1. A page also ends at 1 MB. */
+                /** Maximum items to evaluate per page, at least 1. A page also ends at 1 MB. */
                 limit?: (number|null);
 
-                /** The last_evaluated_key of the page before. */
+                /** The previous page's last_evaluated_key. */
                 exclusiveStartKey?: (covey.v1.Item.$Properties|null);
 
-                /** Which of `total_segments` parts to read: 0 to total_segments - 1. Both or neither. */
+                /** The segment to read, from 0 to total_segments - 1. Set both fields or neither. */
                 segment?: (number|null);
 
                 /** ScanRequest totalSegments */
@@ -7915,7 +7924,7 @@ export namespace covey {
             /** How many items were read. */
             scannedCount: number;
 
-            /** Set when there may be more: the next page's exclusive_start_key. */
+            /** Set if there may be more pages. Pass it as the next exclusive_start_key. */
             lastEvaluatedKey?: (covey.v1.Item.$Properties|null);
 
             /** ScanResponse consumedCapacity. */
@@ -7962,7 +7971,7 @@ export namespace covey {
                 /** How many items were read. */
                 scannedCount?: (number|null);
 
-                /** Set when there may be more: the next page's exclusive_start_key. */
+                /** Set if there may be more pages. Pass it as the next exclusive_start_key. */
                 lastEvaluatedKey?: (covey.v1.Item.$Properties|null);
 
                 /** ScanResponse consumedCapacity */
@@ -8002,7 +8011,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** By table name. */
+            /** Keyed by table name. */
             requestItems: { [k: string]: covey.v1.KeysAndAttributes.$Properties };
 
             /** BatchGetItemRequest returnConsumedCapacity. */
@@ -8040,7 +8049,7 @@ export namespace covey {
             /** Properties of a BatchGetItemRequest. */
             interface $Properties {
 
-                /** By table name. */
+                /** Keyed by table name. */
                 requestItems?: ({ [k: string]: covey.v1.KeysAndAttributes.$Properties }|null);
 
                 /** BatchGetItemRequest returnConsumedCapacity */
@@ -8166,10 +8175,10 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** The items found, by table name, in no order. */
+            /** The items found, keyed by table name, in no particular order. */
             responses: { [k: string]: covey.v1.ItemList.$Properties };
 
-            /** What was not read; ask again. */
+            /** Keys that were not read. The caller should retry them. */
             unprocessedKeys: { [k: string]: covey.v1.KeysAndAttributes.$Properties };
 
             /** BatchGetItemResponse consumedCapacity. */
@@ -8207,10 +8216,10 @@ export namespace covey {
             /** Properties of a BatchGetItemResponse. */
             interface $Properties {
 
-                /** The items found, by table name, in no order. */
+                /** The items found, keyed by table name, in no particular order. */
                 responses?: ({ [k: string]: covey.v1.ItemList.$Properties }|null);
 
-                /** What was not read; ask again. */
+                /** Keys that were not read. The caller should retry them. */
                 unprocessedKeys?: ({ [k: string]: covey.v1.KeysAndAttributes.$Properties }|null);
 
                 /** BatchGetItemResponse consumedCapacity */
@@ -8316,7 +8325,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** By table name. */
+            /** Keyed by table name. */
             requestItems: { [k: string]: covey.v1.WriteRequestList.$Properties };
 
             /** BatchWriteItemRequest returnConsumedCapacity. */
@@ -8357,7 +8366,7 @@ export namespace covey {
             /** Properties of a BatchWriteItemRequest. */
             interface $Properties {
 
-                /** By table name. */
+                /** Keyed by table name. */
                 requestItems?: ({ [k: string]: covey.v1.WriteRequestList.$Properties }|null);
 
                 /** BatchWriteItemRequest returnConsumedCapacity */
@@ -8454,7 +8463,7 @@ export namespace covey {
         interface IWriteRequest extends covey.v1.WriteRequest.$Properties {
         }
 
-        /** Exactly one member is set. */
+        /** Exactly one field is set. */
         class WriteRequest {
 
             /**
@@ -8685,7 +8694,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** What was not written; ask again. */
+            /** Writes that were not applied. The caller should retry them. */
             unprocessedItems: { [k: string]: covey.v1.WriteRequestList.$Properties };
 
             /** BatchWriteItemResponse itemCollectionMetrics. */
@@ -8726,7 +8735,7 @@ export namespace covey {
             /** Properties of a BatchWriteItemResponse. */
             interface $Properties {
 
-                /** What was not written; ask again. */
+                /** Writes that were not applied. The caller should retry them. */
                 unprocessedItems?: ({ [k: string]: covey.v1.WriteRequestList.$Properties }|null);
 
                 /** BatchWriteItemResponse itemCollectionMetrics */
@@ -9067,7 +9076,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** In the order of the request. */
+            /** In request order. */
             responses: covey.v1.ItemResponse.$Properties[];
 
             /** TransactGetItemsResponse consumedCapacity. */
@@ -9105,7 +9114,7 @@ export namespace covey {
             /** Properties of a TransactGetItemsResponse. */
             interface $Properties {
 
-                /** In the order of the request. */
+                /** In request order. */
                 responses?: (covey.v1.ItemResponse.$Properties[]|null);
 
                 /** TransactGetItemsResponse consumedCapacity */
@@ -9142,7 +9151,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Absent: there is no such item. */
+            /** Absent if the item does not exist. */
             item?: (covey.v1.Item.$Properties|null);
 
             /**
@@ -9177,7 +9186,7 @@ export namespace covey {
             /** Properties of an ItemResponse. */
             interface $Properties {
 
-                /** Absent: there is no such item. */
+                /** Absent if the item does not exist. */
                 item?: (covey.v1.Item.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -9213,7 +9222,10 @@ export namespace covey {
             /** TransactWriteItemsRequest transactItems. */
             transactItems: covey.v1.TransactWriteItem.$Properties[];
 
-            /** Up to 36 characters; the same token with the same items has no second effect for 10 minutes. */
+            /**
+             * Idempotency token, up to 36 characters. Repeating the request with this token within 10 minutes has no further
+             * effect.
+             */
             clientRequestToken?: (string|null);
 
             /** TransactWriteItemsRequest returnConsumedCapacity. */
@@ -9257,7 +9269,10 @@ export namespace covey {
                 /** TransactWriteItemsRequest transactItems */
                 transactItems?: (covey.v1.TransactWriteItem.$Properties[]|null);
 
-                /** Up to 36 characters; the same token with the same items has no second effect for 10 minutes. */
+                /**
+                 * Idempotency token, up to 36 characters. Repeating the request with this token within 10 minutes has no further
+                 * effect.
+                 */
                 clientRequestToken?: (string|null);
 
                 /** TransactWriteItemsRequest returnConsumedCapacity */
@@ -9287,7 +9302,7 @@ export namespace covey {
         interface ITransactWriteItem extends covey.v1.TransactWriteItem.$Properties {
         }
 
-        /** Exactly one member is set. */
+        /** Exactly one field is set. */
         class TransactWriteItem {
 
             /**
@@ -9893,19 +9908,19 @@ export namespace covey {
             /** ExecuteStatementRequest statement. */
             statement: string;
 
-            /** One for each question mark of the statement. */
+            /** One value per `?` placeholder. */
             parameters: covey.v1.AttributeValue.$Properties[];
 
             /** ExecuteStatementRequest consistentRead. */
             consistentRead?: (boolean|null);
 
-            /** The next_token of the page before, with the same statement and parameters. */
+            /** The previous page's next_token. The statement and parameters must not change. */
             nextToken?: (string|null);
 
             /** ExecuteStatementRequest returnConsumedCapacity. */
             returnConsumedCapacity: covey.v1.ReturnConsumedCapacity;
 
-            /** How many items to read at most, before the conditions that are not about keys. */
+            /** Maximum items to evaluate, counted before non-key conditions are applied. */
             limit?: (number|null);
 
             /** ExecuteStatementRequest returnValuesOnConditionCheckFailure. */
@@ -9946,19 +9961,19 @@ export namespace covey {
                 /** ExecuteStatementRequest statement */
                 statement?: (string|null);
 
-                /** One for each question mark of the statement. */
+                /** One value per `?` placeholder. */
                 parameters?: (covey.v1.AttributeValue.$Properties[]|null);
 
                 /** ExecuteStatementRequest consistentRead */
                 consistentRead?: (boolean|null);
 
-                /** The next_token of the page before, with the same statement and parameters. */
+                /** The previous page's next_token. The statement and parameters must not change. */
                 nextToken?: (string|null);
 
                 /** ExecuteStatementRequest returnConsumedCapacity */
                 returnConsumedCapacity?: (covey.v1.ReturnConsumedCapacity|null);
 
-                /** How many items to read at most, before the conditions that are not about keys. */
+                /** Maximum items to evaluate, counted before non-key conditions are applied. */
                 limit?: (number|null);
 
                 /** ExecuteStatementRequest returnValuesOnConditionCheckFailure */
@@ -10000,10 +10015,10 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** What SELECT found, or RETURNING asked for. */
+            /** The results of a SELECT or a RETURNING clause. */
             items: covey.v1.Item.$Properties[];
 
-            /** Set when there may be more. */
+            /** Set if there may be more pages. */
             nextToken?: (string|null);
 
             /** ExecuteStatementResponse lastEvaluatedKey. */
@@ -10044,10 +10059,10 @@ export namespace covey {
             /** Properties of an ExecuteStatementResponse. */
             interface $Properties {
 
-                /** What SELECT found, or RETURNING asked for. */
+                /** The results of a SELECT or a RETURNING clause. */
                 items?: (covey.v1.Item.$Properties[]|null);
 
-                /** Set when there may be more. */
+                /** Set if there may be more pages. */
                 nextToken?: (string|null);
 
                 /** ExecuteStatementResponse lastEvaluatedKey */
@@ -10253,7 +10268,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** In the order of the request. */
+            /** In request order. */
             responses: covey.v1.BatchStatementResponse.$Properties[];
 
             /** BatchExecuteStatementResponse consumedCapacity. */
@@ -10291,7 +10306,7 @@ export namespace covey {
             /** Properties of a BatchExecuteStatementResponse. */
             interface $Properties {
 
-                /** In the order of the request. */
+                /** In request order. */
                 responses?: (covey.v1.BatchStatementResponse.$Properties[]|null);
 
                 /** BatchExecuteStatementResponse consumedCapacity */
@@ -10328,10 +10343,10 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Absent: the statement has succeeded. */
+            /** Absent if the statement succeeded. */
             error?: (covey.v1.BatchStatementError.$Properties|null);
 
-            /** Absent: the statement was refused before it reached its table. */
+            /** Absent if the statement was rejected before it reached its table. */
             tableName?: (string|null);
 
             /** BatchStatementResponse item. */
@@ -10369,10 +10384,10 @@ export namespace covey {
             /** Properties of a BatchStatementResponse. */
             interface $Properties {
 
-                /** Absent: the statement has succeeded. */
+                /** Absent if the statement succeeded. */
                 error?: (covey.v1.BatchStatementError.$Properties|null);
 
-                /** Absent: the statement was refused before it reached its table. */
+                /** Absent if the statement was rejected before it reached its table. */
                 tableName?: (string|null);
 
                 /** BatchStatementResponse item */
@@ -10410,13 +10425,13 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** A stable name, such as "ConditionalCheckFailed"; DynamoDB's. */
+            /** A stable DynamoDB error code, such as "ConditionalCheckFailed". */
             code: string;
 
             /** BatchStatementError message. */
             message: string;
 
-            /** The item whose condition failed, if the request asked for it. */
+            /** The item that failed its condition, if requested. */
             item?: (covey.v1.Item.$Properties|null);
 
             /**
@@ -10451,13 +10466,13 @@ export namespace covey {
             /** Properties of a BatchStatementError. */
             interface $Properties {
 
-                /** A stable name, such as "ConditionalCheckFailed"; DynamoDB's. */
+                /** A stable DynamoDB error code, such as "ConditionalCheckFailed". */
                 code?: (string|null);
 
                 /** BatchStatementError message */
                 message?: (string|null);
 
-                /** The item whose condition failed, if the request asked for it. */
+                /** The item that failed its condition, if requested. */
                 item?: (covey.v1.Item.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -10495,7 +10510,10 @@ export namespace covey {
             /** ExecuteTransactionRequest transactStatements. */
             transactStatements: covey.v1.ParameterizedStatement.$Properties[];
 
-            /** Up to 36 characters; the same token with the same statements has no second effect for 10 minutes. */
+            /**
+             * Idempotency token, up to 36 characters. Repeating the request with this token within 10 minutes has no further
+             * effect.
+             */
             clientRequestToken?: (string|null);
 
             /** ExecuteTransactionRequest returnConsumedCapacity. */
@@ -10536,7 +10554,10 @@ export namespace covey {
                 /** ExecuteTransactionRequest transactStatements */
                 transactStatements?: (covey.v1.ParameterizedStatement.$Properties[]|null);
 
-                /** Up to 36 characters; the same token with the same statements has no second effect for 10 minutes. */
+                /**
+                 * Idempotency token, up to 36 characters. Repeating the request with this token within 10 minutes has no further
+                 * effect.
+                 */
                 clientRequestToken?: (string|null);
 
                 /** ExecuteTransactionRequest returnConsumedCapacity */
@@ -10577,7 +10598,7 @@ export namespace covey {
             /** ParameterizedStatement statement. */
             statement: string;
 
-            /** One for each question mark of the statement. */
+            /** One value per `?` placeholder. */
             parameters: covey.v1.AttributeValue.$Properties[];
 
             /** ParameterizedStatement returnValuesOnConditionCheckFailure. */
@@ -10618,7 +10639,7 @@ export namespace covey {
                 /** ParameterizedStatement statement */
                 statement?: (string|null);
 
-                /** One for each question mark of the statement. */
+                /** One value per `?` placeholder. */
                 parameters?: (covey.v1.AttributeValue.$Properties[]|null);
 
                 /** ParameterizedStatement returnValuesOnConditionCheckFailure */
@@ -10656,7 +10677,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** What each SELECT found, in the order of the request. Empty for writes. */
+            /** The result of each SELECT, in request order. Empty for writes. */
             responses: covey.v1.ItemResponse.$Properties[];
 
             /** ExecuteTransactionResponse consumedCapacity. */
@@ -10694,7 +10715,7 @@ export namespace covey {
             /** Properties of an ExecuteTransactionResponse. */
             interface $Properties {
 
-                /** What each SELECT found, in the order of the request. Empty for writes. */
+                /** The result of each SELECT, in request order. Empty for writes. */
                 responses?: (covey.v1.ItemResponse.$Properties[]|null);
 
                 /** ExecuteTransactionResponse consumedCapacity */
@@ -10731,16 +10752,16 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Of a table or a stream. */
+            /** A table or stream ARN. */
             resourceArn: string;
 
-            /** In the IAM policy language: JSON of up to 20 KB. */
+            /** An IAM policy document: JSON, up to 20 KB. */
             policy: string;
 
-            /** Fails unless the current policy has this revision; NO_POLICY: unless there is none. */
+            /** The call fails unless the current policy has this revision. Use NO_POLICY to require that no policy exists. */
             expectedRevisionId?: (string|null);
 
-            /** Accepts a policy that the caller could not change again. */
+            /** Set to true to allow a policy that prevents the caller from changing it again. */
             confirmRemoveSelfResourceAccess?: (boolean|null);
 
             /**
@@ -10775,16 +10796,16 @@ export namespace covey {
             /** Properties of a PutResourcePolicyRequest. */
             interface $Properties {
 
-                /** Of a table or a stream. */
+                /** A table or stream ARN. */
                 resourceArn?: (string|null);
 
-                /** In the IAM policy language: JSON of up to 20 KB. */
+                /** An IAM policy document: JSON, up to 20 KB. */
                 policy?: (string|null);
 
-                /** Fails unless the current policy has this revision; NO_POLICY: unless there is none. */
+                /** The call fails unless the current policy has this revision. Use NO_POLICY to require that no policy exists. */
                 expectedRevisionId?: (string|null);
 
-                /** Accepts a policy that the caller could not change again. */
+                /** Set to true to allow a policy that prevents the caller from changing it again. */
                 confirmRemoveSelfResourceAccess?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -11018,7 +11039,7 @@ export namespace covey {
             /** DeleteResourcePolicyRequest resourceArn. */
             resourceArn: string;
 
-            /** Fails unless the current policy has this revision. */
+            /** The call fails unless the current policy has this revision. */
             expectedRevisionId?: (string|null);
 
             /**
@@ -11056,7 +11077,7 @@ export namespace covey {
                 /** DeleteResourcePolicyRequest resourceArn */
                 resourceArn?: (string|null);
 
-                /** Fails unless the current policy has this revision. */
+                /** The call fails unless the current policy has this revision. */
                 expectedRevisionId?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -11086,7 +11107,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Of the deleted policy. Absent if there was none. */
+            /** The deleted policy's revision. Absent if there was no policy. */
             revisionId?: (string|null);
 
             /**
@@ -11121,7 +11142,7 @@ export namespace covey {
             /** Properties of a DeleteResourcePolicyResponse. */
             interface $Properties {
 
-                /** Of the deleted policy. Absent if there was none. */
+                /** The deleted policy's revision. Absent if there was no policy. */
                 revisionId?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -11151,7 +11172,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** The table_arn of the table. */
+            /** The table's ARN. */
             resourceArn: string;
 
             /** TagResourceRequest tags. */
@@ -11189,7 +11210,7 @@ export namespace covey {
             /** Properties of a TagResourceRequest. */
             interface $Properties {
 
-                /** The table_arn of the table. */
+                /** The table's ARN. */
                 resourceArn?: (string|null);
 
                 /** TagResourceRequest tags */
@@ -11414,7 +11435,7 @@ export namespace covey {
             /** ListTagsOfResourceRequest resourceArn. */
             resourceArn: string;
 
-            /** The next_token of the page before. */
+            /** Not supported, because all tags are returned in one response. */
             nextToken?: (string|null);
 
             /**
@@ -11452,7 +11473,7 @@ export namespace covey {
                 /** ListTagsOfResourceRequest resourceArn */
                 resourceArn?: (string|null);
 
-                /** The next_token of the page before. */
+                /** Not supported, because all tags are returned in one response. */
                 nextToken?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -11627,7 +11648,7 @@ export namespace covey {
             /** TimeToLiveSpecification enabled. */
             enabled: boolean;
 
-            /** A number: seconds since the Unix epoch after which the item expires. */
+            /** The numeric attribute that holds the item's expiry time, in seconds since the Unix epoch. */
             attributeName: string;
 
             /**
@@ -11665,7 +11686,7 @@ export namespace covey {
                 /** TimeToLiveSpecification enabled */
                 enabled?: (boolean|null);
 
-                /** A number: seconds since the Unix epoch after which the item expires. */
+                /** The numeric attribute that holds the item's expiry time, in seconds since the Unix epoch. */
                 attributeName?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -11968,7 +11989,7 @@ export namespace covey {
         interface IPipelineRequest extends covey.v1.PipelineRequest.$Properties {
         }
 
-        /** One frame of calls. Send all calls that are ready at one moment in one frame: a frame costs far more than a call. */
+        /** A frame of calls. Put all calls that are ready into one frame, because a frame costs far more than a call. */
         class PipelineRequest {
 
             /**
@@ -12033,7 +12054,7 @@ export namespace covey {
         interface ICall extends covey.v1.Call.$Properties {
         }
 
-        /** One request. Calls of one stream run concurrently and are answered in any order. */
+        /** One request. Calls on a stream run concurrently and can complete in any order. */
         class Call {
 
             /**
@@ -12045,39 +12066,39 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Chosen by the client, unique among the calls of this stream that are not answered yet. */
+            /** Chosen by the client. Must be unique among the stream's pending calls. */
             id: number;
 
-            /** The operation by its DynamoDB name, such as "PutItem". */
+            /** The DynamoDB operation name, such as "PutItem". */
             operation: string;
 
             /** The request as DynamoDB JSON in UTF-8. */
             body: Uint8Array;
 
             /**
-             * Identifies a write over its retries, up to 64 characters. The same id is answered for 10 minutes from the first
-             * result, so a write with an id may be repeated safely, on any node. Empty: none.
+             * Optional idempotency key for a write, up to 64 characters. For 10 minutes, a call with the same id returns the
+             * first result, so the write can safely be retried on any node.
              */
             operationId: string;
 
-            /** After so many milliseconds the answer is no longer wanted. 0: the server's own bound. */
+            /** How long the client will wait for the response. 0 uses the server's own limit. */
             timeoutMs: number;
 
             /**
-             * Set when the client chose this node because it takes it for the proposer of this partition. The reply then says
-             * who is, if the node knows better.
+             * Set if the client chose this node as the presumed leader of this partition. If the node knows of a different
+             * leader, the Reply names it.
              */
             proposerOfPartition?: (number|null);
 
             /**
-             * Set it when the same operation was sent before and was not answered, or might have taken effect: that attempt may
-             * still wait in a queue, and must not write after this one was answered that its condition failed.
+             * Set this if an earlier attempt at the same operation got no response or may have taken effect. That attempt may
+             * still be queued, and the server must stop it from writing after this one has reported a failed condition.
              */
             retry: boolean;
 
             /**
-             * Of an eventual read: what the client has written, as told in `Reply.written`, at least for the partitions that are read.
-             * The answer shows it, whichever node answers.
+             * Gives an eventual read read-your-writes consistency on any node. Pass the client's `Reply.written` positions, at
+             * least for the partitions being read.
              */
             written: covey.v1.Written.$Properties[];
 
@@ -12113,39 +12134,39 @@ export namespace covey {
             /** Properties of a Call. */
             interface $Properties {
 
-                /** Chosen by the client, unique among the calls of this stream that are not answered yet. */
+                /** Chosen by the client. Must be unique among the stream's pending calls. */
                 id?: (number|null);
 
-                /** The operation by its DynamoDB name, such as "PutItem". */
+                /** The DynamoDB operation name, such as "PutItem". */
                 operation?: (string|null);
 
                 /** The request as DynamoDB JSON in UTF-8. */
                 body?: (Uint8Array|null);
 
                 /**
-                 * Identifies a write over its retries, up to 64 characters. The same id is answered for 10 minutes from the first
-                 * result, so a write with an id may be repeated safely, on any node. Empty: none.
+                 * Optional idempotency key for a write, up to 64 characters. For 10 minutes, a call with the same id returns the
+                 * first result, so the write can safely be retried on any node.
                  */
                 operationId?: (string|null);
 
-                /** After so many milliseconds the answer is no longer wanted. 0: the server's own bound. */
+                /** How long the client will wait for the response. 0 uses the server's own limit. */
                 timeoutMs?: (number|null);
 
                 /**
-                 * Set when the client chose this node because it takes it for the proposer of this partition. The reply then says
-                 * who is, if the node knows better.
+                 * Set if the client chose this node as the presumed leader of this partition. If the node knows of a different
+                 * leader, the Reply names it.
                  */
                 proposerOfPartition?: (number|null);
 
                 /**
-                 * Set it when the same operation was sent before and was not answered, or might have taken effect: that attempt may
-                 * still wait in a queue, and must not write after this one was answered that its condition failed.
+                 * Set this if an earlier attempt at the same operation got no response or may have taken effect. That attempt may
+                 * still be queued, and the server must stop it from writing after this one has reported a failed condition.
                  */
                 retry?: (boolean|null);
 
                 /**
-                 * Of an eventual read: what the client has written, as told in `Reply.written`, at least for the partitions that are read.
-                 * The answer shows it, whichever node answers.
+                 * Gives an eventual read read-your-writes consistency on any node. Pass the client's `Reply.written` positions, at
+                 * least for the partitions being read.
                  */
                 written?: (covey.v1.Written.$Properties[]|null);
 
@@ -12164,7 +12185,7 @@ export namespace covey {
         interface IWritten extends covey.v1.Written.$Properties {
         }
 
-        /** The newest entry of a partition's log that holds a write of the client. */
+        /** The index of the client's latest write in a partition's log. */
         class Written {
 
             /**
@@ -12235,7 +12256,7 @@ export namespace covey {
         interface IPipelineResponse extends covey.v1.PipelineResponse.$Properties {
         }
 
-        /** One frame of replies: all that became ready at one moment. */
+        /** A frame of all replies that became ready at the same time. */
         class PipelineResponse {
 
             /**
@@ -12250,7 +12271,7 @@ export namespace covey {
             /** PipelineResponse replies. */
             replies: covey.v1.Reply.$Properties[];
 
-            /** The epoch of the topology that the node uses. A client with an older one calls Cluster.GetTopology. */
+            /** The node's topology epoch. A client with an older epoch should call Cluster.GetTopology. */
             topologyEpoch: number;
 
             /**
@@ -12288,7 +12309,7 @@ export namespace covey {
                 /** PipelineResponse replies */
                 replies?: (covey.v1.Reply.$Properties[]|null);
 
-                /** The epoch of the topology that the node uses. A client with an older one calls Cluster.GetTopology. */
+                /** The node's topology epoch. A client with an older epoch should call Cluster.GetTopology. */
                 topologyEpoch?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -12310,7 +12331,7 @@ export namespace covey {
         interface IReply extends covey.v1.Reply.$Properties {
         }
 
-        /** The answer to the call with the same id; every call gets exactly one while its stream lives. */
+        /** The response to the call with the same id. Every call gets exactly one, unless the stream ends first. */
         class Reply {
 
             /**
@@ -12325,16 +12346,16 @@ export namespace covey {
             /** Reply id. */
             id: number;
 
-            /** The answer as DynamoDB JSON in UTF-8. */
+            /** The response as DynamoDB JSON in UTF-8. */
             body?: (Uint8Array|null);
 
             /** Reply error. */
             error?: (covey.v1.Error.$Properties|null);
 
-            /** Only in answer to a call with `proposer_of_partition`: the node id of the proposer, when it is another node. */
+            /** The leader's node id. Set only if the call had `proposer_of_partition` and another node is the leader. */
             proposerNodeId: string;
 
-            /** Where the call's writes are. */
+            /** The log positions of the call's writes. */
             written: covey.v1.Written.$Properties[];
 
             /** Reply result. */
@@ -12375,16 +12396,16 @@ export namespace covey {
                 /** Reply id */
                 id?: (number|null);
 
-                /** The answer as DynamoDB JSON in UTF-8. */
+                /** The response as DynamoDB JSON in UTF-8. */
                 body?: (Uint8Array|null);
 
                 /** Reply error */
                 error?: (covey.v1.Error.$Properties|null);
 
-                /** Only in answer to a call with `proposer_of_partition`: the node id of the proposer, when it is another node. */
+                /** The leader's node id. Set only if the call had `proposer_of_partition` and another node is the leader. */
                 proposerNodeId?: (string|null);
 
-                /** Where the call's writes are. */
+                /** The log positions of the call's writes. */
                 written?: (covey.v1.Written.$Properties[]|null);
 
                 /** Reply result */
@@ -12415,8 +12436,8 @@ export namespace covey {
         }
 
         /**
-         * A failed request. Unary calls carry it, encoded, in the trailing metadata entry `covey-error-bin`; pipelined calls
-         * carry it in their reply. Match `code`, never `message`.
+         * Describes a failed request. Unary calls return it encoded in the `covey-error-bin` trailer, and pipelined calls
+         * return it in their Reply. Match on `code`, never on `message`.
          */
         class Error {
 
@@ -12429,21 +12450,21 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** A stable name, such as "ConditionalCheckFailedException"; most are DynamoDB's. */
+            /** A stable error code, such as "ConditionalCheckFailedException". Most codes are the same as DynamoDB's. */
             code: string;
 
-            /** For people; may change at any time. */
+            /** Human-readable text that may change at any time. */
             message: string;
 
             /** Error outcome. */
             outcome: covey.v1.Outcome;
 
-            /** Further members, as one JSON object in UTF-8, such as {"Item": ...} or {"CancellationReasons": ...}. Empty: none. */
+            /** Extra fields as a UTF-8 JSON object, such as {"Item": ...} or {"CancellationReasons": ...}. May be empty. */
             details: Uint8Array;
 
             /**
-             * The error was shortened to fit into the 8 KiB of metadata that gRPC libraries accept by default: `details` may lack
-             * items, and the messages of cancellation reasons, but never their codes. Pipelined calls always get the whole error.
+             * True if the error was shortened to fit gRPC's default 8 KiB metadata limit. `details` may then omit items and
+             * cancellation messages, but always keeps the cancellation codes. Errors of pipelined calls are never truncated.
              */
             truncated: boolean;
 
@@ -12479,21 +12500,21 @@ export namespace covey {
             /** Properties of an Error. */
             interface $Properties {
 
-                /** A stable name, such as "ConditionalCheckFailedException"; most are DynamoDB's. */
+                /** A stable error code, such as "ConditionalCheckFailedException". Most codes are the same as DynamoDB's. */
                 code?: (string|null);
 
-                /** For people; may change at any time. */
+                /** Human-readable text that may change at any time. */
                 message?: (string|null);
 
                 /** Error outcome */
                 outcome?: (covey.v1.Outcome|null);
 
-                /** Further members, as one JSON object in UTF-8, such as {"Item": ...} or {"CancellationReasons": ...}. Empty: none. */
+                /** Extra fields as a UTF-8 JSON object, such as {"Item": ...} or {"CancellationReasons": ...}. May be empty. */
                 details?: (Uint8Array|null);
 
                 /**
-                 * The error was shortened to fit into the 8 KiB of metadata that gRPC libraries accept by default: `details` may lack
-                 * items, and the messages of cancellation reasons, but never their codes. Pipelined calls always get the whole error.
+                 * True if the error was shortened to fit gRPC's default 8 KiB metadata limit. `details` may then omit items and
+                 * cancellation messages, but always keeps the cancellation codes. Errors of pipelined calls are never truncated.
                  */
                 truncated?: (boolean|null);
 
@@ -12505,16 +12526,16 @@ export namespace covey {
             type $Shape = covey.v1.Error.$Properties;
         }
 
-        /** What is known about the effect of a failed request. */
+        /** Whether a failed request took effect. */
         enum Outcome {
 
             /** Treat as OUTCOME_UNKNOWN. */
             OUTCOME_UNSPECIFIED = 0,
 
-            /** The request certainly had, and will have, no effect. */
+            /** The request had no effect and never will. */
             OUTCOME_NONE = 1,
 
-            /** The request may have taken effect, or may yet do so. Repeating it with the same operation id is safe. */
+            /** The request may have taken effect, or may still do so. It is safe to retry with the same operation id. */
             OUTCOME_UNKNOWN = 2
         }
 
@@ -12537,13 +12558,13 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** Only the streams of this table. */
+            /** If set, only this table's streams are listed. */
             tableName?: (string|null);
 
-            /** Streams in a page: 1 to 100, the default. */
+            /** Page size, from 1 to 100. Default 100. */
             limit?: (number|null);
 
-            /** The last_evaluated_stream_arn of the page before. */
+            /** The previous page's last_evaluated_stream_arn. */
             exclusiveStartStreamArn?: (string|null);
 
             /**
@@ -12578,13 +12599,13 @@ export namespace covey {
             /** Properties of a ListStreamsRequest. */
             interface $Properties {
 
-                /** Only the streams of this table. */
+                /** If set, only this table's streams are listed. */
                 tableName?: (string|null);
 
-                /** Streams in a page: 1 to 100, the default. */
+                /** Page size, from 1 to 100. Default 100. */
                 limit?: (number|null);
 
-                /** The last_evaluated_stream_arn of the page before. */
+                /** The previous page's last_evaluated_stream_arn. */
                 exclusiveStartStreamArn?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -12694,7 +12715,7 @@ export namespace covey {
             /** ListStreamsResponse streams. */
             streams: covey.v1.Stream.$Properties[];
 
-            /** Set when there are more. */
+            /** Set if there are more streams. */
             lastEvaluatedStreamArn?: (string|null);
 
             /**
@@ -12732,7 +12753,7 @@ export namespace covey {
                 /** ListStreamsResponse streams */
                 streams?: (covey.v1.Stream.$Properties[]|null);
 
-                /** Set when there are more. */
+                /** Set if there are more streams. */
                 lastEvaluatedStreamArn?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -12846,13 +12867,13 @@ export namespace covey {
             /** DescribeStreamRequest streamArn. */
             streamArn: string;
 
-            /** Shards in a page: 1 to 100, the default. */
+            /** Page size, from 1 to 100. Default 100. */
             limit?: (number|null);
 
-            /** The last_evaluated_shard_id of the page before. */
+            /** The previous page's last_evaluated_shard_id. */
             exclusiveStartShardId?: (string|null);
 
-            /** Shards have no children here: with it, none is returned. */
+            /** Covey's shards have no children, so a filter always returns no shards. */
             shardFilter?: (covey.v1.ShardFilter.$Properties|null);
 
             /**
@@ -12890,13 +12911,13 @@ export namespace covey {
                 /** DescribeStreamRequest streamArn */
                 streamArn?: (string|null);
 
-                /** Shards in a page: 1 to 100, the default. */
+                /** Page size, from 1 to 100. Default 100. */
                 limit?: (number|null);
 
-                /** The last_evaluated_shard_id of the page before. */
+                /** The previous page's last_evaluated_shard_id. */
                 exclusiveStartShardId?: (string|null);
 
-                /** Shards have no children here: with it, none is returned. */
+                /** Covey's shards have no children, so a filter always returns no shards. */
                 shardFilter?: (covey.v1.ShardFilter.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -12948,7 +12969,7 @@ export namespace covey {
             /** SequenceNumberRange startingSequenceNumber. */
             startingSequenceNumber: string;
 
-            /** Only of a closed shard. */
+            /** Set only if the shard is closed. */
             endingSequenceNumber?: (string|null);
 
             /**
@@ -12986,7 +13007,7 @@ export namespace covey {
                 /** SequenceNumberRange startingSequenceNumber */
                 startingSequenceNumber?: (string|null);
 
-                /** Only of a closed shard. */
+                /** Set only if the shard is closed. */
                 endingSequenceNumber?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -13111,7 +13132,7 @@ export namespace covey {
             /** StreamDescription shards. */
             shards: covey.v1.Shard.$Properties[];
 
-            /** Set when there are more. */
+            /** Set if there are more shards. */
             lastEvaluatedShardId?: (string|null);
 
             /**
@@ -13170,7 +13191,7 @@ export namespace covey {
                 /** StreamDescription shards */
                 shards?: (covey.v1.Shard.$Properties[]|null);
 
-                /** Set when there are more. */
+                /** Set if there are more shards. */
                 lastEvaluatedShardId?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -13252,10 +13273,10 @@ export namespace covey {
             /** SHARD_ITERATOR_TYPE_UNSPECIFIED value */
             SHARD_ITERATOR_TYPE_UNSPECIFIED = 0,
 
-            /** From the oldest record on. */
+            /** Starts at the oldest record. */
             SHARD_ITERATOR_TYPE_TRIM_HORIZON = 1,
 
-            /** Only records that are yet to come. */
+            /** Returns only new records. */
             SHARD_ITERATOR_TYPE_LATEST = 2,
 
             /** SHARD_ITERATOR_TYPE_AT_SEQUENCE_NUMBER value */
@@ -13296,7 +13317,7 @@ export namespace covey {
             /** GetShardIteratorRequest shardIteratorType. */
             shardIteratorType: covey.v1.ShardIteratorType;
 
-            /** Needed with the types that name it, and with no other. */
+            /** Required for the matching iterator types, and not allowed for the others. */
             sequenceNumber?: (string|null);
 
             /** GetShardIteratorRequest timestamp. */
@@ -13343,7 +13364,7 @@ export namespace covey {
                 /** GetShardIteratorRequest shardIteratorType */
                 shardIteratorType?: (covey.v1.ShardIteratorType|null);
 
-                /** Needed with the types that name it, and with no other. */
+                /** Required for the matching iterator types, and not allowed for the others. */
                 sequenceNumber?: (string|null);
 
                 /** GetShardIteratorRequest timestamp */
@@ -13444,7 +13465,7 @@ export namespace covey {
             /** GetRecordsRequest shardIterator. */
             shardIterator: string;
 
-            /** Records in a page: 1 to 1,000, the default. A page also ends at 1 MB. */
+            /** Page size, from 1 to 1,000. Default 1,000. A page also ends at 1 MB. */
             limit?: (number|null);
 
             /**
@@ -13482,7 +13503,7 @@ export namespace covey {
                 /** GetRecordsRequest shardIterator */
                 shardIterator?: (string|null);
 
-                /** Records in a page: 1 to 1,000, the default. A page also ends at 1 MB. */
+                /** Page size, from 1 to 1,000. Default 1,000. A page also ends at 1 MB. */
                 limit?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -13605,7 +13626,7 @@ export namespace covey {
             /** StreamRecord keys. */
             keys?: (covey.v1.Item.$Properties|null);
 
-            /** Images that the stream's view does not have, or that there are none of, are absent. */
+            /** An image is absent if it does not exist or the stream's view type excludes it. */
             newImage?: (covey.v1.Item.$Properties|null);
 
             /** StreamRecord oldImage. */
@@ -13658,7 +13679,7 @@ export namespace covey {
                 /** StreamRecord keys */
                 keys?: (covey.v1.Item.$Properties|null);
 
-                /** Images that the stream's view does not have, or that there are none of, are absent. */
+                /** An image is absent if it does not exist or the stream's view type excludes it. */
                 newImage?: (covey.v1.Item.$Properties|null);
 
                 /** StreamRecord oldImage */
@@ -13709,7 +13730,7 @@ export namespace covey {
             /** Unknown fields preserved while decoding when enabled */
             $unknowns?: Uint8Array[];
 
-            /** The same whenever the record is read. */
+            /** Stays the same if the record is read again. */
             eventId: string;
 
             /** Record eventName. */
@@ -13727,7 +13748,7 @@ export namespace covey {
             /** Record dynamodb. */
             dynamodb?: (covey.v1.StreamRecord.$Properties|null);
 
-            /** Only of an item that was deleted because it had expired. */
+            /** Set only if the item was deleted because it expired. */
             userIdentity?: (covey.v1.Identity.$Properties|null);
 
             /**
@@ -13762,7 +13783,7 @@ export namespace covey {
             /** Properties of a Record. */
             interface $Properties {
 
-                /** The same whenever the record is read. */
+                /** Stays the same if the record is read again. */
                 eventId?: (string|null);
 
                 /** Record eventName */
@@ -13780,7 +13801,7 @@ export namespace covey {
                 /** Record dynamodb */
                 dynamodb?: (covey.v1.StreamRecord.$Properties|null);
 
-                /** Only of an item that was deleted because it had expired. */
+                /** Set only if the item was deleted because it expired. */
                 userIdentity?: (covey.v1.Identity.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -13897,7 +13918,7 @@ export namespace covey {
             /** ShardPosition shardId. */
             shardId: string;
 
-            /** The position that the last response for this shard had. */
+            /** The position from the last response for this shard. */
             position: string;
 
             /**
@@ -13935,7 +13956,7 @@ export namespace covey {
                 /** ShardPosition shardId */
                 shardId?: (string|null);
 
-                /** The position that the last response for this shard had. */
+                /** The position from the last response for this shard. */
                 position?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -13968,13 +13989,13 @@ export namespace covey {
             /** FollowStreamRequest streamArn. */
             streamArn: string;
 
-            /** Where to go on. Empty in the first call. */
+            /** Positions to resume from. Empty in the first call. */
             positions: covey.v1.ShardPosition.$Properties[];
 
-            /** Shards without a position begin with records that are yet to come. Default: with the oldest record. */
+            /** If true, shards without a position return only new records. By default, they start at the oldest record. */
             fromLatest: boolean;
 
-            /** Follow only these shards. Empty: all of them. */
+            /** The shards to follow. If empty, all shards are followed. */
             shardIds: string[];
 
             /**
@@ -14012,13 +14033,13 @@ export namespace covey {
                 /** FollowStreamRequest streamArn */
                 streamArn?: (string|null);
 
-                /** Where to go on. Empty in the first call. */
+                /** Positions to resume from. Empty in the first call. */
                 positions?: (covey.v1.ShardPosition.$Properties[]|null);
 
-                /** Shards without a position begin with records that are yet to come. Default: with the oldest record. */
+                /** If true, shards without a position return only new records. By default, they start at the oldest record. */
                 fromLatest?: (boolean|null);
 
-                /** Follow only these shards. Empty: all of them. */
+                /** The shards to follow. If empty, all shards are followed. */
                 shardIds?: (string[]|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -14036,7 +14057,7 @@ export namespace covey {
         interface IFollowStreamResponse extends covey.v1.FollowStreamResponse.$Properties {
         }
 
-        /** Some records of one shard, in order. */
+        /** A batch of records from one shard, in order. */
         class FollowStreamResponse {
 
             /**
@@ -14051,13 +14072,13 @@ export namespace covey {
             /** FollowStreamResponse shardId. */
             shardId: string;
 
-            /** What GetRecords returns, as DynamoDB JSON in UTF-8. Empty: there are no more records for now. */
+            /** A GetRecords response as DynamoDB JSON in UTF-8. Empty if there are currently no new records. */
             body: Uint8Array;
 
-            /** Behind the last of these records. A call that names it goes on from there, however much later. */
+            /** The position after these records. Pass it in a later call to resume. Positions do not expire. */
             position: string;
 
-            /** The shard is closed: nothing follows. */
+            /** True if the shard is closed and has no more records. */
             isClosed: boolean;
 
             /**
@@ -14095,13 +14116,13 @@ export namespace covey {
                 /** FollowStreamResponse shardId */
                 shardId?: (string|null);
 
-                /** What GetRecords returns, as DynamoDB JSON in UTF-8. Empty: there are no more records for now. */
+                /** A GetRecords response as DynamoDB JSON in UTF-8. Empty if there are currently no new records. */
                 body?: (Uint8Array|null);
 
-                /** Behind the last of these records. A call that names it goes on from there, however much later. */
+                /** The position after these records. Pass it in a later call to resume. Positions do not expire. */
                 position?: (string|null);
 
-                /** The shard is closed: nothing follows. */
+                /** True if the shard is closed and has no more records. */
                 isClosed?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -14135,7 +14156,7 @@ export namespace covey {
         interface IAttributeDefinition extends covey.v1.AttributeDefinition.$Properties {
         }
 
-        /** The type of an attribute that a key uses. */
+        /** The name and type of a key attribute. */
         class AttributeDefinition {
 
             /**
@@ -14306,7 +14327,7 @@ export namespace covey {
         interface IProjection extends covey.v1.Projection.$Properties {
         }
 
-        /** Which attributes an index holds beside its keys and the table's. */
+        /** The attributes that an index stores in addition to the index and table keys. */
         class Projection {
 
             /**
@@ -14474,7 +14495,10 @@ export namespace covey {
         interface IOnDemandThroughput extends covey.v1.OnDemandThroughput.$Properties {
         }
 
-        /** The most units per second that a table or index on demand is to take. Covey records them and limits nothing. */
+        /**
+         * Maximum request units per second for an on-demand table or index. Covey stores these limits but does not enforce
+         * them.
+         */
         class OnDemandThroughput {
 
             /**
@@ -14545,7 +14569,7 @@ export namespace covey {
         interface ILocalSecondaryIndex extends covey.v1.LocalSecondaryIndex.$Properties {
         }
 
-        /** An index with the table's partition key and another sort key, as consistent as the table. */
+        /** An index with the table's partition key and a different sort key. It has the same consistency as the table. */
         class LocalSecondaryIndex {
 
             /**
@@ -14622,7 +14646,7 @@ export namespace covey {
         interface IGlobalSecondaryIndex extends covey.v1.GlobalSecondaryIndex.$Properties {
         }
 
-        /** An index with keys of its own, eventually consistent. */
+        /** An eventually consistent index with its own key. */
         class GlobalSecondaryIndex {
 
             /**
@@ -14745,7 +14769,7 @@ export namespace covey {
             /** StreamSpecification streamEnabled. */
             streamEnabled?: (boolean|null);
 
-            /** Only when the stream is enabled. */
+            /** Set only if the stream is enabled. */
             streamViewType: covey.v1.StreamViewType;
 
             /**
@@ -14783,7 +14807,7 @@ export namespace covey {
                 /** StreamSpecification streamEnabled */
                 streamEnabled?: (boolean|null);
 
-                /** Only when the stream is enabled. */
+                /** Set only if the stream is enabled. */
                 streamViewType?: (covey.v1.StreamViewType|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -15032,7 +15056,7 @@ export namespace covey {
             /** GlobalSecondaryIndexDescription indexStatus. */
             indexStatus: covey.v1.IndexStatus;
 
-            /** Whether items that were there before the index are still being added to it. */
+            /** Whether existing items are still being added to the index. */
             backfilling?: (boolean|null);
 
             /** GlobalSecondaryIndexDescription indexArn. */
@@ -15097,7 +15121,7 @@ export namespace covey {
                 /** GlobalSecondaryIndexDescription indexStatus */
                 indexStatus?: (covey.v1.IndexStatus|null);
 
-                /** Whether items that were there before the index are still being added to it. */
+                /** Whether existing items are still being added to the index. */
                 backfilling?: (boolean|null);
 
                 /** GlobalSecondaryIndexDescription indexArn */
@@ -15355,7 +15379,10 @@ export namespace covey {
         interface IWarmThroughput extends covey.v1.WarmThroughput.$Properties {
         }
 
-        /** What a table can take at once. Covey limits no throughput: these are the figures of DynamoDB. */
+        /**
+         * The throughput that a table can handle immediately. Covey does not limit throughput and just reports DynamoDB's
+         * values.
+         */
         class WarmThroughput {
 
             /**
@@ -15518,7 +15545,7 @@ export namespace covey {
             /** TableDescription tableName. */
             tableName: string;
 
-            /** Never used twice. */
+            /** Never reused. */
             tableId: string;
 
             /** TableDescription tableArn. */
@@ -15613,7 +15640,7 @@ export namespace covey {
                 /** TableDescription tableName */
                 tableName?: (string|null);
 
-                /** Never used twice. */
+                /** Never reused. */
                 tableId?: (string|null);
 
                 /** TableDescription tableArn */
