@@ -1,16 +1,19 @@
-/** Signs the opening of gRPC calls (A6): a POST without a body, to the method's path. */
+/** Signs each gRPC call when it opens (A6). The call is signed as a POST to the method's path with an empty body. */
 import { Metadata } from "@grpc/grpc-js";
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
 import { signRequest, type Credentials } from "../core/signature.js";
 import { SIGNING_SERVICE } from "../proto/services.js";
 
-/** A function is called whenever a call or stream is opened, so it should cache what is slow to get. */
+/** Credentials or a provider. The provider runs whenever a call or stream opens, so it should cache slow lookups. */
 export type CredentialsSource = Credentials | (() => Credentials | Promise<Credentials>);
 
 const PROVIDER_TIMEOUT_MS = 10_000;
 
-/** The metadata of a call to `host`. Rejects with MissingAuthenticationTokenException if the source fails. */
+/**
+ * Returns the signed metadata for a call to `host`. Rejects with MissingAuthenticationTokenException if the credentials
+ * provider fails.
+ */
 export async function signCall(
   source: CredentialsSource | undefined,
   { host, path }: { readonly host: string; readonly path: string },
@@ -28,7 +31,7 @@ export async function signCall(
     });
     const options = { credentials, service: SIGNING_SERVICE, region: "covey", nowMs: clock.wallMs() };
     const headers = signRequest({ method: "POST", path, headers: { host } }, options);
-    // The host travels as `:authority`.
+    // gRPC sends the host as `:authority`.
     for (const [name, value] of Object.entries(headers)) if (name !== "host") metadata.set(name, value);
     return metadata;
   } catch (cause) {

@@ -1,6 +1,6 @@
 /**
- * The client's connections and its picture of the cluster. The picture is fetched when there is none, when a node tells of
- * a newer epoch, when a node fails, and when it is old; requests go on with the one at hand meanwhile.
+ * Manages the client's connections and its cached topology. The topology is fetched on first use, when a node reports a
+ * newer epoch, when a node fails, and when it gets old. Requests keep using the cached copy during a refresh.
  */
 import type { ChannelCredentials } from "@grpc/grpc-js";
 import type { Clock } from "../core/clock.js";
@@ -15,22 +15,22 @@ import { RouteTable, type Route, type Topology } from "./route-table.js";
 import { Session } from "./session.js";
 
 export interface ClusterConnectionsOptions {
-  /** Addresses to begin with, "host:port"; any node of the cluster. At least one. */
+  /** Seed addresses ("host:port") of any nodes in the cluster. At least one is required. */
   readonly endpoints: readonly string[];
   readonly credentials: ChannelCredentials;
-  /** Absent: calls are not signed. */
+  /** If omitted, calls are not signed. */
   readonly signWith?: CredentialsSource | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly connectTimeoutMs: number;
-  /** How many calls to one node may be sent and not yet answered. */
+  /** Maximum calls in flight to one node. */
   readonly callsInFlightMax: number;
 }
 
-/** Node states and proposers change without a new epoch, in milliseconds. */
+/** Maximum age of the cached topology. Node states and leaders can change without a new epoch. */
 const TOPOLOGY_OLD_MS = 10_000;
 
-/** However many requests fail, the topology is not asked for more often than this, in milliseconds. */
+/** Minimum interval between background refreshes, no matter how many requests fail. */
 const REFRESH_INTERVAL_MS = 200;
 
 const TOPOLOGY_TIMEOUT_MS = 1_000;
@@ -42,7 +42,7 @@ export class ClusterConnections {
   readonly #connections = new Map<string, NodeConnection>();
   #refreshing: Promise<void> | undefined;
   #refreshedMs = -Infinity;
-  /** The address that returned this cluster's topology last: a node or a seed. */
+  /** The node or seed address that most recently returned this cluster's topology. */
   #topologySource: string | undefined;
   #closed = false;
 
@@ -54,7 +54,9 @@ export class ClusterConnections {
     return this.#closed;
   }
 
-  /** Requests that wait for a node; `undefined` while it counts as unreachable, which also starts a probe. */
+  /**
+   * Returns a node's pending request count, or `undefined` if it is considered unreachable. Also probes suspect nodes.
+   */
   readonly #loadOf = (nodeId: NodeId): number | undefined => {
     const address = this.routes.addressOf(nodeId);
     if (address === undefined) return undefined;
@@ -82,7 +84,7 @@ export class ClusterConnections {
     return { connection, nodeId: node.nodeId };
   }
 
-  /** The connection to a node; made when there is none. */
+  /** Returns the connection to `address`, creating it if needed. */
   #connection(address: string): NodeConnection {
     let connection = this.#connections.get(address);
     if (!connection) {
@@ -100,7 +102,7 @@ export class ClusterConnections {
     return connection;
   }
 
-  /** A connection to the least busy node that is well. Rejects with CoveyError. */
+  /** Returns a connection to the least busy healthy node. Rejects with CoveyError. */
   async anyConnection(): Promise<NodeConnection> {
     if (this.routes.epoch === 0) await this.refresh();
     else this.refreshWhenOld();
@@ -110,17 +112,17 @@ export class ClusterConnections {
     return chosen.connection;
   }
 
-  /** Fetches the topology; calls that come meanwhile share the one fetch. Rejects with CoveyError when nobody answers. */
+  /** Fetches the topology. Concurrent callers share one fetch. Rejects with CoveyError if no node responds. */
   refresh(): Promise<void> {
     this.#refreshing ??= this.#fetch().finally(() => (this.#refreshing = undefined));
     return this.#refreshing;
   }
 
-  /** Has the topology fetched in the background, unless that was done just now. */
+  /** Refreshes the topology in the background, unless it was just refreshed. */
   refreshSoon(): void {
     const nowMs = this.#options.clock.monotonicMs();
     if (this.#closed || this.#refreshing || nowMs < this.#refreshedMs + REFRESH_INTERVAL_MS) return;
-    // Whoever cannot be asked now cannot be asked for its requests either: those report it, here the old picture stays.
+    // Keep the old topology on failure. If no node is reachable, the requests themselves will report it.
     this.refresh().catch(() => undefined);
   }
 
@@ -128,7 +130,7 @@ export class ClusterConnections {
     if (this.#options.clock.monotonicMs() > this.#refreshedMs + TOPOLOGY_OLD_MS) this.refreshSoon();
   }
 
-  /** What a request fails with that finds nobody to tell it of the cluster. */
+  /** Builds the error for a request that cannot get the topology from any node. */
   unanswered(cause?: unknown): CoveyError {
     const asked = this.#options.endpoints.join(", ");
     return new CoveyError("ServiceUnavailable", `no node responds at ${asked}`, { cause });
@@ -163,7 +165,10 @@ export class ClusterConnections {
     throw isAccessRefusal(cause) ? cause : this.unanswered(cause);
   }
 
-  /** Nodes that are well first, in random order, so that many clients do not all ask one. */
+  /**
+   * Returns the addresses to try, healthy nodes first. The order is shuffled so that clients do not all hit the same
+   * node.
+   */
   #askable(): Set<string> {
     const { random, endpoints } = this.#options;
     const nodes = this.routes.nodes.filter(({ alive }) => alive).map(({ address }) => address);
@@ -176,7 +181,7 @@ export class ClusterConnections {
     ]);
   }
 
-  /** Lets go of nodes that are in the topology no more, once nothing is in flight to them. */
+  /** Closes idle connections to nodes that have left the topology. */
   #dropForeign(): void {
     const addresses = new Set(this.routes.nodes.map(({ address }) => address));
     for (const [address, connection] of this.#connections) {

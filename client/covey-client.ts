@@ -1,11 +1,11 @@
 /**
- * The client library for programs in JavaScript and TypeScript: plain values in and out, over gRPC, straight to the node
- * that holds the item.
+ * The client library for JavaScript and TypeScript. It takes and returns plain values, and sends each request over gRPC
+ * directly to a node that holds the item.
  *
  *     const client = new CoveyClient({ endpoints: ["127.0.0.1:7000"] });
  *     await client.putItem({ tableName: "chat", item: { chat_id: "a", message_id: 1n, text: "hello" } });
  *
- * Writes carry an operation id, so the client repeats them safely when a node fails in the middle.
+ * Writes carry an operation id, so the client can safely retry them if a node fails mid-request.
  */
 import type { Clock } from "../core/clock.js";
 import type { Random } from "../core/random.js";
@@ -27,23 +27,23 @@ import type { TransactionSender } from "./transactions/transaction-request.js";
 import { readTransaction, SqlTransaction, Transaction } from "./transactions/transaction.js";
 
 export interface CoveyClientOptions {
-  /** gRPC addresses to begin with, "host:port": one is enough, a few survive the loss of one. */
+  /** Seed gRPC addresses ("host:port"). One is enough, but list several in case a node is down. */
   readonly endpoints: readonly string[];
-  /** `true`: TLS with the authorities that Node.js trusts. Default: no encryption. */
+  /** Pass `true` to use TLS with Node's default certificate authorities. Default: no encryption. */
   readonly tls?: boolean | TlsOptions | undefined;
-  /** The time for a request with all its attempts, in milliseconds. Default 10,000. */
+  /** Timeout for a request, including all retries. Default 10,000. */
   readonly requestTimeoutMs?: number;
   /**
-   * How long to wait for one node before asking another, in milliseconds. Default 2,500. Lower finds a node that hangs
-   * sooner, and repeats more for nothing when nodes are merely slow.
+   * How long to wait for one node before trying another. Default 2,500. A lower value detects a hung node sooner, but
+   * causes more needless retries when nodes are just slow.
    */
   readonly attemptTimeoutMs?: number;
   /** An access key, or a function that provides one, such as those of the AWS SDK. Default: calls are not signed. */
   readonly credentials?: CredentialsSource | undefined;
   readonly retryPolicy?: RetryPolicy;
-  /** Requests that wait or are in flight; further ones are refused with ThrottlingException. Default 10,000. */
+  /** Maximum queued and in-flight requests. Further requests fail with ThrottlingException. Default 10,000. */
   readonly requestsInFlightMax?: number;
-  /** Calls sent to one node and not answered yet; further ones wait. Default 512; a node takes 1,024 from a stream. */
+  /** Maximum calls in flight to one node. Further calls are queued. Default 512; a node accepts 1,024 per stream. */
   readonly callsInFlightMax?: number;
   readonly clock?: Clock;
   readonly random?: Random;
@@ -56,11 +56,11 @@ export class CoveyClient {
   readonly #partitionKeys: PartitionKeys;
   readonly #transactionSender: TransactionSender;
   readonly #requestTimeoutMs: number;
-  /** Operation ids are this and a count. */
+  /** Each operation id is this prefix plus a counter. */
   readonly #clientId = newId();
   #operations = 0;
 
-  /** Connects to nothing until the first request. */
+  /** The client does not connect until the first request. */
   constructor(options: CoveyClientOptions) {
     if (options.endpoints.length === 0) throw new TypeError("the client needs at least one endpoint");
     const clock = options.clock ?? new SystemClock();
@@ -100,8 +100,8 @@ export class CoveyClient {
   }
 
   /**
-   * Any operation of the cluster, DynamoDB JSON in and out: no value is converted, so no number is ever looked at.
-   * Rejects, as every method does, with CoveyError.
+   * Runs any operation with DynamoDB JSON as input and output. Values are not converted, so numbers pass through
+   * unchanged. Rejects with CoveyError.
    */
   async raw(operation: string, input: Json, options: requests.CallOptions = {}): Promise<Json> {
     const token = await this.#tokenOf(operation, input);
@@ -147,7 +147,7 @@ export class CoveyClient {
     return this.#run("DeleteTable", input, options);
   }
 
-  /** Lets items expire by an attribute, or not any more. The change is complete when `describeTimeToLive` says so. */
+  /** Enables or disables expiry on an attribute. Poll `describeTimeToLive` to see when the change is complete. */
   updateTimeToLive(
     input: requests.UpdateTimeToLiveInput,
     options?: requests.CallOptions,
@@ -162,7 +162,7 @@ export class CoveyClient {
     return this.#run("DescribeTimeToLive", input, options);
   }
 
-  /** Rejects with ConditionalCheckFailedError when the condition does not hold, as the next two do. */
+  /** Rejects with ConditionalCheckFailedError if the condition fails. So do `updateItem` and `deleteItem`. */
   putItem(input: requests.PutItemInput, options?: requests.CallOptions): Promise<requests.WriteOutput> {
     return this.#run("PutItem", input, options);
   }
@@ -179,22 +179,22 @@ export class CoveyClient {
     return this.#run("GetItem", input, options);
   }
 
-  /** One page; `queryAll` gives all of them. */
+  /** Returns one page. Use `queryAll` to get all pages. */
   query(input: requests.QueryInput, options?: requests.CallOptions): Promise<requests.PageOutput> {
     return this.#run("Query", input, options);
   }
 
-  /** One page; `scanAll` gives all of them. */
+  /** Returns one page. Use `scanAll` to get all pages. */
   scan(input: requests.ScanInput, options?: requests.CallOptions): Promise<requests.PageOutput> {
     return this.#run("Scan", input, options);
   }
 
-  /** Page after page until there are no more; each is asked for when it is wanted. */
+  /** Yields every page of a query, fetching each on demand. */
   queryAll(input: requests.QueryInput, options?: requests.CallOptions): AsyncGenerator<requests.PageOutput> {
     return allPages(input, (page) => this.query(page, options));
   }
 
-  /** Page after page until there are no more; each is asked for when it is wanted. */
+  /** Yields every page of a scan, fetching each on demand. */
   scanAll(input: requests.ScanInput, options?: requests.CallOptions): AsyncGenerator<requests.PageOutput> {
     return allPages(input, (page) => this.scan(page, options));
   }
@@ -213,7 +213,7 @@ export class CoveyClient {
     return this.#run("BatchWriteItem", input, options);
   }
 
-  /** Runs a PartiQL statement. One page; go on with `nextToken`. */
+  /** Runs a PartiQL statement and returns one page. Pass `nextToken` to get the next page. */
   executeStatement(
     input: requests.ExecuteStatementInput,
     options?: requests.CallOptions,
@@ -222,7 +222,7 @@ export class CoveyClient {
   }
 
   /**
-   * Runs a PartiQL statement with values as parameters, and resolves to all its items, from all pages:
+   * Runs a PartiQL statement, passing interpolated values as parameters, and resolves to the items from all pages:
    *
    *     const [user] = await client.sql`SELECT * FROM users WHERE user_id = ${101}`;
    */
@@ -241,7 +241,7 @@ export class CoveyClient {
     return items;
   }
 
-  /** Resolves even if statements fail: each has a response of its own. */
+  /** Resolves even if some statements fail. Each statement gets its own response. */
   batchExecuteStatement(
     input: requests.BatchExecuteStatementInput,
     options?: requests.CallOptions,
@@ -250,7 +250,7 @@ export class CoveyClient {
   }
 
   /**
-   * Gathers actions on items in any tables, and commits all or none:
+   * Builds a transaction that commits actions on items in any tables atomically:
    *
    *     await client.transaction().put({ tableName: "orders", item }).delete({ tableName: "carts", key }).commit();
    */
@@ -258,14 +258,15 @@ export class CoveyClient {
     return new Transaction(this.#transactionSender, options);
   }
 
-  /** Like `transaction`, but gathers PartiQL statements. */
+  /** Like `transaction`, but for PartiQL statements. */
   sqlTransaction(options: TransactionOptions = {}): SqlTransaction {
     return new SqlTransaction(this.#transactionSender, options);
   }
 
   /**
-   * Reads up to 100 items as of one moment. Resolves to them in order, with `undefined` where there is none. Retries
-   * conflicts with writers; rejects with TransactionCanceledError if they persist, or if the items exceed 4 MB.
+   * Reads up to 100 items from a consistent snapshot. Resolves to the items in order, with `undefined` for missing
+   * ones. Retries conflicts with writers, and rejects with TransactionCanceledError if they persist or if the items
+   * exceed 4 MB.
    */
   readTransaction(
     gets: readonly GetAction[],
@@ -295,7 +296,7 @@ export class CoveyClient {
     return this.#run("GetShardIterator", input, options);
   }
 
-  /** One page of a shard's records. `followStream` and `StreamConsumer` read on by themselves. */
+  /** Returns one page of a shard's records. To read continuously, use `followStream` or `StreamConsumer`. */
   getRecords(
     input: streams.GetRecordsInput,
     options?: requests.CallOptions,
@@ -304,14 +305,14 @@ export class CoveyClient {
   }
 
   /**
-   * The records of a stream as they come, from all its shards, until the caller stops; the next ones are asked for when they
-   * are wanted. It goes on at another node when one fails: the records that were not taken yet come again.
+   * Yields records from all shards of a stream as they arrive, until the caller stops iterating. Records are fetched on
+   * demand. If a node fails, reading resumes on another node after the last records that were yielded.
    */
   followStream(input: streams.FollowStreamInput): AsyncGenerator<streams.FollowedRecords, void> {
     return followStream(this.#cluster, this.#clock, input);
   }
 
-  /** Fails what is not answered yet and closes all connections. */
+  /** Fails all pending requests and closes all connections. */
   close(): void {
     this.#cluster.close();
   }

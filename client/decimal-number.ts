@@ -1,6 +1,6 @@
 /**
- * A number that JavaScript's own cannot hold, as decimal text: covey has 38 significant digits, a double about 16.
- * Compare and compute with a decimal library of your choice; the client only carries it.
+ * A decimal number, stored as text, that does not fit in a JavaScript number. Covey keeps 38 significant digits, and a
+ * double only about 16. This class has no arithmetic; use a decimal library to compare or compute.
  */
 export class DecimalNumber {
   /** Such as "0.10000000000000000001" or "-12e40". */

@@ -1,6 +1,6 @@
 /**
- * Gets one request answered: chooses a node, sends, and repeats by the retry policy within the request's time. Tells apart
- * what certainly did not happen from what may have.
+ * Runs one request: picks a node, sends the request, and retries according to the retry policy until the deadline. Its
+ * errors distinguish requests that definitely had no effect from those that may have had one.
  */
 import type { Clock } from "../core/clock.js";
 import { CoveyError, isAccessRefusal, refusalOfRetry, throttled } from "../core/errors.js";
@@ -16,9 +16,9 @@ export interface DispatcherOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly retryPolicy: RetryPolicy;
-  /** How long to wait for one node's answer before asking another, in milliseconds. */
+  /** How long to wait for one node's response before trying another. */
   readonly attemptTimeoutMs: number;
-  /** Requests that are not answered; further ones are refused with ThrottlingException. */
+  /** Maximum pending requests. Further requests fail with ThrottlingException. */
   readonly requestsInFlightMax: number;
 }
 
@@ -26,12 +26,12 @@ export interface DispatchRequest {
   readonly operation: string;
   /** DynamoDB JSON in UTF-8. */
   readonly body: Uint8Array;
-  /** `undefined`: about no single partition. */
+  /** Undefined if the request does not target a single partition. */
   readonly token: number | undefined;
   readonly purpose: "proposer" | "replica";
-  /** Without an id only what changes nothing may be repeated once it was sent. */
+  /** Without an id, only read-only requests can be retried after they have been sent. */
   readonly operationId: string | undefined;
-  /** A write that may have been sent before, by another call with the same operation id. */
+  /** Set if an earlier call may already have sent this write with the same operation id. */
   readonly retry: boolean;
   readonly changesNothing: boolean;
   readonly isTransaction: boolean;
@@ -46,7 +46,7 @@ export class Dispatcher {
     this.#options = options;
   }
 
-  /** Resolves to the answer's body, UTF-8 JSON. Rejects with CoveyError. */
+  /** Resolves to the response body as UTF-8 JSON. Rejects with CoveyError. */
   async dispatch(request: DispatchRequest): Promise<Uint8Array> {
     const { requestsInFlightMax, clock } = this.#options;
     if (this.#inFlight >= requestsInFlightMax)
@@ -63,11 +63,13 @@ export class Dispatcher {
     const { clock, random, retryPolicy } = this.#options;
     const repeatable = request.changesNothing || request.operationId !== undefined;
     const avoid = new Set<NodeId>();
-    /** An attempt that may have taken effect: later ones that did nothing do not undo that. */
+    /**
+     * The error of an attempt that may have taken effect. It stays set even if later attempts definitely had no effect.
+     */
     let doubt: CoveyError | undefined;
     for (let attempt = 1; ; attempt++) {
       try {
-        // Attempts that certainly had no effect do not make the next one a retry (R11).
+        // An attempt only counts as a retry if an earlier one may have taken effect (R11).
         const retry = request.retry || doubt !== undefined;
         return await this.#attempt(request, retry, deadlineMs - clock.monotonicMs(), avoid);
       } catch (thrown) {
@@ -124,28 +126,28 @@ export class Dispatcher {
   }
 }
 
-/** Another node may do better. */
+/** Whether the error is specific to the node, so that another node might succeed. */
 function isNodesTrouble(error: CoveyError): boolean {
   return error.code === "ServiceUnavailable" || error.code === "InternalServerError";
 }
 
-/** What the caller gets when the attempts are over. */
+/** Returns the error to throw after the last attempt has failed. */
 function finalError(request: DispatchRequest, last: CoveyError, doubt: CoveyError | undefined): CoveyError {
-  // An attempt that was not let in says nothing of an earlier one, whether this call made it or another.
+  // An auth failure does not rule out that an earlier attempt, from this call or another, took effect.
   if (isAccessRefusal(last) && !request.changesNothing && (request.retry || doubt !== undefined))
     return new UnknownOutcomeError(
       `an earlier attempt at ${request.operation} may have taken effect, and this one was refused: ${last.message}`,
       last,
       last.code,
     );
-  // An answer about the request itself stands, whatever came before: it tells what the request met.
+  // An error about the request itself is definitive, regardless of earlier attempts.
   const isAnswer = last.outcome === "none" && !isNodesTrouble(last) && last.code !== "ThrottlingException";
-  // But of a transaction only a cancellation rules out that an earlier attempt commits (T11, T12).
+  // For a transaction, however, only a cancellation proves that an earlier attempt will not commit (T11, T12).
   const leavesDoubt =
     doubt !== undefined && request.isTransaction && last.code !== "TransactionCanceledException";
   if (isAnswer && !leavesDoubt) return last;
   if (!doubt) {
-    // Of what an earlier call with the same operation id did, the refusal of this one says nothing (R11).
+    // An earlier call with the same operation id may have taken effect even though this one was rejected (R11).
     const refusal = request.retry ? refusalOfRetry(last) : last;
     return refusal === last ? last : new UnknownOutcomeError(refusal.message, last);
   }

@@ -1,6 +1,6 @@
 /**
- * What calls of the client reject with: always a `CoveyError` with a stable `code`, in some cases of a class of its own.
- * Match `code` or the class, never the message. This is the inverse of the server's `node/grpc/status.ts`.
+ * The client's errors. Every call rejects with a `CoveyError`, or a subclass, that has a stable `code`. Match on `code`
+ * or the class, never on the message. This is the inverse of the server's `node/grpc/status.ts`.
  */
 import { status, type ServiceError } from "@grpc/grpc-js";
 import type { Item } from "../core/items/attribute-value.js";
@@ -11,7 +11,7 @@ import { unmarshalItem, type NativeValue } from "./marshalling.js";
 
 /** The item did not meet the condition. Nothing was changed. */
 export class ConditionalCheckFailedError extends CoveyError {
-  /** The item as it is, when `returnValuesOnConditionCheckFailure` asked for it. */
+  /** The current item, if `returnValuesOnConditionCheckFailure` requested it. */
   get item(): Record<string, NativeValue> | undefined {
     const item = this.details?.["Item"] as Item | undefined;
     return item && unmarshalItem(item);
@@ -20,27 +20,27 @@ export class ConditionalCheckFailedError extends CoveyError {
 
 /** Why one action or statement of a transaction failed. */
 export interface ActionFailure {
-  /** Its position in the transaction, from 0. */
+  /** Zero-based position in the transaction. */
   readonly index: number;
   /**
-   * DynamoDB's name of the reason: "ConditionalCheckFailed", "DuplicateItem", "ValidationError",
+   * DynamoDB's reason code: "ConditionalCheckFailed", "DuplicateItem", "ValidationError",
    * "ItemCollectionSizeLimitExceeded", "TransactionConflict" or "ThrottlingError".
    */
   readonly code: string;
   readonly message?: string;
   /**
-   * The item whose condition failed, when `returnValuesOnConditionCheckFailure` asked for it. It may be missing if
-   * a response was lost (the cluster remembers a cancellation without its items), or if such items exceed 4 MB.
+   * The item that failed its condition, if `returnValuesOnConditionCheckFailure` requested it. It may be missing if a
+   * response was lost (the cluster records a cancellation without its items), or if these items total more than 4 MB.
    */
   readonly item?: Record<string, NativeValue>;
 }
 
-/** The transaction failed because of some of its actions. Nothing was changed. */
+/** The transaction was canceled because one or more actions failed. Nothing was changed. */
 export class TransactionCanceledError extends CoveyError {
   /** The actions that failed, in order. */
   readonly failures: readonly ActionFailure[] = failuresIn(this.details);
 
-  /** Only conflicts or throttling were in the way: the same transaction may succeed later. */
+  /** Whether all failures were conflicts or throttling, in which case a retry may succeed. */
   get isTransient(): boolean {
     const { failures } = this;
     return (
@@ -67,8 +67,8 @@ function failuresIn(details: CoveyError["details"]): ActionFailure[] {
 }
 
 /**
- * The write may have taken effect, or may yet do so: nobody can tell. The client has already repeated it where that was
- * safe. Read to find out, or send the write again with the same `operationId`, or commit the transaction again.
+ * The write may have taken effect, or may still do so. The client has already retried it where that was safe. To
+ * resolve this, read the item, resend the write with the same `operationId`, or commit the transaction again.
  */
 export class UnknownOutcomeError extends CoveyError {
   constructor(message: string, cause: unknown, code: ErrorCode = "InternalServerError") {
@@ -81,7 +81,7 @@ const CLASSES: Partial<Record<ErrorCode, typeof CoveyError>> = {
   TransactionCanceledException: TransactionCanceledError,
 };
 
-/** What a reply or the trailing metadata of a call says went wrong. */
+/** Converts the error message in a response or in a call's trailing metadata to a CoveyError. */
 export function errorFromMessage(message: covey.v1.Error.$Properties): CoveyError {
   const code = (message.code || "InternalServerError") as ErrorCode;
   const outcome: Outcome = message.outcome === covey.v1.Outcome.OUTCOME_NONE ? "none" : "unknown";
@@ -93,8 +93,8 @@ export function errorFromMessage(message: covey.v1.Error.$Properties): CoveyErro
 }
 
 /**
- * What a gRPC call that failed means. `sent` says whether its request may have reached the node: if so, and the node did
- * not say what happened, the outcome is unknown.
+ * Converts a failed gRPC call to a CoveyError. `sent` is true if the request may have reached the node. In that case
+ * the outcome is unknown unless the node reported one.
  */
 export function errorFromStatus(error: ServiceError, sent: boolean): CoveyError {
   const [encoded] = error.metadata?.get(ERROR_METADATA) ?? [];
@@ -105,7 +105,7 @@ export function errorFromStatus(error: ServiceError, sent: boolean): CoveyError 
   });
 }
 
-/** For statuses that the library or something between made: a node's own come with a message. */
+/** Maps statuses that come from gRPC itself or from a proxy. A node's own errors carry their code in the metadata. */
 function codeOfStatus(code: status): ErrorCode {
   switch (code) {
     case status.UNAUTHENTICATED:

@@ -1,4 +1,4 @@
-/** The public face of the client library. */
+/** The client library's public API. */
 export { CoveyError, type ErrorCode, type Outcome } from "../core/errors.js";
 export type { Credentials } from "../core/signature.js";
 export type { CredentialsSource } from "./call-signer.js";

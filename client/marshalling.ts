@@ -1,8 +1,8 @@
 /**
- * Plain JavaScript values to attribute values and back.
+ * Converts between plain JavaScript values and attribute values.
  *
- * A number comes back as a JavaScript number when that loses nothing, else as a bigint when it is an integer, else as a
- * `DecimalNumber`. Anything that could not be stored as it is is refused with a TypeError that names where it stands.
+ * A number is returned as a JavaScript number if that is lossless, otherwise as a bigint if it is an integer, and
+ * otherwise as a `DecimalNumber`. A value that cannot be stored unchanged causes a TypeError that includes its path.
  */
 import {
   setAttribute,
@@ -29,7 +29,7 @@ export type NativeValue =
 /** Attributes by name. */
 export type NativeItem = Readonly<Record<string, NativeValue>>;
 
-/** `path` is where the item stands, for error messages. */
+/** Converts a plain object to an item. `path` locates the item in error messages. */
 export function marshalItem(item: NativeItem, path: string): Item {
   const attributes: MutableItem = {};
   for (const name of Object.keys(item)) {
@@ -111,14 +111,14 @@ export function unmarshalValue(value: AttributeValue): NativeValue {
   return null;
 }
 
-/** The significant digits of decimal text, and nothing of its notation. */
+/** Captures the significant digits of a decimal, ignoring the sign, padding zeros and exponent. */
 const DIGITS = /^-?0*(\d*)\.?(\d*?)0*(?:[eE].*)?$/;
 
 function unmarshalNumber(text: string): NativeNumber {
   const number = Number(text);
   if (Number.isSafeInteger(number) && !text.includes(".")) return number;
   if (/^-?\d+$/.test(text)) return BigInt(text);
-  // Two texts that are close as doubles and have the same significant digits are the same number.
+  // Both strings parse to the same double, so they are equal if their significant digits match.
   const isExact = significantDigits(String(number)) === significantDigits(text);
   return isExact ? number : new DecimalNumber(text);
 }

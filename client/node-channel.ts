@@ -1,12 +1,13 @@
 /**
- * The gRPC channel to one address. gRPC has no connect timeout and reconnects to the IP address that it resolved before,
- * which may belong to a deleted pod. So a channel is used for one connection only, and the next one resolves the name again.
+ * The gRPC channel to one address. gRPC has no connect timeout, and it reconnects to the IP address it resolved
+ * earlier, which may belong to a deleted pod. We therefore create a new channel for each connection, which resolves the
+ * name again.
  */
 import { Client, connectivityState, type ChannelCredentials, type ChannelOptions } from "@grpc/grpc-js";
 import type { Clock } from "../core/clock.js";
 import { MESSAGE_BYTES_MAX } from "../proto/services.js";
 
-/** The connect timeout doubles up to this, so that a slow name server or network still gets a connection. */
+/** The connect timeout doubles up to this limit, so that connecting still succeeds with slow DNS or a slow network. */
 const CONNECT_TIMEOUT_MS_MAX = 10_000;
 
 const CHANNEL_OPTIONS: ChannelOptions = {
@@ -16,7 +17,7 @@ const CHANNEL_OPTIONS: ChannelOptions = {
   "grpc.keepalive_timeout_ms": 5_000,
   "grpc.initial_reconnect_backoff_ms": 100,
   "grpc.max_reconnect_backoff_ms": 2_000,
-  // The pipeline repeats calls by its own rules, which know what is safe.
+  // The client does its own retries, because only it knows which are safe.
   "grpc.enable_retries": 0,
   // With the shared pool, a new channel could inherit a stuck connection.
   "grpc.use_local_subchannel_pool": 1,
@@ -73,7 +74,7 @@ export class NodeChannel {
     return client;
   }
 
-  /** Fails the calls that wait for the connection. Calls that have started continue. */
+  /** Fails calls that are still waiting to connect. Calls that have already started continue. */
   close(): void {
     const client = this.#client;
     this.#client = undefined;

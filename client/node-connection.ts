@@ -1,8 +1,9 @@
 /**
- * The connection to one node: one Pipeline stream that carries every call, all calls of an event-loop turn in one frame.
+ * The connection to one node. A single Pipeline stream carries all calls, and calls made in the same event-loop turn
+ * share a frame.
  *
- * A call is first queued, and sent once the connection is up and the window has room. Until then nothing of it has left,
- * so a failure has the outcome `none`; from then on it is `unknown` until the reply says otherwise.
+ * A call is queued until the connection is up and the window has room. If it fails while queued, its outcome is `none`.
+ * Once it has been sent, the outcome is `unknown` until the response arrives.
  */
 import {
   connectivityState,
@@ -29,28 +30,27 @@ export interface ConnectionCall {
   /** DynamoDB JSON in UTF-8. */
   readonly body: Uint8Array;
   readonly operationId: string | undefined;
-  /** The operation was sent before, here or elsewhere. */
+  /** The operation was already sent to this node or another one. */
   readonly retry: boolean;
   readonly timeoutMs: number;
-  /** Set when the node was chosen because it is thought to be this partition's proposer. */
+  /** Set if the node was chosen as the presumed leader of this partition. */
   readonly proposerOfPartition: PartitionId | undefined;
-  /** What an eventual read must show. */
+  /** Writes that an eventual read must reflect. */
   readonly written: readonly Written[];
 }
 
 export interface ConnectionOptions {
   readonly address: string;
   readonly credentials: ChannelCredentials;
-  /** Absent: calls are not signed. */
+  /** If omitted, calls are not signed. */
   readonly signWith?: CredentialsSource | undefined;
   readonly clock: Clock;
-  /** How long it may take to connect, in milliseconds. */
   readonly connectTimeoutMs: number;
-  /** How many calls may be sent and not yet answered; more wait in the queue. */
+  /** Maximum calls in flight. Further calls are queued. */
   readonly callsInFlightMax: number;
-  /** The epoch of the node's topology, as told with every frame of replies. */
+  /** Called with the node's topology epoch, which every response frame includes. */
   readonly onEpoch: (epoch: Epoch) => void;
-  /** The node says that another one is the partition's proposer. */
+  /** Called when the node reports that another node leads the partition. */
   readonly onProposer: (partition: PartitionId, proposer: NodeId) => void;
   readonly onWritten: (written: Written) => void;
 }
@@ -62,12 +62,12 @@ interface Pending {
   cancelTimer: () => void;
 }
 
-/** A frame is closed when its calls reach this; one call may be larger. */
+/** A frame is sent once its calls reach this size. A single call may exceed it. */
 const FRAME_BYTES = 1024 * 1024;
-/** About the size of one entry of a call's `written`. */
+/** Approximate encoded size of one entry in a call's `written`. */
 const WRITTEN_BYTES = 16;
 
-/** After a failure the node counts as unreachable for at least this long, in milliseconds. */
+/** Minimum time that a node is considered unreachable after a failure. */
 const REST_MS = 500;
 
 export class NodeConnection {
@@ -83,12 +83,12 @@ export class NodeConnection {
   #probing = false;
   #repliedMs = -Infinity;
   #nextId = 1;
-  /** Not sent yet, by id, in order. */
+  /** Unsent calls in order, keyed by id. */
   readonly #queue = new Map<number, Pending>();
-  /** Sent and not answered, by id. */
+  /** Calls in flight, keyed by id. */
   readonly #sent = new Map<number, Pending>();
 
-  /** How to end those that are under way. */
+  /** Cancel functions of the open streaming calls. */
   readonly #streamCalls = new Set<() => void>();
 
   constructor(options: ConnectionOptions) {
@@ -105,13 +105,13 @@ export class NodeConnection {
     return this.#isSuspect;
   }
 
-  /** Calls that wait or are in flight; `undefined` while the node counts as unreachable. */
+  /** Number of queued and in-flight calls, or `undefined` while the node is considered unreachable. */
   get load(): number | undefined {
     if (this.#isSuspect || this.#options.clock.monotonicMs() < this.#restUntilMs) return undefined;
     return this.#queue.size + this.#sent.size;
   }
 
-  /** Checks in the background whether a suspect node responds again, and closes the connection if it is silent. */
+  /** Checks in the background whether a suspect node has recovered, and disconnects if it does not respond. */
   probe(): void {
     const { clock, connectTimeoutMs } = this.#options;
     if (!this.#isSuspect || this.#probing || clock.monotonicMs() < this.#restUntilMs) return;
@@ -128,7 +128,7 @@ export class NodeConnection {
       .finally(() => (this.#probing = false));
   }
 
-  /** Resolves to the answer's body. Rejects with CoveyError. */
+  /** Resolves to the response body. Rejects with CoveyError. */
   call(call: ConnectionCall): Promise<Uint8Array> {
     return new Promise((resolve, reject) => {
       this.#requireOpen();
@@ -139,7 +139,7 @@ export class NodeConnection {
     });
   }
 
-  /** A unary call beside the pipeline. Rejects with CoveyError. */
+  /** Makes a unary call outside the pipeline. Rejects with CoveyError. */
   async callUnary<Request, Response>(
     method: Method<Request, Response>,
     request: Request,
@@ -167,7 +167,8 @@ export class NodeConnection {
   }
 
   /**
-   * A call that is answered with many messages: they come as the caller takes them, and end when it stops. Throws CoveyError.
+   * Makes a server-streaming call. Messages are read on demand, and the call is canceled when the caller stops
+   * iterating. Throws CoveyError.
    */
   async *callStream<Request, Response>(
     method: Method<Request, Response>,
@@ -175,7 +176,7 @@ export class NodeConnection {
     signal?: AbortSignal,
   ): AsyncGenerator<Response, void> {
     const metadata = await this.#sign(method.path);
-    // It tells nobody any more that it is aborted.
+    // A signal that is already aborted will not fire the listener below.
     if (signal?.aborted === true) return;
     this.#requireOpen();
     const call = this.#channel.open().makeServerStreamRequest(
@@ -196,7 +197,7 @@ export class NodeConnection {
       if (isTransportFailure(failure.cause)) this.#suspect();
       throw failure;
     } finally {
-      // The library reports this as an error to whoever still listens.
+      // gRPC emits the cancellation as an error event.
       call.on("error", () => undefined);
       call.cancel();
       this.#streamCalls.delete(cancel);
@@ -204,7 +205,7 @@ export class NodeConnection {
     }
   }
 
-  /** Fails what is not answered, and lets go of the socket. */
+  /** Fails all pending calls and closes the socket. */
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
@@ -228,7 +229,7 @@ export class NodeConnection {
     return signCall(this.#options.signWith, { host: this.address, path }, this.#options.clock);
   }
 
-  /** The call option that makes `:authority` what was signed. */
+  /** Call options that set `:authority` to the host that was signed. */
   get #signedHost(): { host?: string } {
     return this.#options.signWith === undefined ? {} : { host: this.address };
   }
@@ -259,7 +260,7 @@ export class NodeConnection {
       if (this.#closed) return;
       const state = channel.getConnectivityState(true);
       if (state === connectivityState.READY) this.#sign(pipelineMethod.path).then(settle, settle);
-      // The library goes on trying, and calls would wait for that; those that wait here are better off at another node.
+      // gRPC would keep reconnecting while the calls wait. Fail them now so that they can try another node.
       else if (state === connectivityState.TRANSIENT_FAILURE) settle(new Error("no connection established"));
       else if (state === connectivityState.SHUTDOWN) settle(new Error("no connection established in time"));
       else channel.watchConnectivityState(state, Infinity, look);
@@ -287,7 +288,7 @@ export class NodeConnection {
     this.#flush(stream);
   }
 
-  /** Sends what the window has room for. */
+  /** Sends as many queued calls as the window allows. */
   #flush(stream: Stream): void {
     let calls: covey.v1.Call.$Properties[] = [];
     let bytes = 0;
@@ -317,7 +318,7 @@ export class NodeConnection {
     this.#isSuspect = false;
     for (const reply of frame.replies ?? []) {
       const pending = this.#sent.get(reply.id!);
-      // One that was given up on: its time was over.
+      // The call has already timed out.
       if (!pending) continue;
       this.#sent.delete(reply.id!);
       pending.cancelTimer();
@@ -340,7 +341,7 @@ export class NodeConnection {
     if (!pending) return;
     this.#queue.delete(id);
     this.#sent.delete(id);
-    // One slow call says little about a node that answered others meanwhile.
+    // One slow call does not make the node suspect if it responded to other calls in the meantime.
     const silentMs = this.#options.clock.monotonicMs() - this.#repliedMs;
     if (silentMs >= pending.call.timeoutMs) this.#suspect();
     pending.reject(
@@ -353,7 +354,7 @@ export class NodeConnection {
   #onStreamEnd(stream: Stream, error: Error): void {
     if (this.#stream !== stream) return;
     this.#stream = undefined;
-    // A node refuses a signature before it reads any call.
+    // A node rejects a bad signature before it reads any calls, so none of them took effect.
     const refusal = errorFromStatus(error as ServiceError, true);
     if (isAccessRefusal(refusal)) this.#failAll(refusal);
     else this.#onDown(error);
@@ -370,7 +371,7 @@ export class NodeConnection {
     this.#restUntilMs = this.#options.clock.monotonicMs() + REST_MS;
   }
 
-  /** `error` is what calls that were sent get; those that were not get the same with the outcome `none`. */
+  /** Fails all calls. Sent calls get `error`, and queued calls get a copy with the outcome `none`. */
   #failAll(error: CoveyError): void {
     const unsent = new CoveyError(error.code, error.message, { cause: error.cause });
     for (const [pendings, failure] of [
@@ -386,7 +387,7 @@ export class NodeConnection {
   }
 }
 
-/** Whether the cause of an error is a gRPC status that says the node did not respond. */
+/** Whether `cause` is a gRPC status indicating that the node did not respond. */
 function isTransportFailure(cause: unknown): boolean {
   const code = (cause as ServiceError | undefined)?.code;
   return code === status.UNAVAILABLE || code === status.DEADLINE_EXCEEDED;

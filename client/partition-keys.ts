@@ -1,6 +1,6 @@
 /**
- * The partition keys of tables, asked for once and kept for a while. They never change in a table's life; a table that
- * was deleted and made anew with another key costs a hop until the entry is old.
+ * Caches each table's partition key. A table's key never changes. If a table is deleted and recreated with a different
+ * key, requests take an extra hop until the entry expires.
  */
 import { BoundedMap } from "../core/bounded-map.js";
 import type { Clock } from "../core/clock.js";
@@ -10,7 +10,7 @@ import type { PartitionKey } from "./request-route.js";
 import type { Json } from "./request-shape.js";
 
 interface Entry {
-  /** Undefined: the client may not describe the table. */
+  /** Undefined if the client is not allowed to describe the table. */
   readonly key: PartitionKey | undefined;
   readonly untilMs: number;
 }
@@ -24,13 +24,16 @@ export class PartitionKeys {
   readonly #entries = new BoundedMap<string, Entry>(TABLES_MAX);
   readonly #asked = new Map<string, Promise<PartitionKey | undefined>>();
 
-  /** `describeTable` resolves to the answer of DescribeTable in DynamoDB JSON. */
+  /** `describeTable` resolves to the DescribeTable response in DynamoDB JSON. */
   constructor(clock: Clock, describeTable: (tableName: string) => Promise<Json>) {
     this.#clock = clock;
     this.#describeTable = describeTable;
   }
 
-  /** At once when known, else by asking. Resolves to `undefined` when the cluster does not say. */
+  /**
+   * Returns the key synchronously if it is cached, and fetches it otherwise. The result is `undefined` if the lookup
+   * fails.
+   */
   get(tableName: string): PartitionKey | undefined | Promise<PartitionKey | undefined> {
     const entry = this.#entries.get(tableName);
     if (entry && this.#clock.monotonicMs() < entry.untilMs) return entry.key;
@@ -39,7 +42,7 @@ export class PartitionKeys {
     return asked;
   }
 
-  /** The table was made, deleted, or not found. */
+  /** Evicts a table's entry, for example after the table is created or deleted. */
   forget(tableName: string): void {
     this.#entries.delete(tableName);
   }
@@ -52,7 +55,7 @@ export class PartitionKeys {
     } catch (error) {
       if (error instanceof CoveyError && error.code === "AccessDeniedException")
         this.#keep(tableName, undefined);
-      // The request that needs the key is sent all the same, to any node, and meets whatever is wrong itself.
+      // The request is still sent, to any node, and will report the underlying problem itself.
       return undefined;
     } finally {
       this.#asked.delete(tableName);

@@ -1,6 +1,6 @@
 /**
- * What the client must know about a request to send it well: which token it is about, whether it changes anything, and
- * whether it may be repeated. Pure. A token that is not found costs a hop inside the cluster and nothing else.
+ * Pure functions that determine how to route a request: its token, whether it writes, and whether it can be retried. If
+ * the token cannot be determined, the only cost is an extra hop inside the cluster.
  */
 import { attributeOf, type AttributeValue, type Item, type KeyType } from "../core/items/attribute-value.js";
 import { normalizeNumber } from "../core/items/decimal.js";
@@ -17,11 +17,11 @@ export interface PartitionKey {
 
 interface Traits {
   /**
-   * `read` changes nothing. `write` is recognised by its operation id when it comes again (R11). `definition` changes
-   * tables or their settings and is not.
+   * A `read` changes nothing. A `write` is deduplicated by its operation id (R11). A `definition` changes tables or
+   * their settings and is not deduplicated.
    */
   readonly effect: "read" | "write" | "definition";
-  /** A write of several items, all or none. */
+  /** An atomic write of several items. */
   readonly isTransaction?: true;
   /** The member that holds the item's key, or the key condition. */
   readonly key?: "Item" | "Key" | "KeyConditionExpression";
@@ -34,7 +34,7 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   DeleteItem: { effect: "write", key: "Key" },
   BatchWriteItem: { effect: "write" },
   TransactWriteItems: { effect: "write", isTransaction: true },
-  // Some statements only read, which does no harm here.
+  // Some statements are read-only, but treating them as writes is harmless.
   ExecuteStatement: { effect: "write" },
   BatchExecuteStatement: { effect: "write" },
   ExecuteTransaction: { effect: "write", isTransaction: true },
@@ -57,14 +57,17 @@ const TRAITS: Readonly<Record<string, Traits>> = {
   GetRecords: { effect: "read" },
 };
 
-/** What is not known is taken for the kind that is repeated least. */
+/** Unknown operations get the most conservative retry behavior. */
 const UNKNOWN: Traits = { effect: "definition" };
 
 export function traitsOf(operation: string): Traits {
   return Object.hasOwn(TRAITS, operation) ? TRAITS[operation]! : UNKNOWN;
 }
 
-/** `input` is DynamoDB JSON. `undefined`: the request is about no single partition, or which one cannot be told. */
+/**
+ * Returns the token for a request in DynamoDB JSON, or `undefined` if it does not target a single partition or the
+ * partition cannot be determined.
+ */
 export function tokenOfRequest(
   operation: string,
   input: Json,
@@ -77,7 +80,7 @@ export function tokenOfRequest(
     const canonical = partitionKey.type === "N" ? normalizeNumber(content) : content;
     return tokenOf(encodeKeyValue(partitionKey.type, canonical));
   } catch (error) {
-    // A number that is none: the node that gets the request says so in the service's words.
+    // The number is invalid. Let the node reject it with DynamoDB's error message.
     if (error instanceof CoveyError) return undefined;
     throw error;
   }
@@ -92,17 +95,17 @@ function partitionKeyValue(operation: string, input: Json, name: string): Attrib
   const { key } = traitsOf(operation);
   if (key === undefined) return undefined;
   if (key === "KeyConditionExpression") {
-    // A global index has partitions of its own.
+    // A global index is partitioned by its own key.
     return input["IndexName"] === undefined ? equalityIn(input, name) : undefined;
   }
   const item = input[key];
   return typeof item === "object" && item !== null ? attributeOf(item as Item, name) : undefined;
 }
 
-/** Names, placeholders and operators. Nothing else matters here: the server parses the expression properly. */
+/** Matches names, placeholders and operators. This is enough for routing; the server does the full parse. */
 const TOKENS = /[#:]?[A-Za-z0-9_.-]+|[<>]?=|[<>()]/g;
 
-/** The value that the key condition compares the attribute with: `name = :value`, or the other way round. */
+/** Finds `name = :value` or `:value = name` in the key condition and returns the value. */
 function equalityIn(input: Json, name: string): AttributeValue | undefined {
   const expression = input["KeyConditionExpression"];
   const values = input["ExpressionAttributeValues"] as Item | undefined;

@@ -1,7 +1,7 @@
 /**
- * Requests and answers between the client's form (camelCase, native values) and DynamoDB JSON (PascalCase, attribute
- * values). Only the members that hold attributes or names chosen by the user are told apart by name; everything else is
- * carried over as it is, so a member that is new in the server needs nothing here.
+ * Converts requests and responses between the client's format (camelCase, native values) and DynamoDB JSON (PascalCase,
+ * attribute values). Only members that hold attributes or user-chosen names get special handling. All others are
+ * converted generically, so a new server-side member needs no change here.
  */
 import type { Item } from "../core/items/attribute-value.js";
 import {
@@ -14,7 +14,7 @@ import {
 
 export type Json = Record<string, unknown>;
 
-/** Members that are an item, a key, or lists of such. */
+/** Members that hold an item or a key, or a list of them. */
 const ITEMS: ReadonlySet<string> = new Set([
   "Item",
   "Items",
@@ -29,7 +29,7 @@ const ITEMS: ReadonlySet<string> = new Set([
   "OldImage",
 ]);
 
-/** Members whose own members are named by the user: tables and indexes. */
+/** Members that are maps keyed by table or index name. */
 const BY_NAME: ReadonlySet<string> = new Set([
   "RequestItems",
   "Responses",
@@ -40,7 +40,7 @@ const BY_NAME: ReadonlySet<string> = new Set([
   "GlobalSecondaryIndexes",
 ]);
 
-/** The PartiQL statement of a tagged template, in the client's form. */
+/** Builds a PartiQL statement and its parameters from a tagged template. */
 export function statementOf(
   texts: TemplateStringsArray,
   parameters: readonly NativeValue[],
@@ -48,7 +48,7 @@ export function statementOf(
   return { statement: texts.join("?"), ...(parameters.length > 0 && { parameters }) };
 }
 
-/** The request as DynamoDB JSON. Throws TypeError for values that cannot be stored. */
+/** Converts a request to DynamoDB JSON. Throws TypeError for values that cannot be stored. */
 export function toWire(input: object): Json {
   const wire: Json = {};
   for (const [name, value] of Object.entries(input)) {
@@ -80,7 +80,7 @@ function valueToWire(value: unknown): unknown {
   return isObject(value) ? toWire(value) : value;
 }
 
-/** The answer in the client's form. */
+/** Converts a response from DynamoDB JSON to the client's format. */
 export function fromWire(wire: Json): Json {
   const answer: Json = {};
   for (const [wireName, value] of Object.entries(wire)) {
@@ -93,7 +93,7 @@ function memberFromWire(wireName: string, value: unknown): unknown {
   if (wireName === "ExpressionAttributeNames") return value;
   if (ITEMS.has(wireName)) return itemsFromWire(value);
   if (wireName.endsWith("DateTime")) return new Date((value as number) * 1000);
-  // By table, BatchGetItem answers items themselves; TransactGetItems answers a list of `{ Item }`.
+  // BatchGetItem returns bare items keyed by table, whereas TransactGetItems returns a list of `{ Item }`.
   if (wireName === "Responses" && isObject(value)) return mapValues(value, itemsFromWire);
   if (BY_NAME.has(wireName) && isObject(value)) return mapValues(value, valueFromWire);
   return valueFromWire(value);

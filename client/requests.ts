@@ -1,19 +1,19 @@
 /**
- * Requests and answers of the client. Members mean what DynamoDB's members of the same name (with a capital first letter)
- * mean; items and keys are plain JavaScript values, see `marshalling.ts`.
+ * The client's request and response types. Members are the camelCase equivalents of DynamoDB's. Items and keys are
+ * plain JavaScript values; see `marshalling.ts`.
  */
 import type { NativeItem, NativeValue } from "./marshalling.js";
 
-/** An item as it is answered. */
+/** An item in a response. */
 export type AnsweredItem = Record<string, NativeValue>;
 
-/** What every call takes beside its request. */
+/** Options that every call accepts. */
 export interface CallOptions {
-  /** In milliseconds; default: the client's `requestTimeoutMs`. */
+  /** Defaults to the client's `requestTimeoutMs`. */
   readonly timeoutMs?: number;
   /**
-   * Writes only: names the operation over its retries, up to 64 characters; the same id is answered for 10 minutes from
-   * the first result. Default: a new one for each call.
+   * Idempotency key for a write, up to 64 characters. For 10 minutes, a request with the same id returns the first
+   * result. By default, each call gets a new id.
    */
   readonly operationId?: string;
 }
@@ -46,9 +46,9 @@ interface Throughput {
 }
 
 interface IndexThroughput {
-  /** Only in a table with billing mode "PROVISIONED". */
+  /** Only for tables with billing mode "PROVISIONED". */
   readonly provisionedThroughput?: Throughput;
-  /** Only in a table on demand; -1 for no limit. */
+  /** Only for on-demand tables. Use -1 for no limit. */
   readonly onDemandThroughput?: {
     readonly maxReadRequestUnits?: number;
     readonly maxWriteRequestUnits?: number;
@@ -60,7 +60,7 @@ export interface GlobalIndex extends Index, IndexThroughput {}
 
 export interface GlobalIndexDescription extends GlobalIndex {
   readonly indexStatus: "CREATING" | "ACTIVE" | "UPDATING" | "DELETING";
-  /** Only while the index is built: whether the items that were there are being added to it. */
+  /** Whether existing items are being added to the index. Present only while the index is being built. */
   readonly backfilling?: boolean;
   readonly indexArn: string;
   readonly indexSizeBytes: number;
@@ -69,7 +69,7 @@ export interface GlobalIndexDescription extends GlobalIndex {
 
 export type StreamViewType = "KEYS_ONLY" | "NEW_IMAGE" | "OLD_IMAGE" | "NEW_AND_OLD_IMAGES";
 
-/** The view is given exactly when the stream is enabled. */
+/** `streamViewType` is set if and only if the stream is enabled. */
 export interface StreamSpecification {
   readonly streamEnabled: boolean;
   readonly streamViewType?: StreamViewType;
@@ -84,7 +84,7 @@ export interface CreateTableInput {
   readonly streamSpecification?: StreamSpecification;
   readonly deletionProtectionEnabled?: boolean;
   readonly tags?: readonly { readonly key: string; readonly value: string }[];
-  /** In the IAM policy language: JSON of up to 20 KB. */
+  /** An IAM policy document: JSON, up to 20 KB. */
   readonly resourcePolicy?: string;
   /** Default "PAY_PER_REQUEST". */
   readonly billingMode?: "PROVISIONED" | "PAY_PER_REQUEST";
@@ -117,7 +117,7 @@ export interface TableDescription {
   readonly keySchema?: readonly KeySchemaElement[];
   readonly localSecondaryIndexes?: readonly Index[];
   readonly globalSecondaryIndexes?: readonly GlobalIndexDescription[];
-  /** Absent while there is no enabled stream. */
+  /** Absent unless a stream is enabled. */
   readonly streamSpecification?: StreamSpecification;
   readonly latestStreamArn?: string;
   readonly latestStreamLabel?: string;
@@ -145,7 +145,7 @@ export interface ListTablesOutput {
 
 export interface TimeToLiveSpecification {
   readonly enabled: boolean;
-  /** Of a number: the second since the epoch at which the item expires. */
+  /** The numeric attribute that holds the item's expiry time, in seconds since the Unix epoch. */
   readonly attributeName: string;
 }
 
@@ -161,7 +161,7 @@ export interface UpdateTimeToLiveOutput {
 export interface DescribeTimeToLiveOutput {
   readonly timeToLiveDescription: {
     readonly timeToLiveStatus: "ENABLING" | "ENABLED" | "DISABLING" | "DISABLED";
-    /** Absent while it is disabled. */
+    /** Absent while TTL is disabled. */
     readonly attributeName?: string;
   };
 }
@@ -209,20 +209,23 @@ interface Output {
 }
 
 export interface WriteOutput extends Output {
-  /** What `returnValues` asked for. */
+  /** The attributes selected by `returnValues`. */
   readonly attributes?: AnsweredItem;
 }
 
 export interface GetItemInput extends ExpressionNames {
   readonly tableName: string;
   readonly key: NativeItem;
-  /** True: the answer reflects every write acknowledged before. Default: any replica's recent state. */
+  /**
+   * If true, the read reflects all previously acknowledged writes. By default, it returns the recent state of any
+   * replica.
+   */
   readonly consistentRead?: boolean;
   readonly projectionExpression?: string;
 }
 
 export interface GetItemOutput extends Output {
-  /** Absent: there is no such item. */
+  /** Absent if the item does not exist. */
   readonly item?: AnsweredItem;
 }
 
@@ -231,9 +234,9 @@ interface PageInput extends Expressions {
   readonly indexName?: string;
   readonly filterExpression?: string;
   readonly projectionExpression?: string;
-  /** Items read for a page; it also ends at 1 MB. */
+  /** Maximum items to evaluate per page. A page also ends at 1 MB. */
   readonly limit?: number;
-  /** The `lastEvaluatedKey` of the page before. */
+  /** The previous page's `lastEvaluatedKey`. */
   readonly exclusiveStartKey?: NativeItem;
   readonly consistentRead?: boolean;
   readonly select?: "ALL_ATTRIBUTES" | "ALL_PROJECTED_ATTRIBUTES" | "SPECIFIC_ATTRIBUTES" | "COUNT";
@@ -241,7 +244,7 @@ interface PageInput extends Expressions {
 
 export interface QueryInput extends PageInput {
   readonly keyConditionExpression: string;
-  /** False: descending order of the sort key. */
+  /** Set to false for descending sort key order. */
   readonly scanIndexForward?: boolean;
 }
 
@@ -255,7 +258,7 @@ export interface PageOutput extends Output {
   readonly items?: readonly AnsweredItem[];
   readonly count: number;
   readonly scannedCount: number;
-  /** Set when there may be more. */
+  /** Present if there may be more pages. */
   readonly lastEvaluatedKey?: AnsweredItem;
 }
 
@@ -266,15 +269,15 @@ export interface KeysAndAttributes extends ExpressionNames {
 }
 
 export interface BatchGetItemInput {
-  /** By table name; up to 100 keys in all. */
+  /** Keyed by table name. Up to 100 keys in total. */
   readonly requestItems: Readonly<Record<string, KeysAndAttributes>>;
   readonly returnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
 export interface BatchGetItemOutput {
-  /** By table name, in no order. */
+  /** Keyed by table name. Items are in no particular order. */
   readonly responses: Readonly<Record<string, readonly AnsweredItem[]>>;
-  /** What was not read; ask again. */
+  /** Keys that were not read. The caller should retry them. */
   readonly unprocessedKeys: Readonly<Record<string, KeysAndAttributes>>;
 }
 
@@ -283,50 +286,50 @@ export type WriteRequest =
   | { readonly deleteRequest: { readonly key: NativeItem } };
 
 export interface BatchWriteItemInput {
-  /** By table name; up to 25 writes in all. */
+  /** Keyed by table name. Up to 25 writes in total. */
   readonly requestItems: Readonly<Record<string, readonly WriteRequest[]>>;
   readonly returnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
 export interface BatchWriteItemOutput {
-  /** What was not written; ask again. */
+  /** Writes that were not applied. The caller should retry them. */
   readonly unprocessedItems: Readonly<Record<string, readonly WriteRequest[]>>;
 }
 
 interface Statement {
-  /** PartiQL. */
+  /** A PartiQL statement. */
   readonly statement: string;
-  /** One for each question mark of the statement; left out when there are none. */
+  /** One value per `?` placeholder. Omit it if there are none. */
   readonly parameters?: readonly NativeValue[];
   readonly consistentRead?: boolean;
   readonly returnValuesOnConditionCheckFailure?: "NONE" | "ALL_OLD";
 }
 
 export interface ExecuteStatementInput extends Statement {
-  /** Items read for a page; it also ends at 1 MB. */
+  /** Maximum items to evaluate per page. A page also ends at 1 MB. */
   readonly limit?: number;
-  /** The `nextToken` of the page before. */
+  /** The previous page's `nextToken`. */
   readonly nextToken?: string;
   readonly returnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
 export interface ExecuteStatementOutput extends Output {
-  /** What SELECT found, or RETURNING asked for. */
+  /** The results of a SELECT or a RETURNING clause. */
   readonly items: readonly AnsweredItem[];
-  /** Set when there may be more. */
+  /** Present if there may be more pages. */
   readonly nextToken?: string;
 }
 
 export interface BatchExecuteStatementInput {
-  /** Up to 25: all of them read one item, or all write one. */
+  /** Up to 25 single-item statements, either all reads or all writes. */
   readonly statements: readonly Statement[];
   readonly returnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
 export interface BatchExecuteStatementOutput {
-  /** In the order of the request. */
+  /** In request order. */
   readonly responses: readonly {
-    /** Absent: the statement has succeeded. */
+    /** Absent if the statement succeeded. */
     readonly error?: { readonly code: string; readonly message: string; readonly item?: AnsweredItem };
     readonly tableName?: string;
     readonly item?: AnsweredItem;

@@ -1,21 +1,21 @@
 /**
- * Whether a failed attempt is repeated, and when. Pure: the caller keeps the count and the time.
+ * Decides whether and when to retry a failed attempt. These functions are pure; the caller tracks the attempt count and
+ * the time.
  *
- * Two questions decide. Could the failure pass? And is repeating safe: either the attempt certainly had no effect, or the
- * request is one that may take effect twice or carries an operation id by which nodes recognise it (R11).
+ * A request is retried only if the failure is transient and a retry is safe. A retry is safe if the attempt definitely
+ * had no effect, the request is idempotent, or it has an operation id that nodes deduplicate (R11).
  *
- * Delays grow by doubling and are drawn uniformly from zero up ("full jitter"), so that clients that failed together do
- * not come back together.
+ * Delays use exponential backoff with full jitter, so that clients that fail together do not retry together.
  */
 import type { CoveyError, ErrorCode } from "../core/errors.js";
 import { nextBetween, type Random } from "../core/random.js";
 
 export interface RetryPolicy {
-  /** Attempts of one request, the first included. At least 1. */
+  /** Maximum attempts per request, including the first. At least 1. */
   readonly attemptsMax: number;
-  /** The bound of the first delay, in milliseconds; each further one doubles it. */
+  /** Upper bound of the first delay. The bound doubles after each attempt. */
   readonly delayMsMin: number;
-  /** No delay is longer, in milliseconds. */
+  /** Upper bound of any delay. */
   readonly delayMsMax: number;
 }
 
@@ -25,13 +25,13 @@ export interface FailedAttempt {
   readonly error: Pick<CoveyError, "code" | "outcome">;
   /** 1 for the first attempt. */
   readonly attempt: number;
-  /** Taking effect twice does no harm, or cannot happen: a read, or a write with an operation id. */
+  /** Whether the request is safe to send twice, because it is a read or a write with an operation id. */
   readonly repeatable: boolean;
-  /** What is left of the request's time, in milliseconds. */
+  /** Time left until the request's deadline. */
   readonly remainingMs: number;
 }
 
-/** Failures that may have passed by the next attempt. */
+/** Error codes of transient failures. */
 const PASSING: ReadonlySet<ErrorCode> = new Set([
   "ThrottlingException",
   "ServiceUnavailable",
@@ -39,7 +39,7 @@ const PASSING: ReadonlySet<ErrorCode> = new Set([
   "TransactionInProgressException",
 ]);
 
-/** How long to wait before the next attempt, in milliseconds; `undefined`: give up. */
+/** Returns the delay before the next attempt, or `undefined` to give up. */
 export function retryDelayMs(policy: RetryPolicy, failed: FailedAttempt, random: Random): number | undefined {
   const { error, repeatable } = failed;
   if (!PASSING.has(error.code)) return undefined;
@@ -47,7 +47,7 @@ export function retryDelayMs(policy: RetryPolicy, failed: FailedAttempt, random:
   return backoffMs(policy, failed, random);
 }
 
-/** The delay after a failure that is worth a retry, in milliseconds; `undefined`: attempts or time are used up. */
+/** Returns the backoff delay after a retryable failure, or `undefined` if no attempts or time remain. */
 export function backoffMs(
   policy: RetryPolicy,
   { attempt, remainingMs }: Pick<FailedAttempt, "attempt" | "remainingMs">,

@@ -1,7 +1,7 @@
 /**
- * Which node to send a request to. Pure: it is told topologies and hints, and asked for a node.
+ * Chooses the node to send a request to, based on the topology and leader hints it is given. It does no I/O.
  *
- * Routes are a matter of speed, never of correctness: any node takes any request and forwards it.
+ * Routing affects only latency, never correctness, because any node accepts any request and forwards it.
  */
 import { partitionOfToken } from "../core/token.js";
 import type { Epoch, NodeId, PartitionId } from "../core/ids.js";
@@ -10,7 +10,7 @@ export interface Topology {
   readonly clusterId: string;
   readonly epoch: Epoch;
   readonly nodes: readonly TopologyNode[];
-  /** By partition number. */
+  /** Indexed by partition number. */
   readonly partitions: readonly TopologyPartition[];
 }
 
@@ -27,23 +27,26 @@ export interface TopologyPartition {
   readonly proposer: NodeId | undefined;
 }
 
-/** `proposer`: writes and strong reads. `replica`: eventual reads. Without a partition: any node. */
+/**
+ * The purpose is `proposer` for writes and strong reads, and `replica` for eventual reads. Without a partition, any
+ * node will do.
+ */
 export interface Route {
   readonly partition?: PartitionId | undefined;
   readonly purpose: "proposer" | "replica";
 }
 
-/** What the caller knows of a node: calls in flight; `undefined` when it cannot be reached at present. */
+/** Returns the number of calls in flight to a node, or `undefined` if it is currently unreachable. */
 export type Load = (nodeId: NodeId) => number | undefined;
 
 export class RouteTable {
   #topology: Topology | undefined;
   #proposers: (NodeId | undefined)[] = [];
   #nodes = new Map<NodeId, TopologyNode>();
-  /** Rotates choices among equals. */
+  /** Round-robin counter for breaking ties. */
   #turn = 0;
 
-  /** 0 while nothing is known. */
+  /** 0 until the first topology arrives. */
   get epoch(): Epoch {
     return this.#topology?.epoch ?? 0;
   }
@@ -53,8 +56,8 @@ export class RouteTable {
   }
 
   /**
-   * Takes a topology, unless a newer one is known. Throws Error when it is another cluster's: an endpoint that leads to
-   * the wrong place must not take the client along.
+   * Stores a topology unless a newer one is already known. Throws if it belongs to another cluster, so that a
+   * misconfigured endpoint cannot redirect the client.
    */
   update(topology: Topology): void {
     if (this.#topology && this.#topology.clusterId !== topology.clusterId) {
@@ -63,14 +66,15 @@ export class RouteTable {
       );
     }
     if (topology.epoch < this.epoch) return;
-    // A node that has just started knows all members, but not yet where those are that it has not heard from.
+    // A node that has just started knows all members, but not the addresses of those it has not yet been in contact
+    // with.
     const nodes = topology.nodes.filter(({ address }) => address !== "");
     this.#topology = { ...topology, nodes };
     this.#proposers = topology.partitions.map(({ proposer }) => proposer);
     this.#nodes = new Map(nodes.map((node) => [node.nodeId, node]));
   }
 
-  /** A node said that another one is the proposer. */
+  /** Records a leader hint from a node. */
   learnProposer(partition: PartitionId, proposer: NodeId): void {
     if (partition < this.#proposers.length && this.#nodes.has(proposer))
       this.#proposers[partition] = proposer;
@@ -80,14 +84,14 @@ export class RouteTable {
     return this.#nodes.get(nodeId)?.address;
   }
 
-  /** `undefined` while no topology is known. */
+  /** Returns `undefined` until a topology is known. */
   partitionOf(token: number): PartitionId | undefined {
     return this.#topology && partitionOfToken(token, this.#topology.partitions.length);
   }
 
   /**
-   * The node for a request. `avoid` holds nodes that failed it before: they are chosen only when there is no other, as
-   * are those that cannot be reached or are said to be dead. `undefined` only while no topology is known.
+   * Picks the node for a request. `avoid` holds the nodes on which the request has already failed. These nodes, and
+   * unreachable or dead ones, are picked only as a last resort. Returns `undefined` only if no topology is known.
    */
   choose(route: Route, load: Load, avoid: ReadonlySet<NodeId>): TopologyNode | undefined {
     const usable = (nodeId: NodeId) =>
@@ -96,7 +100,7 @@ export class RouteTable {
     const chosen =
       this.#chooseReplica(route, load, usable) ??
       this.#leastLoaded(all.filter(usable), load) ??
-      // Nobody is known to be well: what is known may be old, so try all in turn rather than give up.
+      // No node looks healthy, but our information may be stale, so try each in turn instead of giving up.
       this.#rotate(all.filter((nodeId) => !avoid.has(nodeId))) ??
       this.#rotate(all);
     return chosen === undefined ? undefined : this.#nodes.get(chosen);

@@ -1,6 +1,6 @@
 /**
- * What this client has written, by partition, so that its eventual reads show it through whichever node they go. Nodes apply a
- * write within moments; with the log index of the newest one they know what to wait for.
+ * Tracks the log index of this client's latest write to each partition. Eventual reads send this index, and the node
+ * waits briefly until it has applied it. The client therefore reads its own writes on any node.
  */
 import type { LogIndex, PartitionId } from "../core/ids.js";
 
@@ -17,7 +17,7 @@ export class Session {
     if (before === undefined || before.index < written.index) this.#written.set(written.partition, written);
   }
 
-  /** What a read of one partition, or of any when none is named, must show. */
+  /** Returns the writes that a read of `partition` must reflect, or those of all partitions if it is undefined. */
   writtenTo(partition: PartitionId | undefined): readonly Written[] {
     if (partition === undefined) return [...this.#written.values()];
     const written = this.#written.get(partition);

@@ -7,11 +7,11 @@ import { connect } from "node:tls";
 
 export interface TlsOptions {
   /**
-   * The authorities to trust, as PEM: what `covey ca` prints. A function is called for each new connection, so that it can
-   * follow a rotation. Default: those that Node.js trusts, including `NODE_EXTRA_CA_CERTS`.
+   * CA certificates to trust, in PEM format, as printed by `covey ca`. A function is called for each new connection, so
+   * it can pick up rotated certificates. Defaults to the CAs that Node.js trusts, including `NODE_EXTRA_CA_CERTS`.
    */
   readonly ca?: string | (() => string | undefined) | undefined;
-  /** The name that every node's certificate must have. Default: the host of the node's address. */
+  /** The name that every node's certificate must match. Defaults to the host in the node's address. */
   readonly serverName?: string | undefined;
 }
 
@@ -20,7 +20,10 @@ export function channelCredentialsOf(tls: boolean | TlsOptions = false): Channel
   return new TlsCredentials(tls === true ? {} : tls);
 }
 
-/** gRPC's own credentials fix the authorities for the life of a channel, and send IP addresses as server names, which TLS forbids. */
+/**
+ * Replaces gRPC's built-in TLS credentials, which cannot change CAs once a channel exists and which send IP addresses
+ * as server names, in violation of TLS.
+ */
 class TlsCredentials extends ChannelCredentials {
   readonly #options: TlsOptions;
 

@@ -1,11 +1,12 @@
 /**
- * Reads a stream with several workers that share its shards:
+ * Reads a stream with several workers that split its shards between them:
  *
  *     const consumer = new StreamConsumer({ client, streamArn, leaseTable: "search-sync", handle: async (records) => … });
  *     await consumer.start();
  *
- * Each change is delivered at least once, those of one item in order; `eventID` tells repetitions. Workers that share a lease
- * table share the work. When one is lost, the others go on from its last checkpoint.
+ * Each change is delivered at least once, and changes to the same item arrive in order. Use `eventID` to detect
+ * duplicates. Workers that use the same lease table share the work. If one dies, the others resume from its last
+ * checkpoint.
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
@@ -19,46 +20,50 @@ import type { StreamRecord } from "../streams/stream-requests.js";
 export interface ConsumerOptions {
   readonly client: CoveyClient;
   readonly streamArn: string;
-  /** The name of a table for leases and checkpoints, of this stream alone. It is made when it is missing. */
+  /**
+   * The table that stores leases and checkpoints. Use a separate table for each stream. Created if it does not exist.
+   */
   readonly leaseTable: string;
   /**
-   * Takes some records of one shard, in order. The next ones come when it has resolved; when it rejects, the same ones come
-   * again after a pause.
+   * Handles a batch of records from one shard, in order. The next batch is delivered after it resolves. If it rejects,
+   * the same batch is redelivered after a delay.
    */
   readonly handle: (records: readonly StreamRecord[], shardId: string) => Promise<void> | void;
-  /** Hears what `handle` rejected with, and what else was tried again. Default: nobody does. */
+  /** Called with errors from `handle` and any other errors that are retried. By default they are ignored. */
   readonly onError?: (error: unknown) => void;
-  /** Called once, when nothing comes any more: the stream is disabled and its records are handled, or its table is deleted. */
+  /**
+   * Called once when the stream ends: either it is disabled and all its records are handled, or its table is deleted.
+   */
   readonly onEnd?: () => void;
-  /** Without a checkpoint, begin with changes that are yet to come. Default: with the oldest. */
+  /** If there is no checkpoint, read only new changes. By default, reading starts at the oldest record. */
   readonly fromLatest?: boolean;
-  /** Different for each worker. Default: a random one. */
+  /** Must be unique per worker. Defaults to a random id. */
   readonly workerId?: string;
-  /** A worker that has not been heard of for so long has lost its shards. Default 10,000. */
+  /** A worker loses its shards after this long without a heartbeat. Default 10,000. */
   readonly leaseTimeoutMs?: number;
   readonly clock?: Clock;
 }
 
 export interface ConsumerFigures {
-  /** Shards that this worker reads. */
+  /** Number of shards this worker is reading. */
   readonly shards: number;
   /** Records handled since the start. */
   readonly records: number;
-  /** How old the changes are that this worker has come to, in the shard that is furthest behind. 0: it has done all. */
+  /** Lag of this worker's slowest shard, or 0 if it has caught up. */
   readonly behindMs: number;
 }
 
-/** Leases are kept, and others looked for, so many times before they would run out. */
+/** How many times per lease timeout a worker renews its leases and checks for free ones. */
 const ROUNDS_PER_TIMEOUT = 4;
-/** How long a worker that stops tries to give up its leases. */
+/** How long a stopping worker keeps trying to release its leases. */
 const RELEASE_MS = 3_000;
 
 interface HeldShard {
   lease: Lease;
   readonly reader: ShardReader;
-  /** The last write that keeps the lease. Never rejects. */
+  /** The latest lease renewal. Never rejects. */
   keeping: Promise<void>;
-  /** No more records are read; the lease is kept until the handler has taken those it has. */
+  /** Reading has stopped. The lease is held until the handler finishes its current batch. */
   isLeaving: boolean;
   /** The handler is done, and the lease is being released. */
   isReleasing: boolean;
@@ -72,7 +77,7 @@ export class StreamConsumer {
   readonly #leases: LeaseTable;
   readonly #held = new Map<string, HeldShard>();
   #recordsBefore = 0;
-  /** In how many rounds, up to the last one, there was no such stream. */
+  /** Number of consecutive rounds in which the stream was not found. */
   #missedCount = 0;
   #hasEnded = false;
   #isStopped = false;
@@ -93,7 +98,7 @@ export class StreamConsumer {
     });
   }
 
-  /** Resolves when the lease table is ready; from then on, records come. Rejects with CoveyError. */
+  /** Starts delivering records. Resolves once the lease table is ready. Rejects with CoveyError. */
   async start(): Promise<void> {
     await this.#leases.open();
     const known = new Set((await this.#leases.list()).map(({ name }) => name));
@@ -103,8 +108,8 @@ export class StreamConsumer {
   }
 
   /**
-   * Resolves when no handler runs any more and others can take the shards over. When the cluster does not answer, that is
-   * not waited for longer than a few seconds: then others have to wait for the leases to run out.
+   * Resolves once all handlers have finished and the leases are released. If the cluster does not respond within a few
+   * seconds, it resolves anyway, and other workers must wait for the leases to expire.
    */
   async stop(): Promise<void> {
     this.#isStopped = true;
@@ -161,7 +166,7 @@ export class StreamConsumer {
     });
   }
 
-  /** Keeps this worker's leases with how far they are, then takes or gives away what makes the shares equal. */
+  /** Renews this worker's leases and saves their checkpoints, then acquires or releases shards to balance the load. */
   async #round(): Promise<void> {
     const leases = await this.#keepAll();
     const shards = leases.filter(({ checkpoint }) => checkpoint !== SHARD_END);
@@ -174,7 +179,7 @@ export class StreamConsumer {
     for (const [name, shard] of staying.slice(share)) this.#letGo(name, shard);
     for (const lease of shards) {
       if (this.#held.size >= share || this.#isStopped) return;
-      // One of its own that it does not hold is left from a write whose outcome it did not learn.
+      // If we own a lease but are not reading its shard, an earlier write with an unknown outcome succeeded.
       if (this.#held.has(lease.name) || (lease.owner !== this.#workerId && this.#leases.isHeld(lease)))
         continue;
       const taken = await this.#leases.keep(lease);
@@ -184,7 +189,9 @@ export class StreamConsumer {
     }
   }
 
-  /** Whether the stream was deleted. One answer does not tell: a node may be late to hear of a new table. */
+  /**
+   * Whether the stream was deleted. One "not found" is not enough, because a node may not know about a new table yet.
+   */
   async #isGone(): Promise<boolean> {
     const { client, streamArn } = this.#options;
     try {
@@ -213,7 +220,7 @@ export class StreamConsumer {
     this.#held.set(lease.name, { lease, reader, keeping, isLeaving: false, isReleasing: false });
   }
 
-  /** Resolves to all leases, as they were before. */
+  /** Renews this worker's leases. Resolves to all leases as they were before the renewal. */
   async #keepAll(): Promise<readonly Lease[]> {
     const leases = await this.#leases.list();
     const byName = new Map(leases.map((lease) => [lease.name, lease]));
@@ -226,7 +233,10 @@ export class StreamConsumer {
     return leases;
   }
 
-  /** `listed` has the counter of the last write, even of one whose outcome this worker did not learn. */
+  /**
+   * Saves a shard's checkpoint. Uses `listed` because its counter is current even if our last write had an unknown
+   * outcome.
+   */
   async #keep(name: string, shard: HeldShard, listed: Lease | undefined): Promise<void> {
     if (listed?.owner !== this.#workerId) {
       this.#letGo(name, shard);
@@ -234,13 +244,16 @@ export class StreamConsumer {
     }
     const { checkpoint } = shard.reader;
     shard.lease = listed;
-    // When it is refused, the next list tells who has the lease.
+    // If the write is rejected, the next listing will show the new owner.
     if (checkpoint !== listed.checkpoint)
       shard.lease = (await this.#leases.keep(listed, checkpoint)) ?? listed;
     if (checkpoint === SHARD_END) this.#letGo(name, shard);
   }
 
-  /** Hands a shard on, with the last checkpoint, when its handler is done. Nothing waits for that: it may take long. */
+  /**
+   * Releases a shard with its final checkpoint once the handler finishes. Runs in the background because the handler
+   * may be slow.
+   */
   #letGo(name: string, shard: HeldShard): void {
     if (shard.isLeaving) return;
     shard.isLeaving = true;
@@ -257,7 +270,7 @@ export class StreamConsumer {
     });
   }
 
-  /** What fails is tried again with the next round. */
+  /** Runs `step` and reports any error to `onError`. The next round retries the work. */
   async #tried(step: () => Promise<unknown>): Promise<void> {
     try {
       await step();

@@ -1,11 +1,11 @@
 /**
- * Who reads which shard, kept in a table with one item for each: owner, counter, checkpoint. Each worker has an item, too,
- * whose counter it raises from time to time. Whoever has seen that counter stand still for long enough, by its own monotonic
- * clock, takes the worker's leases over. Every change is conditional on the counter that was read, so that two never win at
- * once.
+ * Tracks which worker reads which shard. The lease table has one item per shard, with an owner, a counter and a
+ * checkpoint. Each worker also has a heartbeat item whose counter it increments regularly. If another worker sees that
+ * counter unchanged for the timeout, measured on its own monotonic clock, it takes over the leases. Every write is
+ * conditional on the counter that was read, so only one worker can win a race.
  *
- * An owner that was frozen may go on for a moment after it has lost its lease: its next checkpoint fails, and the new owner
- * begins at the last one. So records are delivered at least once.
+ * A worker that was paused may keep running briefly after losing its lease. Its next checkpoint fails, and the new
+ * owner resumes from the last saved one, so records are delivered at least once.
  */
 import type { Clock } from "../../core/clock.js";
 import type { CoveyClient } from "../covey-client.js";
@@ -17,12 +17,12 @@ const KEY = "lease";
 const WORKER_PREFIX = "worker/";
 
 export interface Lease {
-  /** A shard id; of the item that shows that a worker is there, its id with a prefix. */
+  /** The shard id or, for a heartbeat item, the prefixed worker id. */
   readonly name: string;
-  /** Empty: nobody. */
+  /** Empty if the lease is free. */
   readonly owner: string;
   readonly counter: number;
-  /** How far the owner is; empty: not begun. */
+  /** The owner's position in the shard. Empty if reading has not started. */
   readonly checkpoint: string;
 }
 
@@ -31,27 +31,27 @@ export interface LeaseTableOptions {
   readonly clock: Clock;
   readonly tableName: string;
   readonly workerId: string;
-  /** A worker whose counter has stood still for so long has lost its leases. */
+  /** A worker loses its leases if its counter stays unchanged for this long. */
   readonly timeoutMs: number;
 }
 
 export class LeaseTable {
   readonly #options: LeaseTableOptions;
-  /** By id: what the worker last wrote, and since when it has been seen to stand still. */
+  /** Each worker's latest heartbeat and when we first saw it, keyed by worker id. */
   #workers = new Map<string, { readonly presence: Lease; readonly sinceMs: number }>();
-  /** What this worker last wrote. */
+  /** This worker's latest heartbeat. */
   #presence: Lease | undefined;
 
   constructor(options: LeaseTableOptions) {
     this.#options = options;
   }
 
-  /** Makes the table when it is missing, and resolves once it can be used. */
+  /** Creates the table if needed and resolves once it is usable. */
   async open(): Promise<void> {
     await createKeyTable({ ...this.#options, key: KEY });
   }
 
-  /** The leases of shards. */
+  /** Returns the shard leases, and records the workers' heartbeats as a side effect. */
   async list(): Promise<readonly Lease[]> {
     const { client, clock, tableName } = this.#options;
     const leases: Lease[] = [];
@@ -69,14 +69,14 @@ export class LeaseTable {
     return leases.filter((lease) => !isPresence(lease));
   }
 
-  /** Whether the lease has an owner that is alive, as far as `list` has shown. */
+  /** Whether the lease's owner is alive, based on the last `list` call. */
   isHeld({ owner }: Lease): boolean {
     const { clock, timeoutMs } = this.#options;
     const worker = this.#workers.get(owner);
     return worker !== undefined && clock.monotonicMs() - worker.sinceMs < timeoutMs;
   }
 
-  /** How many workers are alive, with this one. */
+  /** Number of live workers, including this one. */
   get workerCount(): number {
     const others = [...this.#workers.values()].filter(
       ({ presence }) => presence.owner !== this.#options.workerId,
@@ -84,7 +84,7 @@ export class LeaseTable {
     return 1 + others.filter(({ presence }) => this.isHeld(presence)).length;
   }
 
-  /** Keeps all leases of this worker. Clears away what lost ones have left. */
+  /** Writes a heartbeat, which renews all of this worker's leases. Also deletes the heartbeat items of dead workers. */
   async showPresence(): Promise<void> {
     const { workerId } = this.#options;
     const own = this.#workers.get(workerId)?.presence;
@@ -93,12 +93,12 @@ export class LeaseTable {
       if (presence !== own && !this.isHeld(presence)) await this.#remove(presence);
   }
 
-  /** Tells the others that this worker is gone. */
+  /** Deletes this worker's heartbeat item so that the others know it has stopped. */
   async leave(): Promise<void> {
     if (this.#presence !== undefined) await this.#remove(this.#presence);
   }
 
-  /** Adds a lease, at first of nobody. `undefined`: it is there already. */
+  /** Creates a lease, unowned by default. Resolves to `undefined` if it already exists. */
   async add(name: string, owner = ""): Promise<Lease | undefined> {
     const lease = { name, owner, counter: 0, checkpoint: "" };
     const answer = await unlessRefused(
@@ -111,17 +111,17 @@ export class LeaseTable {
     return answer && lease;
   }
 
-  /** Makes this worker the owner, or says that it still is. `undefined`: another one changed the lease. */
+  /** Acquires or renews the lease. Resolves to `undefined` if another worker has changed it. */
   keep(lease: Lease, checkpoint = lease.checkpoint): Promise<Lease | undefined> {
     return this.#change(lease, this.#options.workerId, checkpoint);
   }
 
-  /** Lets others take the lease at once. */
+  /** Frees the lease so that other workers can take it immediately. */
   async release(lease: Lease, checkpoint = lease.checkpoint): Promise<void> {
     await this.#change(lease, "", checkpoint);
   }
 
-  /** Unless someone has changed it. */
+  /** Deletes the item unless it has changed since it was read. */
   async #remove({ name, counter }: Lease): Promise<void> {
     await unlessRefused(
       this.#options.client.deleteItem({

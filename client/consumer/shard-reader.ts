@@ -1,11 +1,11 @@
-/** Gives one shard's records to their handler, in order, and knows how far it is. */
+/** Delivers one shard's records to the handler in order and tracks the checkpoint. */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import type { CoveyClient } from "../covey-client.js";
 import type { FollowedRecords, StreamRecord } from "../streams/stream-requests.js";
 
-/** A checkpoint: the shard is closed, and all its records are done. */
+/** Checkpoint value for a closed shard whose records have all been handled. */
 export const SHARD_END = "end";
 const RETRY_MS_MIN = 100;
 const RETRY_MS_MAX = 10_000;
@@ -15,7 +15,7 @@ export interface ShardReaderOptions {
   readonly clock: Clock;
   readonly streamArn: string;
   readonly shardId: string;
-  /** Empty: at the oldest record, or with `fromLatest` behind the last one. */
+  /** If empty, reading starts at the oldest record, or after the newest one with `fromLatest`. */
   readonly checkpoint: string;
   readonly fromLatest: boolean;
   readonly handle: (records: readonly StreamRecord[], shardId: string) => Promise<void> | void;
@@ -27,10 +27,10 @@ export class ShardReader {
   readonly #abort = new AbortController();
   readonly #done: Promise<void>;
   #retryMs = RETRY_MS_MIN;
-  /** Of all records before it, the handler has resolved. */
+  /** The handler has finished all records before this position. */
   checkpoint: string;
   recordCount = 0;
-  /** The time of the change that is next or was last, on the wall clock; undefined: all changes so far are done. */
+  /** Wall-clock time of the change being handled, or of the last one handled. Undefined when caught up. */
   #behindSinceMs: number | undefined;
 
   constructor(options: ShardReaderOptions) {
@@ -39,13 +39,13 @@ export class ShardReader {
     this.#done = this.#run();
   }
 
-  /** How old the changes are that are being worked on; 0: all are done. */
+  /** Age of the changes being handled, or 0 when caught up. */
   get behindMs(): number {
     if (this.#behindSinceMs === undefined) return 0;
     return Math.max(0, this.#options.clock.wallMs() - this.#behindSinceMs);
   }
 
-  /** Resolves when the handler is not running any more. */
+  /** Stops reading and resolves once the handler has finished. */
   async stop(): Promise<void> {
     this.#abort.abort();
     await this.#done;
@@ -54,7 +54,7 @@ export class ShardReader {
   async #run(): Promise<void> {
     const { client, streamArn, shardId, fromLatest, onError } = this.#options;
     const { signal } = this.#abort;
-    // What comes after the checkpoint is gone: go on with the oldest record that is left.
+    // Set if the records after the checkpoint were trimmed. Reading then resumes at the oldest remaining record.
     let isTrimmed = false;
     while (!signal.aborted && this.checkpoint !== SHARD_END) {
       const positions = this.checkpoint === "" || isTrimmed ? {} : { [shardId]: this.checkpoint };
@@ -69,7 +69,7 @@ export class ShardReader {
         for await (const page of client.followStream(input)) {
           await this.#take(page);
           isTrimmed = false;
-          // Pages that have arrived would still come, and skip one that the handler has not taken.
+          // Otherwise buffered pages would still be delivered, and could skip a page that the handler failed on.
           if (signal.aborted) return;
         }
         if (signal.aborted) return;
@@ -83,7 +83,7 @@ export class ShardReader {
     }
   }
 
-  /** Until the handler has taken them. */
+  /** Passes the records to the handler, retrying until it succeeds or the reader is stopped. */
   async #take({ records, position }: FollowedRecords): Promise<void> {
     const { handle, shardId, onError } = this.#options;
     while (records.length > 0) {

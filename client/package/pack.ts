@@ -1,6 +1,7 @@
 /**
- * `npm run client:pack`: the client as a package of its own, `covey-client`, in `dist/covey-client`, and its tarball beside
- * that folder. The compiler follows the imports of `client/index.ts`, so the package has what the client needs and no more.
+ * `npm run client:pack` builds the standalone `covey-client` package in `dist/covey-client` and puts its tarball next
+ * to that folder. The compiler follows the imports of `client/index.ts`, so the package contains only the files the
+ * client needs.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** Database.FollowStream over failures of nodes: the client keeps the place in each shard, and goes on from there elsewhere. */
+/**
+ * Wraps Database.FollowStream with failover. The client tracks its position in each shard and resumes from there on
+ * another node.
+ */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
@@ -9,7 +12,7 @@ import type { FollowedRecords, FollowStreamInput, GetRecordsOutput } from "./str
 
 const RETRY_MS_MIN = 50;
 const RETRY_MS_MAX = 2_000;
-/** Another node, or the same a little later, does better. */
+/** Errors that a retry may fix, on the same node or another one. */
 const PASSING: ReadonlySet<ErrorCode> = new Set([
   "ServiceUnavailable",
   "InternalServerError",
@@ -41,7 +44,7 @@ export async function* followStream(
         retryMs = RETRY_MS_MIN;
         if (closed.has(page.shardId)) continue;
         yield page;
-        // Taken: whoever came back for the next page is done with this one.
+        // The caller asked for the next page, so it has finished with this one.
         positions.set(page.shardId, page.position);
         if (page.isClosed) closed.add(page.shardId);
       }

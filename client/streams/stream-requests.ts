@@ -1,4 +1,4 @@
-/** Requests and answers about streams; see ../requests.ts. */
+/** Request and response types for streams; see ../requests.ts. */
 import type { AnsweredItem, KeySchemaElement, StreamViewType } from "../requests.js";
 
 export interface ListStreamsInput {
@@ -13,7 +13,7 @@ export interface ListStreamsOutput {
     readonly tableName: string;
     readonly streamLabel: string;
   }[];
-  /** Set when there are more. */
+  /** Present if there are more streams. */
   readonly lastEvaluatedStreamArn?: string;
 }
 
@@ -27,7 +27,7 @@ export interface Shard {
   readonly shardId: string;
   readonly sequenceNumberRange: {
     readonly startingSequenceNumber: string;
-    /** Only of a closed shard. */
+    /** Present only if the shard is closed. */
     readonly endingSequenceNumber?: string;
   };
 }
@@ -41,7 +41,7 @@ export interface StreamDescription {
   readonly tableName: string;
   readonly keySchema: readonly KeySchemaElement[];
   readonly shards: readonly Shard[];
-  /** Set when there are more. */
+  /** Present if there are more shards. */
   readonly lastEvaluatedShardId?: string;
 }
 
@@ -68,16 +68,16 @@ export interface GetRecordsInput {
   readonly limit?: number;
 }
 
-/** One change of an item. */
+/** One change to an item. */
 export interface StreamRecord {
-  /** The same whenever the record is read. */
+  /** Stays the same if the record is read again. */
   readonly eventID: string;
   readonly eventName: "INSERT" | "MODIFY" | "REMOVE";
   readonly eventVersion: string;
   readonly eventSource: string;
   readonly awsRegion: string;
   readonly dynamodb: {
-    /** To the second. */
+    /** Has one-second resolution. */
     readonly approximateCreationDateTime: Date;
     readonly keys: AnsweredItem;
     readonly newImage?: AnsweredItem;
@@ -86,7 +86,7 @@ export interface StreamRecord {
     readonly sizeBytes: number;
     readonly streamViewType: StreamViewType;
   };
-  /** Only of an item that was deleted because it had expired. */
+  /** Present only if the item was deleted because it expired. */
   readonly userIdentity?: { readonly principalId: string; readonly type: string };
 }
 
@@ -98,23 +98,23 @@ export interface GetRecordsOutput {
 
 export interface FollowStreamInput {
   readonly streamArn: string;
-  /** By shard id: where to go on, as told with its last records. */
+  /** Positions to resume from, keyed by shard id. Use the `position` of each shard's last page. */
   readonly positions?: Readonly<Record<string, string>>;
-  /** Shards without a position begin with records that are yet to come. Default: with the oldest record. */
+  /** If true, shards without a position yield only new records. By default, they start at the oldest record. */
   readonly fromLatest?: boolean;
-  /** Default: all. */
+  /** Defaults to all shards. */
   readonly shardIds?: readonly string[];
-  /** Ends it, even while it waits for records. */
+  /** Stops the iteration, even while it is waiting for records. */
   readonly signal?: AbortSignal;
 }
 
 /** Records of one shard, in order. */
 export interface FollowedRecords {
   readonly shardId: string;
-  /** None: there are no more for now. */
+  /** Empty if there are currently no new records. */
   readonly records: readonly StreamRecord[];
-  /** Behind these records. Does not expire, but records do: after 24 hours. */
+  /** The position after these records. It does not expire, but the records expire after 24 hours. */
   readonly position: string;
-  /** Nothing follows in this shard. */
+  /** Whether this is the shard's last page. */
   readonly isClosed: boolean;
 }

@@ -1,4 +1,4 @@
-/** The parts of transactions. Members mean what they mean in requests for single items. */
+/** The actions in a transaction. Their members mean the same as in single-item requests. */
 import type { DeleteItemInput, GetItemInput, PutItemInput, UpdateItemInput } from "../requests.js";
 
 type Action<Input> = Omit<Input, "returnValues" | "returnConsumedCapacity" | "consistentRead">;
@@ -10,13 +10,17 @@ export type ConditionCheckAction = DeleteAction & { readonly conditionExpression
 export type GetAction = Action<GetItemInput>;
 
 export interface TransactionOptions {
-  /** The time for a commit with all its retries, in milliseconds. Default: the client's `requestTimeoutMs`. */
+  /** Timeout for a commit, including all retries. Defaults to the client's `requestTimeoutMs`. */
   readonly timeoutMs?: number;
   /**
-   * Up to 36 characters. For 10 minutes, the same actions with the same token have no second effect, whichever process
-   * commits them; other actions are refused with IdempotentParameterMismatchException. Default: a random one.
+   * Idempotency token, up to 36 characters. For 10 minutes, committing the same actions with the same token has no
+   * further effect, even from another process. Different actions with that token fail with
+   * IdempotentParameterMismatchException. Defaults to a random token.
    */
   readonly clientRequestToken?: string;
-  /** "ALL_OLD": the error carries the items whose conditions failed. An action's own setting wins. */
+  /**
+   * With "ALL_OLD", the error includes the items that failed their conditions. An action's own setting takes
+   * precedence.
+   */
   readonly returnValuesOnConditionCheckFailure?: "NONE" | "ALL_OLD";
 }

@@ -1,8 +1,8 @@
 /**
- * One transaction over all its retries, of which there are two kinds. The dispatcher repeats an operation whose outcome is
- * unknown, under the same id. A transaction that was canceled by a conflict or by throttling needs a new operation id, since
- * the cluster may remember the refusal of the old one (T12). The token in the input never changes, so at most one of
- * all these takes effect (T11).
+ * Runs one transaction, with two kinds of retries. The dispatcher retries an unknown outcome with the same operation
+ * id. A transaction canceled by a conflict or throttling is retried with a new id, because the cluster may have
+ * recorded the cancellation under the old one (T12). The request token never changes, so at most one attempt takes
+ * effect (T11).
  */
 import type { Clock } from "../../core/clock.js";
 import { CoveyError } from "../../core/errors.js";
@@ -12,14 +12,17 @@ import { TransactionCanceledError, UnknownOutcomeError } from "../errors.js";
 import type { Json } from "../request-shape.js";
 import { backoffMs, type RetryPolicy } from "../retry-policy.js";
 
-/** What transactions need of their client. */
+/** The parts of the client that transactions use. */
 export interface TransactionSender {
   readonly clock: Clock;
   readonly random: Random;
   readonly retryPolicy: RetryPolicy;
   readonly requestTimeoutMs: number;
   newOperationId(): string;
-  /** Dispatches one operation, DynamoDB JSON in and out. `retry`: an earlier call may have taken effect. */
+  /**
+   * Dispatches one operation, with DynamoDB JSON as input and output. Set `retry` if an earlier call may have taken
+   * effect.
+   */
   send(
     operation: string,
     input: Json,
@@ -38,7 +41,7 @@ interface Call {
 export class TransactionRequest {
   readonly #sender: TransactionSender;
   readonly #call: Call;
-  /** The operation whose outcome is unknown: the next run asks about it again. */
+  /** Id of the operation whose outcome is unknown. The next run reuses it. */
   #unsettledId: string | undefined;
 
   constructor(sender: TransactionSender, call: Call) {
@@ -46,7 +49,7 @@ export class TransactionRequest {
     this.#call = call;
   }
 
-  /** Resolves to the response in DynamoDB JSON. Rejects with CoveyError; then it may be run again. */
+  /** Resolves to the response in DynamoDB JSON. Rejects with CoveyError, after which it can be called again. */
   async run(timeoutMs = this.#sender.requestTimeoutMs): Promise<Json> {
     const { clock, random, retryPolicy } = this.#sender;
     const deadlineMs = clock.monotonicMs() + timeoutMs;

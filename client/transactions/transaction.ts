@@ -1,4 +1,4 @@
-/** Transactions as their users see them. Nothing is sent, and nothing is locked, before `commit`. */
+/** The public transaction API. Nothing is sent or locked until `commit`. */
 import { newId } from "../../core/system.js";
 import type { NativeValue } from "../marshalling.js";
 import { fromWire, statementOf, toWire, type Json } from "../request-shape.js";
@@ -7,8 +7,8 @@ import type * as actions from "./actions.js";
 import { TransactionRequest, type TransactionSender } from "./transaction-request.js";
 
 /**
- * Up to 100 actions, each on a different item, of which all take effect or none. Adding one throws TypeError if a value
- * cannot be stored, or once `commit` has been called.
+ * Up to 100 actions, each on a different item, that commit atomically. Adding an action throws TypeError if a value
+ * cannot be stored or if `commit` has already been called.
  */
 export class Transaction {
   readonly #draft: Draft;
@@ -32,24 +32,24 @@ export class Transaction {
     return this;
   }
 
-  /** A condition on an item that the transaction does not change. */
+  /** Adds a condition on an item that the transaction does not change. */
   conditionCheck(action: actions.ConditionCheckAction): this {
     this.#draft.add(action, "ConditionCheck");
     return this;
   }
 
   /**
-   * Retries conflicts, throttling and lost responses within the client's retry policy, but never a failed condition.
-   * Rejects with TransactionCanceledError, which names the actions that failed; with UnknownOutcomeError; or with another
-   * CoveyError if the request was refused as a whole. After UnknownOutcomeError, call it again within 10 minutes to
-   * learn the outcome: the transaction takes effect at most once.
+   * Commits the transaction. Conflicts, throttling and lost responses are retried according to the client's retry
+   * policy; failed conditions are not. Rejects with TransactionCanceledError, which lists the failed actions, with
+   * UnknownOutcomeError, or with another CoveyError if the whole request was rejected. After UnknownOutcomeError, call
+   * `commit` again within 10 minutes to learn the outcome. The transaction takes effect at most once.
    */
   async commit(): Promise<void> {
     await this.#draft.commit();
   }
 }
 
-/** Up to 100 PartiQL statements, each on a different item: either all are SELECT, or none is. */
+/** Up to 100 PartiQL statements, each on a different item. SELECT statements cannot be mixed with writes. */
 export class SqlTransaction {
   readonly #draft: Draft;
 
@@ -57,15 +57,17 @@ export class SqlTransaction {
     this.#draft = new Draft(sender, "ExecuteTransaction", options);
   }
 
-  /** Adds a statement with values as parameters. Throws TypeError as the methods of `Transaction` do. */
+  /**
+   * Adds a statement, passing interpolated values as parameters. Throws TypeError in the same cases as `Transaction`.
+   */
   sql(texts: TemplateStringsArray, ...parameters: readonly NativeValue[]): this {
     this.#draft.add(statementOf(texts, parameters));
     return this;
   }
 
   /**
-   * Resolves to the item of each SELECT in order, `undefined` where there is none; to an empty list for writes.
-   * Retries and rejects as `Transaction.commit` does.
+   * Resolves to one item per SELECT, in order, with `undefined` for missing items. Resolves to an empty list for
+   * writes. Retries and errors are the same as for `Transaction.commit`.
    */
   async commit(): Promise<(AnsweredItem | undefined)[]> {
     return itemsOf(await this.#draft.commit());
@@ -91,13 +93,13 @@ function itemsOf(response: Json): (AnsweredItem | undefined)[] {
 
 const LIST_MEMBER = { TransactWriteItems: "TransactItems", ExecuteTransaction: "TransactStatements" };
 
-/** Gathers the parts of a request until it is first sent. */
+/** Collects a transaction's actions or statements until the first commit. */
 class Draft {
   readonly #options: actions.TransactionOptions;
   readonly #parts: Json[] = [];
   readonly #request: TransactionRequest;
   #isSealed = false;
-  /** The commit that is under way or has succeeded. */
+  /** The commit in flight, or the one that succeeded. */
   #commit: Promise<Json> | undefined;
 
   constructor(
@@ -114,7 +116,7 @@ class Draft {
   add(part: object, kind?: string): void {
     if (this.#isSealed) throw new TypeError("a transaction cannot be changed once commit has been called");
     const { returnValuesOnConditionCheckFailure } = this.#options;
-    // A copy: every retry must send the same request, whatever the caller does with its objects (T13).
+    // Clone it, because every retry must send the same request even if the caller mutates its objects (T13).
     const wire = structuredClone(toWire({ returnValuesOnConditionCheckFailure, ...part }));
     this.#parts.push(kind === undefined ? wire : { [kind]: wire });
   }
