@@ -6,17 +6,17 @@ const TIMEOUT_MS = 60_000;
 
 export interface BucketOptions {
   readonly bucket: string;
-  /** What the names of all objects begin with. */
+  /** Prefix for all object names. */
   readonly prefix: string;
   readonly region: string;
-  /** Of a store other than Amazon's, such as http://localhost:9000. */
+  /** URL of an S3-compatible store other than AWS, such as http://localhost:9000. */
   readonly endpoint?: string | undefined;
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
   readonly sessionToken?: string | undefined;
 }
 
-/** A bucket of any store that speaks the S3 API. */
+/** A bucket in any S3-compatible store. */
 export class Bucket implements ObjectStore {
   readonly #client: AwsClient;
   readonly #url: string;
@@ -29,7 +29,7 @@ export class Bucket implements ObjectStore {
       ...(sessionToken !== undefined && { sessionToken }),
       region,
       service: "s3",
-      // The worker tries again.
+      // The sink worker handles retries.
       retries: 0,
     });
     const base = endpoint?.replace(/\/$/, "") ?? `https://s3.${region}.amazonaws.com`;
@@ -40,7 +40,7 @@ export class Bucket implements ObjectStore {
   async put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void> {
     const url = this.#url + name;
     const { sessionToken } = this.#client;
-    // The signer's error would quote the value.
+    // Check this here, because the signer's own error would leak the token.
     if (/[\r\n]/.test(sessionToken?.trim() ?? "")) throw new Error("AWS_SESSION_TOKEN contains a line break");
     const signed = await this.#client.sign(url, {
       method: "PUT",

@@ -1,4 +1,4 @@
-/** A change in the shape in which functions that DynamoDB triggers get it: values as DynamoDB JSON. */
+/** Converts a record to the event format of DynamoDB's Lambda triggers, with values in DynamoDB JSON. */
 import { marshalItem } from "../client/marshalling.js";
 import type { StreamRecord } from "../client/index.js";
 

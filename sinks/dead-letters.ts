@@ -1,4 +1,4 @@
-/** The table of changes that their receiver refused. It is made when it is needed and missing. */
+/** Stores changes that the receiver rejected in a dead-letter table, which is created on demand. */
 import type { Clock } from "../core/clock.js";
 import type { CoveyClient } from "../client/index.js";
 import { createKeyTable } from "../client/consumer/key-table.js";
@@ -6,7 +6,7 @@ import { changeEvent } from "./change-event.js";
 import type { Refusal } from "./sink.js";
 
 const KEY = "event_id";
-/** Room for the other attributes in an item of 400 KB. */
+/** Leaves room for the other attributes within the 400 KB item limit. */
 const EVENT_BYTES_MAX = 390 * 1024;
 
 export class DeadLetters {
@@ -21,12 +21,12 @@ export class DeadLetters {
     this.#tableName = tableName;
   }
 
-  /** Resolves when all are stored. An event that is too large for an item is stored without its images. */
+  /** Resolves once all records are stored. An event that is too large for an item is stored without its images. */
   async add(refusals: readonly Refusal[], streamArn: string): Promise<void> {
     if (refusals.length === 0) return;
     const [client, tableName] = [this.#client, this.#tableName];
     if (!this.#isThere) await createKeyTable({ client, clock: this.#clock, tableName, key: KEY });
-    // Unless all are stored, it may have been deleted.
+    // If a put fails, the table may have been deleted, so the next call must check again.
     this.#isThere = false;
     await Promise.all(
       refusals.map(async ({ record, reason }) => {

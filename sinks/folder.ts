@@ -3,15 +3,15 @@ import { dirname, join } from "node:path";
 import { StartError } from "../core/start-error.js";
 import type { ObjectStore } from "./json-lines.js";
 
-/** Makes a directory and its parents, unless they are there. */
+/** Creates a directory and any missing parents. */
 type MakeDirectories = (path: string) => Promise<unknown>;
 
-/** Files appear whole: they are written under another name first. */
+/** Stores objects as files. Each is written under a temporary name and then renamed, so it appears atomically. */
 export class Folder implements ObjectStore {
   readonly #path: string;
   readonly #makeDirectories: MakeDirectories;
 
-  /** Makes the folder when it is missing. Rejects with StartError when it cannot be made. */
+  /** Creates the folder if needed. Rejects with StartError if that fails. */
   static async open(path: string, makeDirectories: MakeDirectories): Promise<Folder> {
     try {
       await makeDirectories(path);

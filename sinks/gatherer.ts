@@ -1,9 +1,10 @@
 /**
- * Joins the records of many shards into one delivery. Each shard has one page under way, and gets its next one when the page
- * has arrived, so the order within a shard holds. One delivery runs at a time; what comes meanwhile makes up the next one.
+ * Batches records from many shards into one delivery. Each shard has at most one page in flight, which preserves the
+ * order within the shard. One batch is delivered at a time, and pages that arrive meanwhile form the next batch.
  *
- * After a delivery has failed, each of its shards is delivered by itself until it succeeds: a record that the receiver cannot
- * handle holds up its own shard alone. Few of them are under way at once, because the receiver may have failed of overload.
+ * After a batch fails, each of its shards is retried separately until it succeeds, so a record that the receiver cannot
+ * handle blocks only its own shard. Only a few of these retries run concurrently, because the receiver may be
+ * overloaded.
  */
 import type { Clock } from "../core/clock.js";
 import type { StreamRecord } from "../client/index.js";
@@ -30,7 +31,7 @@ export class Gatherer {
   #recordCount = 0;
   /** Shards whose last delivery failed. */
   readonly #failed = new Set<string>();
-  /** Deliveries of one shard that are under way, and those that wait for their turn. */
+  /** Number of single-shard deliveries in flight. Further ones wait in the queue below. */
   #aloneCount = 0;
   readonly #turns: (() => void)[] = [];
   #isDelivering = false;
@@ -41,7 +42,7 @@ export class Gatherer {
     this.#options = options;
   }
 
-  /** Resolves when the records have been delivered, and rejects when they have not. */
+  /** Resolves once the records are delivered. Rejects if the delivery fails. */
   async add(records: readonly StreamRecord[], shardId: string): Promise<void> {
     if (this.#failed.has(shardId)) {
       await this.#deliverAlone(records);
@@ -55,7 +56,7 @@ export class Gatherer {
     });
   }
 
-  /** From now on, nothing waits for more. */
+  /** Stops waiting for batches to fill, now and for all later records. */
   hurry(): void {
     this.#isHurried = true;
     this.#next();

@@ -1,4 +1,4 @@
-/** What `covey sink` is made of. */
+/** The exports used by `covey sink`. */
 export { Bucket } from "./bucket.js";
 export { Folder } from "./folder.js";
 export { JsonLines, type ObjectStore } from "./json-lines.js";

@@ -1,6 +1,6 @@
 /**
- * Writes changes as gzipped JSON lines: one object or file for each delivery, one event in a line, in the shape of
- * change-event.ts. Names begin with the hour of the first change: `2026/11/22/17/…`.
+ * Writes changes as gzipped JSON lines, with one object or file per delivery and one event per line (see
+ * change-event.ts). Names start with the hour of the first change, as in `2026/11/22/17/…`.
  */
 import { createHash } from "node:crypto";
 import { promisify } from "node:util";
@@ -11,21 +11,25 @@ import type { Refusal, Sink, SinkSource } from "./sink.js";
 
 const compress = promisify(gzip);
 
-/** A folder, or a bucket. */
+/** A folder or a bucket. */
 export interface ObjectStore {
-  /** Resolves when the object is safe. Replaces one of the same name. `signal` may end it. */
+  /**
+   * Writes an object, replacing any with the same name, and resolves once it is durable. `signal` may abort the write.
+   */
   put(name: string, bytes: Uint8Array, signal: AbortSignal): Promise<void>;
 }
 
 export interface JsonLinesOptions extends SinkSource {
   readonly store: ObjectStore;
-  /** How long changes wait for others before they are written, in milliseconds. Default 60,000. */
+  /** How long to collect changes before writing them. Default 60,000. */
   readonly waitMs?: number | undefined;
 }
 
 export class JsonLines implements Sink {
   readonly views = ["KEYS_ONLY", "NEW_IMAGE", "OLD_IMAGE", "NEW_AND_OLD_IMAGES"] as const;
-  /** A shard gives no more at once, and its next records wait for these. */
+  /**
+   * A shard's maximum page size. A higher value could stall a shard, whose next page waits until this one is delivered.
+   */
   readonly recordsMin = 1_000;
   readonly waitMs: number;
   readonly #options: JsonLinesOptions;
@@ -43,7 +47,7 @@ export class JsonLines implements Sink {
   }
 }
 
-/** The same for the same records. */
+/** Deterministic, so redelivering the same records overwrites the same object. */
 function nameOf(records: readonly StreamRecord[]): string {
   const time = records[0]!.dynamodb.approximateCreationDateTime.toISOString();
   const hash = createHash("sha256");

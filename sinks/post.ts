@@ -1,4 +1,4 @@
-/** One HTTP request of a sink. */
+/** HTTP helpers for sinks. */
 import { once } from "node:events";
 import { request as httpRequest, type IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
@@ -9,30 +9,33 @@ import { StartError } from "../core/start-error.js";
 
 const TIMEOUT_MS = 30_000;
 const REASON_LENGTH_MAX = 500;
-/** Secrets are hidden word by word, because receivers escape the characters between words in many ways. */
+/** Secrets are redacted word by word, because receivers escape the characters between words in many different ways. */
 const WORDS = /[\w-]{4,}/g;
 const UNAVAILABLE: ReadonlySet<number> = new Set([401, 403, 404, 408, 425, 429]);
 
 export interface Reply {
   readonly status: number;
   readonly location: string | undefined;
-  /** The whole body. It may quote the request's secrets, so messages use `excerpt`. */
+  /** The full body. It may contain the request's secrets, so use `excerpt` in messages. */
   readonly text: string;
-  /** The beginning of the body, without the request's secrets. */
+  /** The start of the body, with the request's secrets redacted. */
   readonly excerpt: string;
 }
 
-/** The receiver, or something before it, is busy or does not let us in: that is not about what was sent. */
+/**
+ * Whether the status means that the receiver or a proxy is unavailable or denies access, rather than rejecting the
+ * payload.
+ */
 export function isUnavailable(status: number): boolean {
   return status >= 500 || UNAVAILABLE.has(status);
 }
 
-/** What messages and logs show of a URL: its path and query may hold a token. */
+/** Returns only the origin for messages and logs, because the path and query may contain a token. */
 export function originOf(url: string, base?: string): string {
   return URL.canParse(url, base) ? new URL(url, base).origin : "an invalid URL";
 }
 
-/** Returns `url`. Throws StartError unless requests can be sent there. */
+/** Returns `url`. Throws StartError if it is not an HTTP(S) URL or if it contains credentials. */
 export function checkedUrl(url: string, credentialsVariable = "COVEY_SINK_AUTHORIZATION"): string {
   const parsed = URL.canParse(url) ? new URL(url) : undefined;
   if (parsed?.protocol !== "http:" && parsed?.protocol !== "https:")
@@ -42,13 +45,16 @@ export function checkedUrl(url: string, credentialsVariable = "COVEY_SINK_AUTHOR
   return url;
 }
 
-/** Rejects when there is no reply, or one that is not about the body: a redirect, a failure of the server, and the like. */
+/**
+ * Sends a POST request. Rejects if there is no response, or if the status is unrelated to the payload, such as a
+ * redirect or a server error.
+ */
 export async function post(
   url: string,
   request: {
     readonly body: string;
     readonly headers: Readonly<Record<string, string>>;
-    /** The value of the header of that name. */
+    /** Value of the Authorization header. */
     readonly authorization: string | undefined;
     readonly signal: AbortSignal;
   },
@@ -70,8 +76,8 @@ export async function post(
 }
 
 /**
- * Resolves to the whole reply, and follows no redirect. When there is none, the error says why in one line. It does not use
- * `fetch`, whose cipher suites cannot be chosen and whose errors quote headers.
+ * Sends a request and resolves to the full response, without following redirects. Rejects with a one-line reason if
+ * there is no response. Avoids `fetch`, which has no cipher suite option and includes headers in its errors.
  */
 export async function send(
   url: string,
@@ -79,7 +85,7 @@ export async function send(
     readonly method: string;
     readonly body: string | Uint8Array;
     readonly headers: Readonly<Record<string, string>>;
-    /** Texts to keep out of the reply's excerpt. */
+    /** Strings to redact from the response excerpt. */
     readonly secrets: readonly (string | undefined)[];
     readonly signal: AbortSignal;
     readonly timeoutMs: number;
@@ -92,7 +98,7 @@ export async function send(
   try {
     const open = new URL(url).protocol === "https:" ? httpsRequest : httpRequest;
     const outgoing = open(url, { ...TLS_SETTINGS, method, headers, signal });
-    // A failure after the head has arrived also fails the read of the body.
+    // Safe to ignore, because an error after the headers also fails the body read.
     outgoing.on("error", () => undefined);
     const [response] = (await once(outgoing.end(body), "response", { signal })) as [IncomingMessage];
     const text = await readText(response);
@@ -103,7 +109,7 @@ export async function send(
     return { status: statusCode!, location, text, excerpt: excerptOf(text, secrets) };
   } catch (error) {
     const { message, code } = error as NodeJS.ErrnoException;
-    // Of several addresses that were tried, there is a code and no message.
+    // If several addresses were tried, the error has a code but no message.
     const reason = timeout.aborted ? `timed out after ${timeoutMs / 1_000} s` : message.trim() || code;
     throw new Error(`${originOf(url)} did not respond: ${reason}`, { cause: error });
   }
@@ -112,7 +118,7 @@ export async function send(
 function excerptOf(text: string, secrets: readonly (string | undefined)[]): string {
   const all = secrets.join(" ");
   const words: string[] = `${all} ${unescape(all)}`.match(WORDS) ?? [];
-  // Cut with room to spare, so that a secret at the limit is still whole when it is looked for.
+  // Keep extra text for now, so that a secret that straddles the limit is still redacted.
   let excerpt = text.slice(0, REASON_LENGTH_MAX + all.length);
   const isCut = excerpt.length > REASON_LENGTH_MAX;
   for (const word of words.sort((a, b) => b.length - a.length))

@@ -5,19 +5,19 @@ import { SinkWorker, type SinkFigures, type SinkWorkerOptions } from "./sink-wor
 
 interface RunOptions
   extends Omit<SinkWorkerOptions, "client">, Pick<CoveyClientOptions, "tls" | "credentials"> {
-  /** gRPC addresses of some nodes. */
+  /** Seed gRPC addresses. */
   readonly endpoints: readonly string[];
 }
 
 export interface RunningSink {
-  /** Resolves when the stream was disabled or deleted, and has nothing left to deliver. */
+  /** Resolves once the stream is disabled or deleted and nothing is left to deliver. */
   readonly ended: Promise<void>;
   figures(): SinkFigures;
-  /** Takes a few seconds, and a few more when a delivery does not end. */
+  /** Stops the sink. Takes a few seconds, or longer if a delivery hangs. */
   stop(): Promise<void>;
 }
 
-/** A worker with a client of its own. Rejects with StartError for what an operator can put right. */
+/** Starts a sink worker with its own client. Rejects with StartError for problems that an operator can fix. */
 export async function runSink({ endpoints, tls, credentials, ...options }: RunOptions): Promise<RunningSink> {
   const client = new CoveyClient({ endpoints, tls, credentials });
   try {

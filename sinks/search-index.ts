@@ -1,9 +1,9 @@
 /**
- * Keeps an index of Elasticsearch or OpenSearch in step with a table, through the `_bulk` endpoint: a document for each item,
- * under an id made of the item's key.
+ * Keeps an Elasticsearch or OpenSearch index in sync with a table through the `_bulk` endpoint. Each item becomes one
+ * document, whose id is derived from the item's key.
  *
- * Every change carries its place in the stream as the document's external version. The index ignores what is older than what
- * it has, so changes that are delivered twice do no harm.
+ * Each change uses its stream position as the document's external version. The index ignores older versions, so
+ * duplicate deliveries are harmless.
  */
 import { createHash } from "node:crypto";
 import { DecimalNumber, type NativeItem, type NativeValue, type StreamRecord } from "../client/index.js";
@@ -12,16 +12,19 @@ import { groupsOf, type Refusal, type Sink, type SinkSource } from "./sink.js";
 
 const REQUEST_BYTES_MAX = 5 * 1024 * 1024;
 const REQUEST_RECORDS_MAX = 1_000;
-/** Longer ids are refused by the index. */
+/** The index rejects longer ids. */
 const ID_BYTES_MAX = 512;
-/** Log indexes have less; eras, which count unsafe recoveries by their epochs, have the rest of a positive 64-bit integer. */
+/**
+ * The low bits of a version, which hold the log index. The rest of the positive 64-bit integer holds the recovery
+ * epoch.
+ */
 const INDEX_BITS = 43n;
 const CONFLICT = 409;
-/** Has a status like the errors in documents, but concerns all of them. */
+/** Reported like a per-document error, but affects the whole index. */
 const INDEX_CLOSED = "index_closed_exception";
 
 export interface SearchIndexOptions extends SinkSource {
-  /** Of the cluster, such as http://localhost:9200. */
+  /** URL of the search cluster, such as http://localhost:9200. */
   readonly url: string;
   readonly index: string;
   readonly authorization?: string | undefined;
@@ -32,7 +35,7 @@ interface Action {
   readonly lines: string;
 }
 
-/** What became of one action. There is no error when a document that was to be deleted is not there. */
+/** The result of one bulk action. Deleting a missing document is not an error. */
 interface Outcome {
   readonly status: number;
   readonly error?: { readonly type: string; readonly reason: string };
@@ -82,7 +85,7 @@ export class SearchIndex implements Sink {
     if (outcomes?.length !== actions.length)
       throw new Error(`${originOf(this.#url)} did not respond like a search index: ${excerpt}`);
     return outcomes.flatMap(({ status: outcome, error }, i) => {
-      // An index that has a newer version has all that it needs.
+      // A conflict means that the index already has this version or a newer one.
       if (error === undefined || outcome === CONFLICT) return [];
       const reason = `status ${outcome}: ${error.type}: ${error.reason}`;
       if (isUnavailable(outcome) || error.type === INDEX_CLOSED)
@@ -92,7 +95,7 @@ export class SearchIndex implements Sink {
   }
 }
 
-/** One for each action; `undefined` when something else answered than an index. */
+/** Returns one result per action, or `undefined` if the body is not a bulk response. */
 function outcomesOf(text: string): readonly Outcome[] | undefined {
   try {
     const { items } = JSON.parse(text) as { readonly items: readonly Readonly<Record<string, Outcome>>[] };
@@ -102,7 +105,7 @@ function outcomesOf(text: string): readonly Outcome[] | undefined {
   }
 }
 
-/** Key values with a slash between them, escaped as in a URL; a hash of that when it is too long. */
+/** Returns the URL-encoded key values joined by a slash, or their hash if that would be too long. */
 export function documentId(keys: readonly NativeValue[]): string {
   const id = keys
     .map((key) =>
@@ -112,12 +115,17 @@ export function documentId(keys: readonly NativeValue[]): string {
   return id.length <= ID_BYTES_MAX ? id : createHash("sha256").update(id).digest("hex");
 }
 
-/** Greater for later changes of the same item. Sequence numbers are 1, era (10 digits), log index (15) and a number (3). */
+/**
+ * Returns a version that increases with each change to an item. A sequence number is the digit 1, the recovery epoch
+ * (10 digits), the log index (15) and the record's number within the entry (3).
+ */
 export function versionOf(sequenceNumber: string): bigint {
   return (BigInt(sequenceNumber.slice(1, 11)) << INDEX_BITS) + BigInt(sequenceNumber.slice(11, 26));
 }
 
-/** Numbers keep all their digits, sets become lists, and binaries base64. */
+/**
+ * Serializes a value as plain JSON. Numbers keep all their digits, sets become arrays, and binary values become base64.
+ */
 export function plainJson(value: NativeValue): string {
   if (value === null || typeof value === "string" || typeof value === "boolean") return JSON.stringify(value);
   if (typeof value === "number" || typeof value === "bigint" || value instanceof DecimalNumber)

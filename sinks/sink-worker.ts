@@ -1,4 +1,4 @@
-/** Follows the stream of a table and gives its changes to a sink. */
+/** Follows a table's stream and passes its changes to a sink. */
 import type { Clock } from "../core/clock.js";
 import { StartError } from "../core/start-error.js";
 import { StreamConsumer, type CoveyClient, type StreamRecord } from "../client/index.js";
@@ -6,37 +6,37 @@ import { DeadLetters } from "./dead-letters.js";
 import { Gatherer } from "./gatherer.js";
 import type { Sink, SinkSource } from "./sink.js";
 
-/** What has not arrived by then is given up, and comes again with the next start. */
+/** Grace period on stop. Unfinished deliveries are then aborted, and are repeated after the next start. */
 const STOP_MS = 10_000;
 
 export interface SinkWorkerOptions {
   readonly client: CoveyClient;
   readonly clock: Clock;
   readonly tableName: string;
-  /** Workers of the same name share the work. The tables for checkpoints and dead letters are named after it. */
+  /** Workers with the same name share the work. The checkpoint and dead-letter table names are derived from it. */
   readonly name: string;
   readonly createSink: (source: SinkSource) => Sink | Promise<Sink>;
-  /** Without a checkpoint, begin with changes that are yet to come. Default: with the oldest. */
+  /** If there is no checkpoint, read only new changes. By default, reading starts at the oldest record. */
   readonly fromLatest?: boolean;
-  /** Hears of deliveries that failed and are tried again. */
+  /** Called when a delivery fails and will be retried. */
   readonly onError: (error: unknown) => void;
-  /** Hears how many records were put in the dead-letter table, and why the first of them was refused. */
+  /** Called with the number of records written to the dead-letter table, and the reason why the first was rejected. */
   readonly onRefused?: (count: number, tableName: string, reason: string) => void;
   readonly leaseTimeoutMs?: number;
 }
 
-/** Of this worker, since its start. */
+/** This worker's stats since it started. */
 export interface SinkFigures {
   /** Records that the receiver accepted. */
   readonly delivered: number;
-  /** Records in the dead-letter table. */
+  /** Records written to the dead-letter table. */
   readonly refused: number;
-  /** How old the changes are that are being delivered, in the shard that is furthest behind. 0: all are delivered. */
+  /** Lag of the slowest shard, or 0 if everything has been delivered. */
   readonly behindMs: number;
 }
 
 export class SinkWorker {
-  /** Resolves when the stream was disabled or deleted, and has nothing left to deliver. */
+  /** Resolves once the stream is disabled or deleted and nothing is left to deliver. */
   readonly ended: Promise<void>;
   readonly #consumer: StreamConsumer;
   readonly #gatherer: Gatherer;
@@ -44,7 +44,10 @@ export class SinkWorker {
   readonly #abort = new AbortController();
   #refused = 0;
 
-  /** Resolves when changes are followed. Rejects with StartError when the table has no stream that the sink can use. */
+  /**
+   * Resolves once the worker is following the stream. Rejects with StartError if the table has no stream that the sink
+   * can use.
+   */
   static async start(options: SinkWorkerOptions): Promise<SinkWorker> {
     const { client, tableName, createSink } = options;
     const { table } = await client.describeTable({ tableName });
@@ -84,7 +87,7 @@ export class SinkWorker {
       client,
       clock,
       streamArn,
-      // A stream that is enabled again has other shards.
+      // A re-enabled stream has different shards, so each stream gets its own lease table.
       leaseTable: `${name}-${label.replaceAll(/\D/g, "")}`,
       fromLatest,
       handle: (records, shardId) => this.#gatherer.add(records, shardId),
@@ -94,7 +97,7 @@ export class SinkWorker {
     });
   }
 
-  /** Resolves when what was under way has arrived and the checkpoints are stored. */
+  /** Resolves once in-flight deliveries have finished and the checkpoints are saved. */
   async stop(): Promise<void> {
     this.#gatherer.hurry();
     const cancel = this.#clock.after(STOP_MS, () => this.#abort.abort());

@@ -1,34 +1,38 @@
-/** Where the changes of a table are delivered. */
+/** The interface for destinations of a table's changes. */
 import type { StreamRecord, StreamViewType } from "../client/index.js";
 
-/** A record that its receiver will never take. */
+/** A record that the receiver rejected permanently. */
 export interface Refusal {
   readonly record: StreamRecord;
   readonly reason: string;
 }
 
 export interface Sink {
-  /** The view types of streams that have all that it needs. */
+  /** The stream view types that this sink supports. */
   readonly views: readonly StreamViewType[];
-  /** So many records are delivered without waiting for more. */
+  /** A batch is delivered as soon as it has this many records. */
   readonly recordsMin: number;
-  /** How long fewer records wait for others, in milliseconds. */
+  /** How long a smaller batch waits for more records. */
   readonly waitMs: number;
   /**
-   * Takes records of several shards, those of one item in order. Resolves when they have arrived, to those that were refused.
-   * Rejects when the receiver cannot take any for now, and when `signal` ends it: then they all come again.
+   * Delivers records from several shards. Changes to the same item are in order. Resolves to the permanently rejected
+   * records once the rest are delivered. Rejects if the receiver is unavailable or `signal` aborts, in which case the
+   * whole batch is redelivered.
    */
   deliver(records: readonly StreamRecord[], signal: AbortSignal): Promise<readonly Refusal[]>;
 }
 
-/** What a sink may need to know of the table that it follows. */
+/** Describes the table that a sink follows. */
 export interface SinkSource {
   readonly streamArn: string;
-  /** The names of the table's key attributes, the partition key first. */
+  /** The table's key attribute names, partition key first. */
   readonly keyNames: readonly string[];
 }
 
-/** Consecutive elements in groups of at most `countMax` and, unless one alone has more, `bytesMax`. */
+/**
+ * Splits `elements` into consecutive groups of at most `countMax` elements and `bytesMax` bytes. An oversized element
+ * gets its own group.
+ */
 export function* groupsOf<T>(
   elements: readonly T[],
   bounds: { readonly countMax: number; readonly bytesMax: number; readonly bytesOf: (element: T) => number },

@@ -1,6 +1,7 @@
 /**
- * Tells a record that the receiver cannot handle from a receiver that is down: a minute counts against a record when the
- * receiver failed on it before and after, and accepted others in between. While the receiver is down, no minute counts.
+ * Distinguishes a record that the receiver cannot handle from an outage. A minute counts against a record only if the
+ * receiver failed on it before and after that minute, and accepted other records in between. No minutes count during an
+ * outage.
  */
 import type { Clock } from "../core/clock.js";
 import type { StreamRecord } from "../client/index.js";
@@ -8,7 +9,7 @@ import type { StreamRecord } from "../client/index.js";
 const MINUTE_MS = 60_000;
 
 interface Failures {
-  /** The beginning of the minute that may count next. */
+  /** Start of the current one-minute window. */
   readonly sinceMs: number;
   readonly minutes: number;
 }
@@ -24,12 +25,14 @@ export class StuckRecords {
     this.#minutesMax = minutesMax;
   }
 
-  /** The receiver has taken some records. */
+  /** Call when the receiver accepts any records. */
   onAccepted(): void {
     this.#acceptedMs = this.#clock.monotonicMs();
   }
 
-  /** After a failure of a request that begins with `record`: whether that has happened for a minute. */
+  /**
+   * Call after a request that starts with `record` fails. Returns whether it has been failing for at least a minute.
+   */
   isStuck(record: StreamRecord): boolean {
     const nowMs = this.#clock.monotonicMs();
     const failures = this.#failures.get(record);
@@ -38,7 +41,7 @@ export class StuckRecords {
     return false;
   }
 
-  /** After a failure of a request with `record` alone: whether enough minutes count against it. */
+  /** Call after a request with only `record` fails. Returns whether to give up on the record. */
   isHopeless(record: StreamRecord): boolean {
     if (!this.isStuck(record)) return false;
     const { sinceMs, minutes: before } = this.#failures.get(record)!;

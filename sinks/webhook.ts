@@ -1,15 +1,16 @@
 /**
- * Posts changes to a URL as `{ Records: [...] }`, the event that functions triggered by DynamoDB get.
+ * Posts changes to a URL as `{ Records: [...] }`, the event format of DynamoDB's Lambda triggers.
  *
- * Requests are signed as the Standard Webhooks specification says: the headers `webhook-id`, `webhook-timestamp` (seconds) and
- * `webhook-signature`, which is `v1,` and the base64 of HMAC-SHA256 over id, time and body, joined by dots. Libraries that
- * check it exist for most languages. The id is the same when a request is repeated.
+ * Requests are signed according to the Standard Webhooks specification, which has verification libraries for most
+ * languages. The headers are `webhook-id`, `webhook-timestamp` (seconds) and `webhook-signature`. The signature is
+ * `v1,` followed by the base64 HMAC-SHA256 of the id, timestamp and body joined by dots. A retried request keeps its
+ * id.
  *
- * A status of 2xx means that all records were taken. When the receiver refuses a request, each half is sent by itself, until
- * the record is found that it cannot take. A delivery spends a few seconds at most on trying such records again.
+ * A 2xx status means that all records were accepted. If the receiver rejects a request, the batch is bisected to find
+ * the offending record. A delivery spends at most a few seconds retrying such records.
  *
- * When the receiver fails instead, the delivery fails, and comes again. After a minute of that, the record at fault is looked
- * for in the same way; stuck-records.ts decides when it is given up.
+ * If the receiver fails instead, the delivery fails and is retried. After a minute of failures, the batch is bisected
+ * in the same way, and stuck-records.ts decides when to give up on a record.
  */
 import { createHash, createHmac } from "node:crypto";
 import type { Clock } from "../core/clock.js";
@@ -20,7 +21,7 @@ import { checkedUrl, post, type Reply } from "./post.js";
 import { groupsOf, type Refusal, type Sink, type SinkSource } from "./sink.js";
 import { StuckRecords } from "./stuck-records.js";
 
-/** Of one delivery, before it takes a refusal as final. */
+/** Retry delays shared by one delivery. Once they are used up, a rejection is final. */
 const PAUSES_MS = [500, 1_000, 2_000];
 const REQUEST_BYTES_MAX = 4 * 1024 * 1024;
 const SECRET_PREFIX = "whsec_";
@@ -28,12 +29,14 @@ const SECRET_PREFIX = "whsec_";
 export interface WebhookOptions extends SinkSource {
   readonly clock: Clock;
   readonly url: string;
-  /** `whsec_` and base64, or any text. Absent: requests are not signed. */
+  /** Either `whsec_` followed by base64, or plain text. If omitted, requests are not signed. */
   readonly secret?: string | undefined;
   readonly authorization?: string | undefined;
-  /** Records in one request. Default 100. */
+  /** Maximum records per request. Default 100. */
   readonly recordsMax?: number | undefined;
-  /** A record is given up when the receiver has failed on it, and accepted others, for so many minutes. Default 15. */
+  /**
+   * Give up on a record after the receiver has failed on it for this many minutes while accepting others. Default 15.
+   */
   readonly giveUpAfterMinutes?: number | undefined;
 }
 
@@ -49,7 +52,10 @@ export class Webhook implements Sink {
   readonly #options: WebhookOptions;
   readonly #key: Buffer | undefined;
   readonly #stuck: StuckRecords;
-  /** What is not sent again when the rest of its delivery is: why a record was refused, or undefined when it was accepted. */
+  /**
+   * Records to skip when a delivery is retried. The value is the rejection reason, or undefined if the record was
+   * accepted.
+   */
   readonly #settled = new WeakMap<StreamRecord, string | undefined>();
 
   constructor(options: WebhookOptions) {
@@ -84,7 +90,7 @@ export class Webhook implements Sink {
     });
   }
 
-  /** Resolves when all are settled. Takes the pauses that it makes out of `pausesMs`. */
+  /** Resolves once every event is accepted or permanently rejected. Each retry consumes a delay from `pausesMs`. */
   async #send(
     events: readonly Event[],
     pausesMs: number[],
