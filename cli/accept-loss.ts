@@ -1,4 +1,4 @@
-/** What `covey accept-loss` does: gives a distrusted store its vote back, as it is (R33). */
+/** Implements `covey accept-loss`, which lets a distrusted store vote again without being rebuilt (R33). */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { newId } from "../core/system.js";
@@ -8,8 +8,8 @@ import { StartError } from "../core/start-error.js";
 import { storageProblem } from "../node/storage-problem.js";
 
 /**
- * To be used on a node that is stopped, when the copies that it waits for are gone for good: writes that were
- * acknowledged may be lost. Resolves to the line to print. Rejects with StartError.
+ * Accepts data loss on a stopped node. Use it only when the replicas that the node is waiting for are permanently gone,
+ * because acknowledged writes may be lost. Resolves to the line to print. Rejects with StartError.
  */
 export async function acceptLoss(path: string): Promise<string> {
   if (!existsSync(join(path, "covey.json")))

@@ -1,4 +1,4 @@
-/** The commands for a running cluster. They speak to the admin port of any node, as an operator would with curl. */
+/** Commands for a running cluster. They call the admin port of any node, as an operator would with curl. */
 import { InvalidArgumentError, type Command } from "commander";
 import { AdminError } from "./admin/admin-client.js";
 import { printPage } from "./admin/page.js";
@@ -83,7 +83,9 @@ function parseReplicas(text: string): number {
   return Number(text);
 }
 
-/** Prints why a command failed, in one line, and sets the exit code. A bug keeps its stack. */
+/**
+ * Prints a one-line error and sets the exit code if the command fails. Unexpected errors are rethrown with their stack.
+ */
 async function report(done: Promise<void>): Promise<void> {
   try {
     await done;

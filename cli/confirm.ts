@@ -1,8 +1,7 @@
-/** A question to the person at the terminal. */
 import { createInterface } from "node:readline/promises";
 import { CommandError } from "./surroundings.js";
 
-/** Throws CommandError when nobody is there to answer. */
+/** Asks a yes/no question on the terminal. Throws CommandError if stdin is not a terminal. */
 export async function confirm(question: string): Promise<boolean> {
   if (!process.stdin.isTTY)
     throw new CommandError("cannot ask for confirmation without a terminal: use --yes");

@@ -1,6 +1,6 @@
 /**
- * How commands reach a cluster: whether with TLS, whom they trust, and as whom they sign (docs/security/tls.md). Secrets and
- * authorities are read again from time to time, so that a command that keeps running follows a rotation.
+ * How commands connect to a cluster: TLS, trusted CAs and signing credentials (docs/security/tls.md). Secrets and CAs
+ * are reloaded periodically, so a long-running command picks up rotations.
  */
 import { readFile } from "node:fs/promises";
 import { request as httpRequest, type IncomingMessage } from "node:http";
@@ -18,25 +18,25 @@ import { SystemClock } from "../core/system.js";
 import { CommandError } from "./surroundings.js";
 
 const TIMEOUT_MS = 60_000;
-/** As often as nodes read theirs. */
+/** The same reload intervals that nodes use. */
 const FILE_RELOAD_MS = 2_000;
 const COMMAND_RELOAD_MS = 60_000;
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\]):\d+$/;
 
-/** The flags of `withConnectionOptions`. */
+/** The flags added by `withConnectionOptions`. */
 export interface ConnectionOptions {
   readonly clusterSecretFile?: string | undefined;
   readonly caFile?: string | undefined;
 }
 
 export interface HttpRequest {
-  /** "host:port", or a URL, whose scheme then decides about TLS. */
+  /** "host:port", or a URL whose scheme determines whether to use TLS. */
   readonly address: string;
-  /** With the query. */
+  /** Includes the query string. */
   readonly path: string;
-  /** To sign for: "covey" is the admin port. */
+  /** Service name for the signature. The admin port is "covey". */
   readonly service: "dynamodb" | "iam" | "sts" | "covey";
-  /** Default: POST with a body, GET without. */
+  /** Defaults to POST if there is a body, and GET otherwise. */
   readonly method?: string | undefined;
   readonly headers?: Readonly<Record<string, string>> | undefined;
   readonly body?: string | undefined;
@@ -51,11 +51,11 @@ export interface HttpReply {
 
 export interface ConnectionSettings {
   readonly usesTls: boolean;
-  /** PEM. Absent: the authorities that Node.js trusts. */
+  /** Trusted CAs as PEM. If undefined, Node.js's default CAs are used. */
   readonly ca: string | undefined;
-  /** Absent: certificates must name the host of the address. */
+  /** If undefined, certificates must match the host in the address. */
   readonly serverName: string | undefined;
-  /** Absent: requests are not signed. */
+  /** If undefined, requests are not signed. */
   readonly credentials: Credentials | undefined;
 }
 
@@ -76,7 +76,7 @@ export function withConnectionOptions(command: Command): Command {
     );
 }
 
-/** The flag, or else the variables that a node would read. */
+/** Returns the secret source from the flag, falling back to the environment variables that a node would read. */
 export function secretSourceOf(options: ConnectionOptions, environment: NodeJS.ProcessEnv): SecretSource {
   const clusterSecretFile = options.clusterSecretFile ?? environment["COVEY_CLUSTER_SECRET_FILE"];
   if (clusterSecretFile) return { clusterSecretFile };
@@ -95,7 +95,7 @@ export class Connection {
     this.#clock = clock;
   }
 
-  /** Reads nothing until it is used. */
+  /** Creates a connection. No files are read until first use. */
   static of(
     options: ConnectionOptions,
     environment = process.env,
@@ -104,7 +104,7 @@ export class Connection {
     return new Connection(options, environment, clock);
   }
 
-  /** Rejects with CommandError if a file or the secret's command cannot be used. */
+  /** Returns the current settings. Rejects with CommandError if a file or the secret command is unusable. */
   settings(): Promise<ConnectionSettings> {
     const nowMs = this.#clock.monotonicMs();
     if (this.#cached === undefined || nowMs >= this.#cached.untilMs) {
@@ -118,8 +118,8 @@ export class Connection {
   }
 
   /**
-   * Options for a CoveyClient that keeps running: they follow a rotation until `stop` is called. If the files cannot be read
-   * later, `onError` is told once, and the last settings stay. Rejects as `settings` does.
+   * Returns options for a long-running `CoveyClient` that pick up rotations until `stop` is called. If a reload fails,
+   * `onError` is called once and the last settings stay in effect. Rejects like `settings`.
    */
   async follow(onError: (error: Error) => void): Promise<FollowedOptions> {
     let settings = await this.settings();
@@ -142,7 +142,7 @@ export class Connection {
     };
   }
 
-  /** One request, signed if there are credentials. Rejects as `settings` does, or with the error of the socket. */
+  /** Sends one request, signing it if there are credentials. Rejects like `settings`, or with the socket's error. */
   async send(request: HttpRequest): Promise<HttpReply> {
     const settings = await this.settings();
     const { address } = request;
@@ -151,7 +151,7 @@ export class Connection {
     try {
       return await this.#sendTo(`https://${address}`, request, settings);
     } catch (error) {
-      // A cluster on loopback has a secret but, by default, no TLS. Nowhere else is plaintext tried.
+      // A cluster on loopback has a secret but no TLS by default. Never fall back to plaintext for any other address.
       const isPlain = /wrong version number|packet length too long/.test((error as Error).message);
       if (!isPlain) throw error;
       if (!LOOPBACK.test(address) || this.#environment["COVEY_TLS"] === "true")
@@ -190,7 +190,7 @@ export class Connection {
       ca,
       ...(serverName !== undefined && { servername: serverName }),
     };
-    // No agent: the node may close an idle connection just as the next request is sent on it.
+    // Disable connection reuse, because the node may close an idle connection just as the next request is sent.
     const options = { method, path, headers, agent: false, signal: AbortSignal.timeout(timeoutMs) };
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const sent =
@@ -225,7 +225,7 @@ async function readSettings(
 async function readAuthorities(file: string | undefined): Promise<string | undefined> {
   if (!file) return undefined;
   const pem = await readFile(file, "utf8");
-  // Given an empty text, Node.js would trust the public authorities.
+  // With an empty string, Node.js would fall back to trusting the public CAs.
   if (!pem.includes("CERTIFICATE-----")) throw new Error(`${file} contains no certificate`);
   return pem;
 }

@@ -1,4 +1,4 @@
-/** `covey drain` and `covey undrain`: prepare a node for its stop, and take that back. */
+/** `covey drain` prepares a node to stop, and `covey undrain` reverses that. */
 import { AdminClient, DEFAULT_TIMEOUT_MS } from "./admin/admin-client.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
@@ -8,7 +8,7 @@ import { pause } from "../core/pause.js";
 export interface DrainOptions extends ConnectionOptions {
   readonly admin: string;
   readonly timeout: number;
-  /** How long the node goes on serving at least, so that load balancers notice that it is not ready. */
+  /** Minimum time to keep serving, so that load balancers notice that the node is not ready. */
   readonly linger: number;
 }
 

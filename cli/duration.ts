@@ -1,4 +1,4 @@
-/** Durations as people type them: "500ms", "60s", "5m", "1h". */
+/** Human-readable durations such as "500ms", "60s", "5m" and "1h". */
 import { InvalidArgumentError, Option } from "commander";
 import { DURATION, formatQuantity, parseQuantity } from "../node/config/quantities.js";
 
@@ -20,7 +20,7 @@ export function durationOption(
   return defaultMs === undefined ? option : option.default(defaultMs, formatQuantity(DURATION, defaultMs));
 }
 
-/** For people, with one unit. */
+/** Formats a duration for display, rounded to a single unit. */
 export function formatDuration(ms: number): string {
   if (ms < 1_000) return `${Math.round(ms)} ms`;
   if (ms < 120_000) return `${Math.round(ms / 1_000)} s`;

@@ -1,5 +1,3 @@
-/** Figures and tables for people. */
-
 const UNITS = ["B", "kB", "MB", "GB", "TB"];
 
 export function formatBytes(bytes: number): string {
@@ -9,12 +7,12 @@ export function formatBytes(bytes: number): string {
   return `${value < 10 && unit > 0 ? value.toFixed(1) : Math.round(value)} ${UNITS[unit]}`;
 }
 
-/** "1 partition", "2 partitions". */
+/** Returns, for example, "1 partition" or "2 partitions". */
 export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
-/** Columns as wide as their widest cell, two spaces apart. The first row is the head. */
+/** Formats rows as aligned columns, two spaces apart. The first row is the header. */
 export function table(rows: readonly (readonly string[])[]): string {
   const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
   const line = (row: readonly string[]): string =>

@@ -1,4 +1,6 @@
-/** `covey keys rotate` and `covey keys reseal`: give a table a new key, and encrypt its older rows with it (E5). */
+/**
+ * `covey keys rotate` gives a table a new key, and `covey keys reseal` re-encrypts its older rows with that key (E5).
+ */
 import type { Command } from "commander";
 import { AdminClient } from "./admin/admin-client.js";
 import { Connection, withConnectionOptions, type ConnectionOptions } from "./connection.js";

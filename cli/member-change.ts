@@ -19,7 +19,7 @@ export interface ChangeOptions extends ConnectionOptions {
 }
 
 const POLL_MS = 1_000;
-/** Progress is printed when it has changed, at most this often. */
+/** Minimum interval between progress lines. Unchanged progress is not printed. */
 const REPORT_MS = 5_000;
 
 export async function changeMembers(
@@ -28,7 +28,7 @@ export async function changeMembers(
   surroundings: Surroundings,
 ): Promise<void> {
   const cluster = new AnyNode([options.admin], Connection.of(options));
-  // The node that was named may be the one that leaves.
+  // The node given by --admin may be the one that is leaving.
   await cluster.meetOthers();
   const { members, epoch } = await cluster.ask((node) => node.call("topology"));
   const leaving =
@@ -46,7 +46,7 @@ export async function changeMembers(
   surroundings.print("done\n");
 }
 
-/** Throws CommandError when the member is to stay after all. */
+/** Throws CommandError if the decommission was canceled. */
 function hasLeft({ members }: TopologyView, { nodeId, name }: TopologyView["members"][number]): boolean {
   const member = members.find((member) => member.nodeId === nodeId);
   if (member !== undefined && member.state !== "leaving")
@@ -54,7 +54,7 @@ function hasLeft({ members }: TopologyView, { nodeId, name }: TopologyView["memb
   return member === undefined;
 }
 
-/** Resolves to the epoch of the topology with the change; undefined when there is nothing to do. */
+/** Resolves to the epoch of the resulting topology, or undefined if there is nothing to do. */
 async function commitPlan(
   cluster: AnyNode,
   change: RouteInput<"plan">,
@@ -90,7 +90,7 @@ function describePlan(plan: RouteOutput<"plan">, members: TopologyView["members"
   return lines.join("") + describeWarnings(warnings.map((warning) => `After this change: ${warning}`));
 }
 
-/** Whether nothing moves or is about to. */
+/** Returns true if no partition is moving or scheduled to move. */
 export function isAtRest({ partitions }: Pick<TopologyView, "partitions">): boolean {
   return partitions.every(({ phase, target }) => phase === "stable" && target === undefined);
 }
@@ -121,7 +121,7 @@ async function untilEnded(
   }
 }
 
-/** Undefined while no node replies: that may pass, and the plan is committed. */
+/** Returns undefined if no node responds. That may be transient, and the plan is already committed. */
 async function lookAt(cluster: AnyNode): Promise<TopologyView | undefined> {
   try {
     return await cluster.ask((node) => node.call("topology"));

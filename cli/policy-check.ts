@@ -1,4 +1,4 @@
-/** `covey policy check`: judges a policy document without a cluster. */
+/** `covey policy check` validates a policy document offline. */
 import { readFile } from "node:fs/promises";
 import { Option, type Command } from "commander";
 import { DEFAULT_ARN_SCOPE, type ArnScope } from "../core/ids.js";

@@ -1,6 +1,6 @@
 /**
- * The command line of `covey`. The flags of `start` are the settings of `node/config`, so help and configuration cannot drift
- * apart.
+ * The `covey` command line. The flags of `start` are generated from the settings in `node/config`, so help and
+ * configuration cannot drift apart.
  */
 import { Command, Option } from "commander";
 import { SystemClock } from "../core/system.js";
@@ -56,7 +56,7 @@ export function createProgram(startNode: StartNode): Command {
   return program;
 }
 
-/** Of a node that was started with the same variables, as in the same container. */
+/** Returns the address of a node started with the same environment variables, for example in the same container. */
 function localAddress(listener: "admin" | "http", environment: NodeJS.ProcessEnv): string {
   const host = environment[variableOf(`${listener}Host`)] ?? "127.0.0.1";
   const port =
@@ -66,7 +66,7 @@ function localAddress(listener: "admin" | "http", environment: NodeJS.ProcessEnv
 
 function addStartCommand(program: Command, startNode: StartNode): void {
   const command = program.command("start").description("run a node");
-  /** Which setting commander keeps under which key. */
+  /** Maps commander's option keys to setting names. */
   const keys = new Map<string, SettingName>();
   for (const [title, names] of Object.entries(settingGroups)) {
     command.optionsGroup(`${title}:`);
@@ -132,7 +132,7 @@ function helpOf(name: SettingName): string {
   return `${descriptionOf(name).summary} (${variableOf(name)}; ${need})`.replaceAll("`", "");
 }
 
-/** commander puts its suggestion on a second line. */
+/** Joins the lines of an error message, because commander puts its suggestion on a second line. */
 function oneLine(message: string): string {
   return `covey: ${message
     .trim()

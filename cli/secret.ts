@@ -1,4 +1,4 @@
-/** The commands around the cluster secret: what is derived from it (C4, U2), and its rotation (K2). */
+/** Commands that derive certificates and credentials from the cluster secret (C4, U2) and rotate it (K2). */
 import type { Command } from "commander";
 import { administratorProfile } from "../access/secret/administrator.js";
 import { ClusterSecret } from "../access/secret/cluster-secret.js";
@@ -16,7 +16,7 @@ interface ClusterOptions extends ConnectionOptions {
 
 interface MemberSecrets {
   readonly name: string;
-  /** Or why the node did not say. */
+  /** An error message if the node could not be queried. */
   readonly view: RouteOutput<"secret"> | string;
 }
 
@@ -76,7 +76,10 @@ async function showSecrets(options: ClusterOptions, { print }: Surroundings): Pr
   await agreedFingerprints(members, options);
 }
 
-/** A node without the first secret could not read the keys afterwards, and one with another first would wrap new ones with it. */
+/**
+ * All nodes must agree on the secrets. A node that lacks the first secret could not read the rewrapped keys, and a node
+ * with a different first secret would wrap new keys with that one.
+ */
 async function rewrap(options: ClusterOptions, { print }: Surroundings): Promise<void> {
   const [first] = await agreedFingerprints(await askMembers(options), options);
   const { rewrapped } = await new AdminClient(options.admin, Connection.of(options)).call("rewrap", {});
@@ -102,7 +105,10 @@ async function askMembers(options: ClusterOptions): Promise<MemberSecrets[]> {
   return await Promise.all(members.map(async ({ name, nodeId }) => ({ name, view: await viewOf(nodeId) })));
 }
 
-/** Throws CommandError unless all members, and this command if it has secrets, have the same ones in the same order. */
+/**
+ * Returns the shared fingerprints. Throws CommandError unless all members have the same secrets in the same order, as
+ * must this command if it was given any.
+ */
 async function agreedFingerprints(
   members: readonly MemberSecrets[],
   options: ConnectionOptions,

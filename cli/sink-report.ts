@@ -1,4 +1,4 @@
-/** What `covey sink` tells its operator: log lines, and figures for Prometheus. */
+/** Logging and Prometheus metrics for `covey sink`. */
 import { Registry } from "prom-client";
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
@@ -14,7 +14,7 @@ const LOST =
 export class SinkReport {
   readonly #clock: Clock;
   readonly #logger: Logger;
-  /** By what the log says of them: how many failures it has not told of, and until when it does not. */
+  /** Number of suppressed failures and the end of the quiet period, keyed by log message. */
   readonly #failures = new Map<string, { count: number; quietUntilMs: number }>();
 
   constructor(clock: Clock, logger: Logger) {
@@ -22,7 +22,7 @@ export class SinkReport {
     this.#logger = logger;
   }
 
-  /** Logs the first failure of each minute. */
+  /** Logs each kind of failure at most once a minute. */
   onError(error: unknown): void {
     const message = whatFailed(error);
     const nowMs = this.#clock.monotonicMs();
@@ -34,7 +34,7 @@ export class SinkReport {
     });
     if (isQuiet) return;
     const failures = count + 1;
-    // Only a bug throws a TypeError: its stack helps.
+    // A TypeError indicates a bug, so log its stack.
     if (error instanceof TypeError) this.#logger.error({ err: error, failures }, message);
     else {
       const level = message === LOST ? "error" : "warn";
@@ -42,7 +42,9 @@ export class SinkReport {
     }
   }
 
-  /** Logs each minute what was delivered, if anything was. Returns what ends that. */
+  /**
+   * Logs the number of delivered records once a minute, unless it is zero. Returns a function that stops the logging.
+   */
   logProgress(figures: () => SinkFigures): () => void {
     let before = 0;
     return this.#clock.every(MINUTE_MS, () => {

@@ -1,6 +1,6 @@
 /**
- * `covey sink`: delivers the changes of a table until it is stopped. Secrets come from the environment, because other users of
- * the machine can read a command line.
+ * `covey sink` delivers a table's changes until it is stopped. Secrets come from the environment, because other users
+ * of the machine can read the command line.
  */
 import { type Command, InvalidArgumentError, Option } from "commander";
 import {
@@ -159,7 +159,7 @@ async function run(kind: string, options: SinkOptions, createSink: CreateSink): 
     metrics?.close();
     await stop();
     logger.info("stopped");
-    // Requests to a cluster that does not answer may still wait for their time to run out.
+    // Exit explicitly, because requests to an unresponsive cluster may still be waiting to time out.
     process.exit(exitCode);
   };
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {

@@ -1,4 +1,4 @@
-/** `covey status`: members, partitions and moves, as one node knows them. */
+/** `covey status` shows one node's view of the members, partitions and moves. */
 import { AnyNode } from "./admin/any-node.js";
 import type { RouteOutput } from "../node/admin/api/routes.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
@@ -8,9 +8,9 @@ import type { Surroundings } from "./surroundings.js";
 
 type TopologyView = RouteOutput<"topology">;
 
-/** How many partitions are named in a line. */
+/** Maximum number of partitions listed on one line. */
 const NAMED_MAX = 10;
-/** How many reasons for waiting are printed. */
+/** Maximum number of wait reasons printed. */
 const REASONS_MAX = 10;
 
 export async function showStatus(
@@ -26,7 +26,7 @@ export async function showStatus(
   print(json ? `${JSON.stringify(overview, undefined, 2)}\n` : describe(overview));
 }
 
-/** What `--json` prints. */
+/** The output of `--json`. */
 export type Overview = ReturnType<typeof overviewOf>;
 
 export function overviewOf(status: RouteOutput<"status">, topology: TopologyView) {
@@ -38,7 +38,7 @@ export function overviewOf(status: RouteOutput<"status">, topology: TopologyView
     epoch,
     replicationFactor,
     partitions: topology.partitions.length,
-    /** How many replicas the partitions have now. */
+    /** Range of current replica counts across partitions. */
     replicas: { min: Math.min(...replicaCounts), max: Math.max(...replicaCounts) },
     members: topology.members.map((member) => {
       const { state = "dead", draining = false } = gossiped.get(member.nodeId) ?? {};
@@ -81,7 +81,9 @@ function describeReplicas({ replicas: { min, max }, replicationFactor }: Overvie
   return min === max && max === replicationFactor ? now : `${now} (replication factor ${replicationFactor})`;
 }
 
-/** One line for each reason. Moves in progress are listed first, so a stuck one is shown before those queued behind it. */
+/**
+ * Returns one line per reason. Moves in progress come first, so a stuck move appears before the ones queued behind it.
+ */
 function describeWaiting(waiting: TopologyView["waiting"]): string {
   const byReason = new Map<string, number[]>();
   for (const { partition, reason } of waiting) {
@@ -97,7 +99,7 @@ function describeWaiting(waiting: TopologyView["waiting"]): string {
   return lines.join("");
 }
 
-/** "3 partitions (0, 4, 7)" */
+/** Returns, for example, "3 partitions (0, 4, 7)". */
 function named(partitions: readonly number[]): string {
   const list = partitions.slice(0, NAMED_MAX).join(", ") + (partitions.length > NAMED_MAX ? ", …" : "");
   return `${counted(partitions.length, "partition")} (${list})`;

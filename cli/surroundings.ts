@@ -1,27 +1,27 @@
-/** What the commands get from the program that runs them. */
+/** Dependencies that the host program provides to the commands. */
 import type { Clock } from "../core/clock.js";
 
-/** Writes a line to the log of a command that keeps running. */
+/** Writes a log line for a long-running command. */
 export type Log = (what: object, message: string) => void;
 
 export interface Surroundings {
   readonly clock: Clock;
-  /** "host:port" of the admin port that a node started here would have. */
+  /** "host:port" of the admin port that a locally started node would use. */
   readonly adminAddress: string;
-  /** The same of its DynamoDB endpoint. */
+  /** "host:port" of that node's DynamoDB endpoint. */
   readonly httpAddress: string;
   /** Writes to standard output. */
   readonly print: (text: string) => void;
   readonly createLog: (name: string) => Log;
-  /** Asks the person at the terminal. Throws CommandError when there is none. */
+  /** Prompts the user. Throws CommandError if there is no terminal. */
   readonly confirm: (question: string) => Promise<boolean>;
 }
 
-/** Exit codes besides 0: the command failed, or was not done in the time given. */
+/** Exit codes for a command that failed or timed out. */
 export const EXIT_FAILED = 1;
 export const EXIT_TIMEOUT = 2;
 
-/** What a command could not do: printed as one line, without a stack. */
+/** An expected command failure, printed as one line without a stack trace. */
 export class CommandError extends Error {
   readonly exitCode: number;
 

@@ -98,7 +98,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** An aborted request says only that; the reason is in the cause. */
+/** An AbortError has a generic message, so use the message of its cause. */
 function reasonOf(error: unknown): string {
   const { name, message, code, cause } = error as NodeJS.ErrnoException;
   return name === "AbortError" && cause instanceof Error ? cause.message : message || (code ?? name);

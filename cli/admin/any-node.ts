@@ -1,4 +1,4 @@
-/** The admin ports of a cluster: questions that any node can answer go to the first that replies. */
+/** Sends a request to the cluster's admin ports in turn until one responds. */
 import { AdminClient, AdminError } from "./admin-client.js";
 import type { Connection } from "../connection.js";
 
@@ -6,18 +6,18 @@ export class AnyNode {
   readonly #connection: Connection;
   #clients: readonly AdminClient[];
 
-  /** `addresses` are "host:port" of one node or more. */
+  /** `addresses` holds one or more "host:port" strings. */
   constructor(addresses: readonly string[], connection: Connection) {
     this.#connection = connection;
     this.#clients = addresses.map((address) => this.at(address));
   }
 
-  /** One particular node, reached in the same way. */
+  /** Returns a client for one specific node, with the same connection settings. */
   at(address: string): AdminClient {
     return new AdminClient(address, this.#connection);
   }
 
-  /** Also asks the other members from now on, if those that were named do not reply. */
+  /** Adds the other live members as fallbacks, in case the given addresses stop responding. */
   async meetOthers(): Promise<void> {
     const { members } = await this.ask((node) => node.call("status"));
     const known = new Set(this.#clients.map(({ address }) => address));
@@ -25,7 +25,7 @@ export class AnyNode {
     this.#clients = [...this.#clients, ...others.map(({ adminAddress }) => this.at(adminAddress))];
   }
 
-  /** Resolves to the first reply. Throws AdminError: a refusal, or that no node replies. */
+  /** Resolves to the first response. Throws AdminError if a node refuses the request or none responds. */
   async ask<T>(question: (node: AdminClient) => Promise<T>): Promise<T> {
     let failure: unknown;
     for (const client of this.#clients) {

@@ -1,8 +1,11 @@
-/** `covey admin`: any page of the admin port, with the TLS and the signature that the cluster demands. */
+/** `covey admin` fetches any path from the admin port, handling TLS and request signing. */
 import { Connection, type ConnectionOptions } from "../connection.js";
 import { CommandError, type Surroundings } from "../surroundings.js";
 
-/** POSTs `json` if there is one. Prints the reply in any case, and rejects with CommandError unless it is a success. */
+/**
+ * Sends a GET, or a POST if `json` is given. Always prints the response, and rejects with CommandError if the request
+ * failed.
+ */
 export async function printPage(
   { path, json }: { readonly path: string; readonly json: string | undefined },
   { admin, ...options }: ConnectionOptions & { readonly admin: string },

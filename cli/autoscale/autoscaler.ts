@@ -1,9 +1,11 @@
 /**
- * Looks at the cluster every few seconds and carries out what decision.ts says. Nothing that matters is kept in memory: the
- * steps are told from the StatefulSet, the topology and the Lease, and the load is measured anew.
+ * Polls the cluster every few seconds and carries out the decision from `decision.ts`. It keeps no essential state in
+ * memory. After a restart, progress is derived from the StatefulSet, the topology and the Lease, and the load is
+ * measured again.
  *
- * Two instances do no harm. One at a time holds the Lease. Should another one still act, its writes are refused: `replicas` and
- * the Lease are replaced only as they were read before the decision, and a plan of the cluster is committed only as it was shown.
+ * Running two instances is safe, because only one holds the Lease at a time. If the other still acts, its writes fail.
+ * `replicas` and the Lease are only updated if they have not changed since they were read for the decision, and a plan
+ * is only committed if it is still current.
  */
 import type { Clock } from "../../core/clock.js";
 import type { RouteInput } from "../../node/admin/api/routes.js";
@@ -38,7 +40,7 @@ export interface AutoscalerOptions {
 export class Autoscaler {
   readonly #options: AutoscalerOptions;
   readonly #history: LoadHistory;
-  /** What was logged last, without its figures: the same again is not logged. */
+  /** The last message logged, without its metrics. Used to suppress repeats. */
   #said = "";
 
   constructor(options: AutoscalerOptions) {
@@ -46,7 +48,10 @@ export class Autoscaler {
     this.#history = new LoadHistory(options.windows);
   }
 
-  /** One look, and at most one step. Never throws for what may pass, such as an API server that does not reply. */
+  /**
+   * Polls once and takes at most one step. Transient errors, such as an unresponsive API server, are logged instead of
+   * thrown.
+   */
   async look(): Promise<void> {
     try {
       const { lease } = this.#options;
@@ -63,7 +68,7 @@ export class Autoscaler {
 
   async #step(): Promise<void> {
     const { clock, observer, statefulSet, lease, limits } = this.#options;
-    // First, so that whatever changes from here on makes its replacement fail.
+    // Read this first, so that any later change to the StatefulSet makes our update fail.
     const set = await statefulSet.read();
     const seen = await observer.look();
     if ("expect" in seen) {
@@ -100,15 +105,15 @@ export class Autoscaler {
       case "rebalance":
         return this.#commit(node, { change: "rebalance" });
       case "decommission":
-        // Before it begins: an empty node has left by the next look.
+        // Record the removal first, because an empty node will have left by the next poll.
         if (await lease.noteRemoval(decision.member.ordinal))
           await this.#commit(node, { change: "decommission", node: decision.member.name });
         return;
       case "setReplicas":
-        // A pod that is to come must not be taken for one that has left.
+        // Clear the removal first, so that a new pod is not mistaken for the one that left.
         if (decision.replicas > set.replicas && !(await lease.noteRemoval(undefined))) return;
         await this.#options.statefulSet.setReplicas(decision.replicas, set);
-        // Nor one that somebody adds before the next look.
+        // The same applies to a pod that someone else adds before the next poll.
         await lease.noteRemoval(undefined);
     }
   }
@@ -119,7 +124,7 @@ export class Autoscaler {
     this.#options.log({ ...change, partitions, bytes }, "plan committed");
   }
 
-  /** Logs what is new; of a state that lasts, its beginning. */
+  /** Logs a message unless it repeats the last one. The idle state is logged only when it begins. */
   #say(message: string, figures: object, state = message): void {
     const isState = state === "rest";
     const said = isState ? state : message;

@@ -1,4 +1,4 @@
-/** `covey autoscale`: its options, and its life as a process. */
+/** Options and main loop of `covey autoscale`. */
 import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
 import { type Command, InvalidArgumentError } from "commander";
@@ -13,7 +13,7 @@ import { Lease } from "./kubernetes/lease.js";
 import { StatefulSet } from "./kubernetes/stateful-set.js";
 import { Observer } from "./observation.js";
 
-/** Looks that an instance may miss before another one takes over, and the shortest time for that. */
+/** The lease lasts this many polls, but at least `LEASE_MS_MIN`. After that, another instance takes over. */
 const LOOKS_PER_LEASE = 4;
 const LEASE_MS_MIN = 15_000;
 const INTERVAL_MS_MIN = 1_000;
@@ -33,7 +33,7 @@ interface AutoscaleOptions extends ConnectionOptions {
   readonly dryRun?: true;
 }
 
-/** `run` reports what it fails with. */
+/** Registers `covey autoscale`. `run` awaits the command and reports any failure. */
 export function addAutoscaleCommand(
   program: Command,
   surroundings: Surroundings,
@@ -72,7 +72,7 @@ async function autoscale(options: AutoscaleOptions, { clock, createLog }: Surrou
   if (upAfter < interval || downAfter < upAfter)
     throw new CommandError("--up-after must be at least --interval, and --down-after at least --up-after");
   const connection = Connection.of(options);
-  // A wrong file ends the command now; later it fails one look at a time.
+  // Exit now if a file is unusable. Later on, that only fails individual polls.
   await connection.settings();
   const api = new ApiClient(apiServer(options.apiServer, process.env));
   const namespace = options.namespace ?? ownNamespace();
@@ -100,7 +100,7 @@ async function autoscale(options: AutoscaleOptions, { clock, createLog }: Surrou
     });
   for (;;) {
     await autoscaler.look();
-    // A signal may have come during the look.
+    // A signal may have arrived during the poll.
     if (isStopping as boolean) break;
     await new Promise<void>((resolve) => {
       const cancel = clock.after(interval, resolve);

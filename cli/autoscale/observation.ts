@@ -1,4 +1,4 @@
-/** One look at the cluster: its members, how busy they are, and what is wrong with them. */
+/** The result of one poll: the cluster's members, their load and their health. */
 import { AdminError, type AdminClient } from "../admin/admin-client.js";
 import type { AnyNode } from "../admin/any-node.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
@@ -7,18 +7,18 @@ import type { Cluster, Member } from "./rules/decision.js";
 import { cpuShareOf, type Sample } from "./rules/load-history.js";
 
 export interface Observation {
-  /** It has the newest topology: changes are sent to it. */
+  /** The node with the newest topology. Changes are sent to it. */
   readonly node: AdminClient;
   readonly cluster: Cluster;
-  /** Names the members that the sample is of. */
+  /** Identifies the set of members that the sample covers. */
   readonly members: string;
-  /** Undefined unless every member was asked twice, a while apart. */
+  /** Undefined unless every member responded to this poll and the previous one. */
   readonly sample: Omit<Sample, "atMs"> | undefined;
 }
 
 /** Nodes that do not belong to a cluster yet. */
 export interface Founders {
-  /** So many of them found one. */
+  /** Number of nodes needed to bootstrap a cluster. */
   readonly expect: number;
 }
 
@@ -30,7 +30,7 @@ interface Reading {
 export class Observer {
   readonly #nodes: AnyNode;
   readonly #statefulSet: string;
-  /** By node id, the last reading. */
+  /** The previous readings, keyed by node id. */
   #loads: ReadonlyMap<string, RouteOutput<"load">> = new Map();
 
   constructor(nodes: AnyNode, statefulSet: string) {
@@ -38,7 +38,7 @@ export class Observer {
     this.#statefulSet = statefulSet;
   }
 
-  /** Throws AdminError when no node replies. */
+  /** Polls the cluster. Throws AdminError if no node responds. */
   async look(): Promise<Observation | Founders> {
     const { members: known } = await this.#nodes.ask((node) => node.call("status"));
     const readings = await readingsOf(known, this.#nodes);
@@ -69,13 +69,13 @@ export class Observer {
   }
 }
 
-/** Of "covey-3": 3. Undefined when it is not a pod of the StatefulSet. */
+/** Returns 3 for "covey-3", or undefined if the name is not a pod of the StatefulSet. */
 export function ordinalOf(name: string, statefulSet: string): number | undefined {
   const ordinal = name.startsWith(`${statefulSet}-`) ? name.slice(statefulSet.length + 1) : "";
   return /^(0|[1-9]\d{0,8})$/.test(ordinal) ? Number(ordinal) : undefined;
 }
 
-/** By node id, of the nodes that reply. */
+/** Returns the load of each node that responds, keyed by node id. */
 async function readingsOf(
   members: RouteOutput<"status">["members"],
   nodes: AnyNode,
@@ -96,7 +96,8 @@ async function readingsOf(
 }
 
 /**
- * A node that was cut off, has left or has yet to join has an old topology or none. A service sends requests to such nodes, too.
+ * Picks the node with the newest topology. A Kubernetes Service also routes to nodes that are cut off, have left or
+ * have not joined yet, and their topology is stale or missing.
  */
 function newestOf(readings: Iterable<Reading>): AdminClient | undefined {
   let newest: Reading | undefined;

@@ -8,10 +8,10 @@ import { IamClient, textOf } from "./iam-client.js";
 import { assumeRole, createRole, deleteRole, revokeSessions, showRole } from "./roles.js";
 import { deleteUser, showUser } from "./users.js";
 
-/** As in AWS's console. */
+/** The same margin that the AWS console uses. */
 const REVOCATION_MARGIN_MS = 30_000;
 
-/** Adds a subcommand. `run` gets its arguments and then its options, and returns the text to print. */
+/** Adds a subcommand. `run` receives the arguments followed by the options, and returns the text to print. */
 type Add = <Arguments extends unknown[]>(
   usage: string,
   description: string,

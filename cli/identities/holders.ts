@@ -1,4 +1,6 @@
-/** What `covey user` and `covey role` have in common. Functions return the text to print, and reject with CommandError. */
+/**
+ * Code shared by `covey user` and `covey role`. The functions return the text to print, or reject with CommandError.
+ */
 import { readFile } from "node:fs/promises";
 import { table } from "../figures.js";
 import { CommandError } from "../surroundings.js";
@@ -24,7 +26,7 @@ export async function showPolicies(iam: IamClient, kind: Kind, name: string): Pr
   return text;
 }
 
-/** Deletes the user or role and its policies; of those, the one named `last` after all others. */
+/** Deletes a user or role and its policies. The inline policy named `last` is deleted after the others. */
 export async function deleteWithPolicies(
   iam: IamClient,
   kind: Kind,
@@ -51,7 +53,7 @@ export async function readDocument(file: string): Promise<string> {
   });
 }
 
-/** The credentials in a response, as lines for a shell. */
+/** Formats the credentials in a response as shell `export` lines. */
 export function credentialLines(xml: string): string {
   const token = textOf(xml, "SessionToken");
   return (

@@ -1,14 +1,14 @@
-/** Calls a node's IAM and STS API, and reads as much of its XML as the commands need. */
+/** Client for a node's IAM and STS API, with just enough XML parsing for the commands. */
 import type { Connection } from "../connection.js";
 import { CommandError } from "../surroundings.js";
 
 const VERSIONS = { iam: "2010-05-08", sts: "2011-06-15" };
 const ENTITIES: Readonly<Record<string, string>> = { "&amp;": "&", "&lt;": "<", "&gt;": ">", "&#13;": "\r" };
 
-/** Undefined ones are not sent. */
+/** Undefined values are not sent. */
 type Parameters = Readonly<Record<string, string | undefined>>;
 
-/** Its methods reject with CommandError. */
+/** All methods reject with CommandError on failure. */
 export class IamClient {
   readonly #address: string;
   readonly #connection: Connection;
@@ -37,7 +37,7 @@ export class IamClient {
     );
   }
 
-  /** The XML of each member of a list, from all of its pages. */
+  /** Fetches all pages of a list and returns each member's XML. */
   async list(action: string, parameters: Parameters = {}): Promise<string[]> {
     const members: string[] = [];
     let marker: string | undefined;
@@ -50,12 +50,12 @@ export class IamClient {
   }
 }
 
-/** Of the first element with this name; empty if there is none. */
+/** Returns the text of the first element with this name, or "" if there is none. */
 export function textOf(xml: string, name: string): string {
   return (contentsOf(xml, name)[0] ?? "").replace(/&[#\w]+;/g, (entity) => ENTITIES[entity] ?? entity);
 }
 
-/** For elements that have no attributes and do not contain one of their own name. */
+/** Only works for elements that have no attributes and are not nested in an element of the same name. */
 function contentsOf(xml: string, name: string): string[] {
   return Array.from(xml.matchAll(new RegExp(`<${name}>(.*?)</${name}>`, "gs")), (match) => match[1]!);
 }

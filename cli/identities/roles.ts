@@ -1,9 +1,9 @@
-/** The commands of `covey role`. They return the text to print, and reject with CommandError. */
+/** The `covey role` subcommands. They return the text to print, or reject with CommandError. */
 import { CommandError } from "../surroundings.js";
 import { credentialLines, deleteWithPolicies, documentOf, readDocument, showPolicies } from "./holders.js";
 import { textOf, type IamClient } from "./iam-client.js";
 
-/** The name that AWS's console gives this policy. */
+/** The same policy name that the AWS console uses. */
 const REVOCATION_POLICY = "AWSRevokeOlderSessions";
 const DENY_ALL = { Effect: "Deny", Action: "*", Resource: "*" };
 
@@ -49,7 +49,7 @@ export async function assumeRole(iam: IamClient, role: string, options: AssumeOp
   return credentialLines(await iam.call("AssumeRole", parameters, "sts"));
 }
 
-/** `beforeMs` is since the epoch. */
+/** Revokes the sessions issued before `beforeMs`, which is Unix time. */
 export async function revokeSessions(iam: IamClient, role: string, beforeMs: number): Promise<string> {
   const before = new Date(beforeMs).toISOString();
   await putRevocation(iam, role, {
@@ -59,13 +59,13 @@ export async function revokeSessions(iam: IamClient, role: string, beforeMs: num
   return `revoked the sessions of ${role} issued before ${before}\n`;
 }
 
-/** Sessions are revoked first: removing a policy that denies would let them do more. */
+/** Revokes sessions first, because removing a Deny policy would otherwise widen their access. */
 export async function deleteRole(iam: IamClient, role: string): Promise<string> {
   await putRevocation(iam, role, DENY_ALL);
   return await deleteWithPolicies(iam, "Role", role, REVOCATION_POLICY);
 }
 
-/** This needs no permission, unlike GetRole. */
+/** Uses GetCallerIdentity, which, unlike GetRole, needs no permission. */
 async function accountIdOf(iam: IamClient): Promise<string> {
   return textOf(await iam.call("GetCallerIdentity", {}, "sts"), "Account");
 }

@@ -1,4 +1,4 @@
-/** The commands of `covey user` that take several calls. They return the text to print, and reject with CommandError. */
+/** The `covey user` subcommands that make several calls. They return the text to print, or reject with CommandError. */
 import { deleteWithPolicies, showPolicies } from "./holders.js";
 import { textOf, type IamClient } from "./iam-client.js";
 
@@ -11,7 +11,7 @@ export async function showUser(iam: IamClient, UserName: string): Promise<string
   return text + (await showPolicies(iam, "User", UserName));
 }
 
-/** Keys go first: removing a policy that denies would let them do more. */
+/** Deletes the keys first, because removing a Deny policy would otherwise widen their access. */
 export async function deleteUser(iam: IamClient, UserName: string): Promise<string> {
   for (const xml of await iam.list("ListAccessKeys", { UserName }))
     await iam.call("DeleteAccessKey", { UserName, AccessKeyId: textOf(xml, "AccessKeyId") });

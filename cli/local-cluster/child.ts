@@ -1,6 +1,7 @@
 /**
- * One node of a local cluster as a child process. It has a process group of its own, so that a terminal's Ctrl-C reaches only
- * the launcher, which then stops every node once; and it reads from a pipe that ends with the launcher, however that dies.
+ * Runs one node of a local cluster as a child process. The child has its own process group, so Ctrl-C reaches only the
+ * launcher, which signals each node exactly once. The child's stdin is a pipe that closes when the launcher exits for
+ * any reason.
  */
 import { spawn, type ChildProcess } from "node:child_process";
 import { setTimeout as delay } from "node:timers/promises";
@@ -11,7 +12,7 @@ import { createAdminPoller, type AdminPoller } from "./admin-poller.js";
 
 const POLL_MS = 100;
 
-/** The program that runs a node and the arguments before the node's own. */
+/** The program that runs a node, and any arguments that precede the node's own. */
 export type NodeCommand = readonly [program: string, ...args: string[]];
 
 export class Child {
@@ -34,7 +35,7 @@ export class Child {
       env: { ...MALLOC_ENVIRONMENT, ...process.env },
       stdio: ["pipe", this.log.descriptor, this.log.descriptor],
     });
-    // Nothing is ever written to it; a process that ends closes it.
+    // Nothing is written to this pipe, so an error only means that the process has exited.
     this.#process.stdin!.on("error", () => undefined);
     this.ended = new Promise((resolve) => {
       this.#process.once("error", (error) => this.#end(resolve, error.message));
@@ -57,8 +58,8 @@ export class Child {
   }
 
   /**
-   * Resolves when the node says that it is ready, or its process has ended, or `abort` is given up.
-   * Returns what it was still waiting for when it was given up.
+   * Waits until the node is ready, its process exits, or `abort` fires. Resolves to "" if the node is ready, otherwise
+   * to its last not-ready reason.
    */
   async untilReady(abort: AbortSignal): Promise<string> {
     let waitingFor = "the admin port is not responding";

@@ -1,6 +1,6 @@
 /**
- * The directory of a local cluster: one directory per node, and a file that says that it is one, how many nodes it has and
- * how many of them founded it. A directory with other people's files in it is never touched.
+ * The directory of a local cluster. It has one subdirectory per node, and a marker file with the number of nodes and of
+ * bootstrap nodes. A directory that contains unrelated files is never modified.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -19,20 +19,20 @@ const markerSchema = z
 
 export interface ClusterSize {
   readonly nodes: number;
-  /** The first so many: they formed the cluster. The others joined it, or are about to. */
+  /** Number of bootstrap nodes. They come first, and the remaining nodes join later. */
   readonly founders: number;
 }
 
-/** What is going to run, and how much of it is there already. */
+/** The target size of the cluster and its previous size. */
 export interface ClusterGrowth extends ClusterSize {
-  /** 0 where there is no cluster yet. */
+  /** 0 for a new cluster. */
   readonly nodesBefore: number;
 }
 
 /**
- * The size of the cluster in the directory, grown to `nodesAsked` if that is more or, where there is none yet, of the one
- * that is going to be there. Changes nothing. Throws StartError when the directory holds something else, or a cluster of
- * more nodes than were asked for.
+ * Returns the size of the cluster to run: the existing one, grown to `nodesAsked` if that is larger, or a new one if
+ * the directory is empty. Modifies nothing. Throws StartError if the directory contains unrelated files or a cluster
+ * larger than `nodesAsked`.
  */
 export function sizeOfDirectory(path: string, nodesAsked: number | undefined): ClusterGrowth {
   const names = list(path);
@@ -56,7 +56,7 @@ export function sizeOfDirectory(path: string, nodesAsked: number | undefined): C
   return { nodes: nodesAsked ?? nodes, founders, nodesBefore: nodes };
 }
 
-/** Makes the directory, if need be, and marks it. Throws StartError when it cannot be written. */
+/** Creates the directory if necessary and writes the marker file. Throws StartError if it is not writable. */
 export function claimDirectory(path: string, { nodes, founders }: ClusterSize): void {
   try {
     mkdirSync(path, { recursive: true, mode: 0o700 });

@@ -1,11 +1,14 @@
-/** Trying all ports of a local cluster before any node is started, so that a taken one is said at once and by name. */
+/**
+ * Checks all ports of a local cluster before any node starts, so that a port in use is reported immediately and by
+ * name.
+ */
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { listenProblem } from "../../node/listener.js";
 import { LOCAL_HOST, PORTS, type NodePlan } from "./plan.js";
 
-/** Rejects with StartError for the first port that cannot be had. */
+/** Rejects with StartError for the first port that cannot be bound. */
 export async function requireFreePorts(plans: readonly NodePlan[]): Promise<void> {
   for (const plan of plans) {
     for (const { key, flag, purpose, datagram } of PORTS) {

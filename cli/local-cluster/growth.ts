@@ -1,4 +1,4 @@
-/** A local cluster that was started with more nodes than its data have: whether the new ones have got their share. */
+/** Waits for nodes added to an existing local cluster to receive their partitions. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { NodePlan } from "./plan.js";
 import { createAdminPoller } from "./admin-poller.js";
@@ -6,8 +6,8 @@ import { createAdminPoller } from "./admin-poller.js";
 const POLL_MS = 500;
 
 /**
- * Resolves, to one line for the person at the terminal, when every node of `plans` is an active member and nothing is left
- * to move; or to "" when `abort` is given up first.
+ * Resolves to a summary line once every node in `plans` is an active member and all partitions have moved, or to "" if
+ * `abort` fires first.
  */
 export async function untilGrown(plans: readonly NodePlan[], abort: AbortSignal): Promise<string> {
   const poll = createAdminPoller(plans[0]!);

@@ -1,6 +1,6 @@
 /**
- * What `npm start` does: checks flags, directory and ports, starts the nodes, says where they are, and stops them on a
- * signal.
+ * Implements `npm start`: checks the flags, directory and ports, starts the nodes, prints their addresses, and stops
+ * them on a signal.
  */
 import { EXIT_CANNOT_START, EXIT_FORCED, EXIT_STOPPED } from "../../node/node-process.js";
 import type { NodeCommand } from "./child.js";
@@ -12,24 +12,24 @@ import type { LocalClusterOptions } from "./options.js";
 import { LOCAL_HOST, planNodes, type NodePlan } from "./plan.js";
 import { prepareSecurity } from "./security.js";
 
-/** One Ctrl-C may arrive twice, from the terminal and from `npm`; a person is not that fast. */
+/** Signals within this interval count as one, because a single Ctrl-C may arrive from both the terminal and `npm`. */
 const SAME_SIGNAL_MS = 500;
 
 export interface LauncherHost extends LauncherOutput {
-  /** Calls back for each signal that asks the launcher to stop. */
+  /** Registers a callback for each signal that asks the launcher to stop. */
   onStopSignal(callback: () => void): void;
 }
 
 /**
- * Resolves to the exit code: 0 after a clean stop, 1 when all nodes ended by themselves, 130 after a second signal.
- * Rejects with StartError when the cluster could not be started; no node is running then.
+ * Runs the cluster and resolves to the exit code: 0 after a clean stop, 1 if all nodes exited on their own, or 130
+ * after a second signal. Rejects with StartError if the cluster cannot start, leaving no node running.
  */
 export async function launch(
   options: LocalClusterOptions,
   command: NodeCommand,
   host: LauncherHost,
 ): Promise<number> {
-  // Nothing is written before all that can be checked has been.
+  // Run all checks before writing anything.
   const size = sizeOfDirectory(options.data, options.nodes);
   const placed = planNodes(options, size.nodes, size.founders);
   await requireFreePorts(placed);

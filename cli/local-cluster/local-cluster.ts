@@ -1,14 +1,14 @@
-/** All nodes of a local cluster: started together, watched, and stopped together. */
+/** Starts, monitors and stops all nodes of a local cluster. */
 import { StartError } from "../../core/start-error.js";
 import { Child, type NodeCommand } from "./child.js";
 import { startArguments, type NodePlan } from "./plan.js";
 
-/** Longer than a node takes at most by itself (its grace and what follows). */
+/** Exceeds a node's own maximum shutdown time (the grace period plus cleanup). */
 const STOP_TIMEOUT_MS = 45_000;
 const LOG_POLL_MS = 200;
 
 export interface LauncherOutput {
-  /** One line for the person at the terminal. */
+  /** Prints one line to the terminal. */
   line(text: string): void;
 }
 
@@ -19,7 +19,7 @@ export class LocalCluster {
   readonly #children: Child[] = [];
   #logTimer: NodeJS.Timeout | undefined;
   #ready = false;
-  /** Set once a stop has been asked for. */
+  /** Set once a stop has been requested. */
   #stopped: Promise<void> | undefined;
 
   constructor(command: NodeCommand, plans: readonly NodePlan[], output: LauncherOutput) {
@@ -29,8 +29,8 @@ export class LocalCluster {
   }
 
   /**
-   * Resolves when every node is ready. Rejects with StartError when one ends first, or when they take too long; then every
-   * node has been stopped.
+   * Starts all nodes and resolves when they are ready. If one exits first or the wait times out, stops all nodes and
+   * rejects with StartError.
    */
   async start(options: { readyTimeoutMs: number; verbose: boolean }): Promise<void> {
     try {
@@ -45,18 +45,18 @@ export class LocalCluster {
     for (const child of this.#children) void this.#watch(child);
   }
 
-  /** Resolves when no node is running any more, for whatever reason. */
+  /** Resolves when all nodes have exited, for any reason. */
   async ended(): Promise<void> {
     await Promise.all(this.#children.map((child) => child.ended));
   }
 
-  /** Asks every node to stop, waits for all, and ends those that take too long. May be called again. */
+  /** Sends SIGTERM to every node, waits for them to exit, and kills any that take too long. Idempotent. */
   stop(): Promise<void> {
     this.#stopped ??= this.#stopAll();
     return this.#stopped;
   }
 
-  /** Ends every node at once, without asking; `stop` then resolves soon. */
+  /** Kills every node immediately, so that `stop` resolves soon. */
   kill(): void {
     for (const child of this.#children) child.signal("SIGKILL");
   }
@@ -79,7 +79,7 @@ export class LocalCluster {
       const ready = Promise.all(this.#children.map((child) => child.untilReady(enough.signal)));
       const waitingFor = await Promise.race([failed, ready]);
       if (this.#stopped) throw new StartError("node-ended", "the nodes were stopped before they were ready");
-      // A node that has ended counts as not ready, and why it ended says more than that the others wait for it.
+      // Report an exited node first. Its error is more useful than the fact that the others are waiting for it.
       if (this.#children.some((child) => !child.running)) await failed;
       const late = waitingFor.findIndex((what) => what !== "");
       if (late >= 0) {
@@ -95,7 +95,7 @@ export class LocalCluster {
     }
   }
 
-  /** Rejects when the node ends before all are ready. */
+  /** Rejects if the node exits before all nodes are ready. */
   async #failure(child: Child): Promise<never> {
     const how = await child.ended;
     if (this.#ready || this.#stopped) return new Promise<never>(() => undefined);
@@ -113,7 +113,7 @@ export class LocalCluster {
     if (this.#stopped) return;
     const { plan, log } = child;
     const reason = log.reason();
-    // A node that was given away would be refused.
+    // Do not suggest restarting a removed node, because the cluster would refuse it.
     if (reason.includes("was removed from cluster")) {
       this.#output.line(`${plan.name} stopped: ${reason}. Its log is ${log.path}`);
       return;

@@ -1,20 +1,20 @@
-/** The log of one node's process, which writes to it directly: a launcher that is stopped or dies never blocks a node. */
+/** The log file of one node. The process writes to it directly, so a suspended or dead launcher never blocks a node. */
 import { closeSync, fstatSync, mkdirSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
 import { StartError } from "../../core/start-error.js";
 
-/** How much of the end is searched for the reason of a failure. */
+/** How much of the end of the log is searched for the cause of a failure. */
 const TAIL_BYTES = 64 * 1024;
 const CHUNK_BYTES = 64 * 1024;
 
-/** How Node.js begins the line that says what ended it. */
+/** Matches the line that Node.js prints for an uncaught or fatal error. */
 const UNCAUGHT = /^(\w*Error\b|FATAL ERROR)/;
 
 export class LogFile {
   readonly path: string;
-  /** For the process to write to. */
+  /** File descriptor for the process's output. */
   readonly descriptor: number;
-  /** Where this run of the process begins. */
+  /** Offset at which this run's output starts. */
   readonly #startBytes: number;
   #readBytes: number;
   #partial = "";
@@ -34,7 +34,7 @@ export class LogFile {
     this.#readBytes = this.#startBytes;
   }
 
-  /** The whole lines written since the last call. */
+  /** Returns the complete lines written since the last call. */
   newLines(): string[] {
     const lines: string[] = [];
     for (;;) {
@@ -47,7 +47,7 @@ export class LogFile {
     }
   }
 
-  /** The line of this run that best says why it ended; empty when there is none. */
+  /** Returns the line from this run that best explains why the process exited, or "" if there is none. */
   reason(): string {
     const size = fstatSync(this.descriptor).size;
     const from = Math.max(this.#startBytes, size - TAIL_BYTES);
@@ -73,7 +73,7 @@ export class LogFile {
   }
 }
 
-/** The message of a line of the log that reports an error. */
+/** Returns the message of a JSON log line if it reports an error. */
 function errorOf(line: string): string | undefined {
   if (!line.startsWith("{")) return undefined;
   try {
@@ -85,6 +85,6 @@ function errorOf(line: string): string | undefined {
     if (level !== "error" && level !== "fatal") return undefined;
     return err?.message === undefined ? msg : `${msg}: ${err.message}`;
   } catch {
-    return undefined; // A line cut short by the end of the process is no report.
+    return undefined; // Ignore a line that was truncated when the process exited.
   }
 }

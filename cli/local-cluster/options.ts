@@ -2,16 +2,16 @@
 import { Command, InvalidArgumentError } from "commander";
 
 export interface LocalClusterOptions {
-  /** `undefined`: as many as the directory was made with, or else `NODES_STANDARD`. */
+  /** If `undefined`, the size recorded in the directory, or else `NODES_STANDARD`. */
   readonly nodes: number | undefined;
   readonly data: string;
-  /** Ports of the first node; each further one takes the next. */
+  /** Ports of the first node. Each further node adds one. */
   readonly httpPort: number;
   readonly grpcPort: number;
   readonly adminPort: number;
   readonly gossipPort: number;
   readonly readyTimeoutMs: number;
-  /** With TLS, verified signatures and policies. */
+  /** Enables TLS, signature verification and policies. */
   readonly secure?: boolean;
   /** Whether to print the nodes' logs. */
   readonly verbose: boolean;
@@ -20,7 +20,7 @@ export interface LocalClusterOptions {
 export const NODES_STANDARD = 3;
 const NODES_MAX = 32;
 
-/** `run` gets the options once they are known to be right. */
+/** Creates the launcher's command line, which calls `run` with the validated options. */
 export function createLauncherProgram(run: (options: LocalClusterOptions) => Promise<void>): Command {
   const port = wholeNumber(1, 65_535);
   return new Command("covey-local-cluster")

@@ -1,4 +1,4 @@
-/** Which node of a local cluster gets which name, directory and ports. */
+/** Assigns a name, a directory and ports to each node of a local cluster. */
 import { join } from "node:path";
 import { StartError } from "../../core/start-error.js";
 import type { LocalClusterOptions } from "./options.js";
@@ -13,17 +13,17 @@ export interface NodePlan {
   readonly grpcPort: number;
   readonly adminPort: number;
   readonly gossipPort: number;
-  /** How many nodes found the cluster together; 0 for one that joins it later. */
+  /** Number of bootstrap nodes, or 0 for a node that joins later. */
   readonly expect: number;
-  /** Absent: the environment says whether there is a secret. */
+  /** If absent, the environment determines whether there is a secret. */
   readonly secretFile?: string | undefined;
-  /** With TLS and verified signatures, as beyond loopback (D2). */
+  /** Enables TLS and signature verification, as for a node that listens beyond loopback (D2). */
   readonly isSecure?: boolean | undefined;
-  /** More flags, which override the others. */
+  /** Additional flags, which override the others. */
   readonly flags?: readonly string[];
 }
 
-/** What listens on a port, for people, and the flag that moves it. */
+/** A node's ports, each with its flag and a description for error messages. */
 export const PORTS = [
   { key: "httpPort", flag: "--http-port", purpose: "the DynamoDB endpoint", datagram: false },
   { key: "grpcPort", flag: "--grpc-port", purpose: "gRPC", datagram: false },
@@ -31,13 +31,13 @@ export const PORTS = [
   { key: "gossipPort", flag: "--gossip-port", purpose: "gossip", datagram: true },
 ] as const;
 
-/** Where the nodes' directories are and where each range of ports begins. */
+/** The parent directory of the nodes and the first port of each range. */
 export type Placement = Pick<
   LocalClusterOptions,
   "data" | "httpPort" | "grpcPort" | "adminPort" | "gossipPort"
 >;
 
-/** In the order of their numbers, from 1. Throws StartError when the ranges of ports overlap or leave what a port can be. */
+/** Returns the plans in order, starting with node-1. Throws StartError if the port ranges overlap or exceed 65535. */
 export function planNodes(options: Placement, nodes: number, founders: number = nodes): NodePlan[] {
   const plans = Array.from({ length: nodes }, (_, i): NodePlan => {
     const name = `node-${i + 1}`;
@@ -56,7 +56,7 @@ export function planNodes(options: Placement, nodes: number, founders: number = 
   return plans;
 }
 
-/** What `covey start` gets for one node. */
+/** Returns the `covey start` arguments for one node. */
 export function startArguments(plan: NodePlan, plans: readonly NodePlan[]): string[] {
   return [
     "start",

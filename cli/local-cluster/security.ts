@@ -1,4 +1,4 @@
-/** The secret of a local cluster (K4, K5), and with `--secure` the files that its clients need (D2). */
+/** Prepares the secret of a local cluster (K4, K5) and, with `--secure`, the files that its clients need (D2). */
 import { writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { administratorProfile } from "../../access/secret/administrator.js";
@@ -9,13 +9,15 @@ import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-f
 import type { LocalClusterOptions } from "./options.js";
 
 export interface LocalSecurity {
-  /** Absent: a command prints the secret. */
+  /** Absent if the secret comes from a command. */
   readonly secretFile: string | undefined;
-  /** For the person at the terminal. */
+  /** Lines to print to the terminal. */
   readonly lines: readonly string[];
 }
 
-/** Creates a secret unless there is one, or the environment names one. Rejects with StartError if it cannot be used. */
+/**
+ * Creates a secret unless one exists or the environment names one. Rejects with StartError if the secret is unusable.
+ */
 export async function prepareSecurity({ data, secure }: LocalClusterOptions): Promise<LocalSecurity> {
   const lines: string[] = [];
   let source = secretSourceOf({}, process.env);

@@ -1,4 +1,4 @@
-/** `covey provision autoscaler-key`: gives the autoscaler an access key of its own, so that it never has the cluster secret. */
+/** `covey provision autoscaler-key` gives the autoscaler its own access key, so it never needs the cluster secret. */
 import type { AdminClient } from "../admin/admin-client.js";
 import type { StatefulSet } from "../autoscale/kubernetes/stateful-set.js";
 import { decideWithoutCluster } from "../autoscale/rules/decision.js";
@@ -19,14 +19,14 @@ export interface ProvisionedCluster {
   readonly statefulSet: StatefulSet;
 }
 
-/** Resolves to the line to print. Rejects with CommandError, ApiError or AdminError, and may then be run again. */
+/** Resolves to the line to print. Rejects with CommandError, ApiError or AdminError, and is safe to retry. */
 export async function provisionAutoscalerKey(objects: Objects, cluster: ProvisionedCluster): Promise<string> {
   if (await objects.has("Secret", SECRET)) return `kept the Secret ${SECRET}`;
   await requireFounded(cluster);
   const { iam } = cluster;
   const users = await iam.list("ListUsers");
   if (!users.some((xml) => textOf(xml, "UserName") === USER.UserName)) await iam.call("CreateUser", USER);
-  // They belong to a Secret that was deleted, or to an attempt that failed.
+  // Any existing keys are left over from a deleted Secret or a failed attempt.
   for (const xml of await iam.list("ListAccessKeys", USER))
     await iam.call("DeleteAccessKey", { ...USER, AccessKeyId: textOf(xml, "AccessKeyId") });
   await iam.call("PutUserPolicy", {
@@ -42,7 +42,10 @@ export async function provisionAutoscalerKey(objects: Objects, cluster: Provisio
   return `created the Secret ${SECRET}`;
 }
 
-/** An autoscaled StatefulSet begins with one pod. The autoscaler cannot add the other founders: only a cluster can store its key. */
+/**
+ * An autoscaled StatefulSet starts with one pod, so this adds the other bootstrap nodes. The autoscaler cannot do it,
+ * because its key cannot be stored until the cluster exists.
+ */
 async function requireFounded({ admin, statefulSet }: ProvisionedCluster): Promise<void> {
   const set = await statefulSet.read();
   if ((await admin.call("load")).epoch > 0) return;

@@ -1,4 +1,6 @@
-/** `covey provision cluster-secret`: creates the cluster's Secret once, and publishes the authorities that follow from it. */
+/**
+ * `covey provision cluster-secret` creates the cluster's Secret once and publishes the CA certificates derived from it.
+ */
 import { existsSync } from "node:fs";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { readSecrets } from "../../access/secret/secret-source.js";
@@ -9,7 +11,10 @@ import type { Objects } from "./objects.js";
 const SECRET = "covey-cluster-secret";
 const KEY = "cluster-secret";
 const AUTHORITIES = "covey-ca";
-/** No controller removes it: the operator does, because volumes and their snapshots may outlive the namespace (K5). */
+/**
+ * Only an operator removes this finalizer, never a controller, because volumes and their snapshots may outlive the
+ * namespace (K5).
+ */
 const FINALIZER = "covey/back-up-before-deleting";
 
 export interface ClusterSecretOptions {
@@ -18,7 +23,7 @@ export interface ClusterSecretOptions {
   readonly protect?: true;
 }
 
-/** Resolves to the line to print. Rejects with CommandError, ApiError or StartError, and may then be run again. */
+/** Resolves to the line to print. Rejects with CommandError, ApiError or StartError, and is safe to retry. */
 export async function provisionClusterSecret(
   objects: Objects,
   options: ClusterSecretOptions,

@@ -1,4 +1,6 @@
-/** `covey provision`: what the Jobs of `deploy/` run, so that one `kubectl apply` is enough and no manifest holds a secret. */
+/**
+ * The Jobs in `deploy/` run `covey provision`, so that one `kubectl apply` is enough and no manifest contains a secret.
+ */
 import type { Command } from "commander";
 import { pause } from "../../core/pause.js";
 import { StartError } from "../../core/start-error.js";
@@ -71,7 +73,7 @@ export function addProvisionCommands(
     });
 }
 
-/** A Job that gave up would be removed, and its log with it. */
+/** Retries forever, because a Job that gave up would be removed along with its log. */
 async function untilDone(
   attempt: Attempt,
   options: KubernetesOptions,

@@ -1,4 +1,4 @@
-/** The Secrets and ConfigMaps of a namespace. Nothing here needs the right to read one, or to change a Secret. */
+/** Creates Secrets and ConfigMaps in a namespace. It needs no permission to read them or to modify a Secret. */
 import { ApiError, type ApiClient } from "../autoscale/kubernetes/api-client.js";
 
 type Kind = "Secret" | "ConfigMap";
@@ -14,7 +14,7 @@ export class Objects {
     this.#namespace = namespace;
   }
 
-  /** Found out by a dry run of its creation. */
+  /** Checks whether the object exists by attempting a dry-run create. */
   async has(kind: Kind, name: string): Promise<boolean> {
     try {
       await this.#api.ask("POST", `${this.#pathOf(kind)}?dryRun=All`, objectOf(kind, name));
@@ -25,7 +25,7 @@ export class Objects {
     }
   }
 
-  /** A conflict if it exists. */
+  /** Fails with a conflict if the Secret exists. */
   async createSecret(name: string, stringData: Texts, finalizers: readonly string[] = []): Promise<void> {
     await this.#api.ask("POST", this.#pathOf("Secret"), {
       ...objectOf("Secret", name, finalizers),
@@ -44,7 +44,7 @@ export class Objects {
   }
 }
 
-/** Without labels or an owner, so that nothing prunes it. */
+/** Sets no labels or owner, so the object is never pruned. */
 function objectOf(kind: Kind, name: string, finalizers: readonly string[] = []): object {
   return { apiVersion: "v1", kind, metadata: { name, finalizers } };
 }

@@ -1,7 +1,7 @@
 /**
- * The part of the Kubernetes API that the autoscaler needs: to read and replace an object. A client library would bring some
- * hundred times the code, for three kinds of object and two verbs. Objects are read again at each look instead of being watched:
- * a look costs one small request, and nothing is missed when a connection breaks.
+ * A minimal Kubernetes API client that reads and replaces objects. A client library would add about a hundred times as
+ * much code for three object kinds and two verbs. Objects are polled instead of watched, because a poll is one small
+ * request and misses nothing when a connection drops.
  */
 import { TLS_SETTINGS } from "../../../core/connections/tls-settings.js";
 import { readFile } from "node:fs/promises";
@@ -22,16 +22,16 @@ export class ApiError extends Error {
     this.status = status;
   }
 
-  /** The object has changed since it was read, or exists already. */
+  /** True if the object has changed since it was read, or already exists. */
   get isConflict(): boolean {
     return this.status === 409;
   }
 }
 
 export interface ApiServer {
-  /** Such as "https://10.0.0.1:443", or "http://127.0.0.1:8001" of `kubectl proxy`. */
+  /** For example "https://10.0.0.1:443", or "http://127.0.0.1:8001" for `kubectl proxy`. */
   readonly url: string;
-  /** Both are read for each request, because they are replaced while the program runs. */
+  /** Both files are reread for every request, because they are rotated while the program runs. */
   readonly tokenFile?: string;
   readonly caFile?: string;
 }
@@ -43,7 +43,7 @@ export class ApiClient {
     this.#server = server;
   }
 
-  /** Resolves to the reply's JSON. Throws ApiError. */
+  /** Resolves to the parsed JSON response. Throws ApiError. */
   async ask(method: "GET" | "POST" | "PUT", path: string, body?: object): Promise<unknown> {
     const { url, tokenFile, caFile } = this.#server;
     const what = `${method} ${path}`;
@@ -92,7 +92,7 @@ function parse(answer: string, what: string): unknown {
   }
 }
 
-/** A refusal is an object of the kind Status; a proxy in between may reply with anything. */
+/** Kubernetes errors are Status objects, but a proxy in between may send anything. */
 function messageOf(answer: string): string {
   try {
     return String((JSON.parse(answer) as { message?: unknown }).message);

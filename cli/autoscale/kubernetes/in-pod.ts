@@ -1,12 +1,15 @@
-/** What a pod knows of its Kubernetes cluster. */
+/** Discovers the Kubernetes API settings from inside a pod. */
 import { existsSync, readFileSync } from "node:fs";
 import { CommandError } from "../../surroundings.js";
 import type { ApiServer } from "./api-client.js";
 
-/** Where a pod finds the credentials of its service account. */
+/** Mount point of the pod's service account credentials. */
 const ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-/** Throws CommandError outside of a pod. */
+/**
+ * Returns the server at `url`, or else the in-cluster one. Throws CommandError if there is no `url` and this is not a
+ * pod.
+ */
 export function apiServer(url: string | undefined, environment: NodeJS.ProcessEnv): ApiServer {
   if (url !== undefined) return { url };
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port = "443" } = environment;

@@ -1,9 +1,10 @@
 /**
- * Which of several instances acts: the one that holds a Lease and renews it, as in Kubernetes' own controllers. A clock is never
- * compared with another machine's: a lease has run out when it did not change for its whole duration, as seen from here.
+ * Leader election with a Kubernetes Lease, as in Kubernetes' own controllers. Only the instance that holds and renews
+ * the Lease acts. Clocks are never compared across machines. A lease expires once this instance has seen it unchanged
+ * for its full duration.
  *
- * The Lease also remembers which node is being removed. A write to it fails when another instance has taken it over, so an
- * instance that was asleep for a while finds out before it acts.
+ * The Lease also records which node is being removed. Writes to it fail once another instance has taken over, so an
+ * instance that was paused finds out before it acts.
  */
 import { z } from "zod";
 import type { Clock } from "../../../core/clock.js";
@@ -33,7 +34,7 @@ export interface LeaseOptions {
   readonly clock: Clock;
   readonly namespace: string;
   readonly name: string;
-  /** Of this instance: no other has it. */
+  /** Unique id of this instance. */
   readonly identity: string;
   readonly durationMs: number;
 }
@@ -42,7 +43,7 @@ export class Lease {
   readonly #options: LeaseOptions;
   readonly #path: string;
   #known: LeaseObject | undefined;
-  /** When the version that is known was first seen. */
+  /** When the current version was first seen. */
   #seenMs = 0;
 
   constructor(options: LeaseOptions) {
@@ -50,7 +51,7 @@ export class Lease {
     this.#path = `/apis/coordination.k8s.io/v1/namespaces/${options.namespace}/leases`;
   }
 
-  /** Who holds it, as far as is known. */
+  /** The last known holder. */
   get holder(): string {
     return this.#known?.spec.holderIdentity ?? "";
   }
@@ -61,7 +62,9 @@ export class Lease {
     return ordinal === undefined || ordinal === "" ? undefined : Number(ordinal);
   }
 
-  /** Renews the lease, or takes it when it is free or has run out. Returns whether this instance holds it. Throws ApiError. */
+  /**
+   * Renews the lease, or acquires it if it is free or expired. Returns whether this instance holds it. Throws ApiError.
+   */
   async hold(): Promise<boolean> {
     const { clock, identity, durationMs } = this.#options;
     const found = await this.#read();
@@ -73,12 +76,15 @@ export class Lease {
     return this.#writeIfUnchanged(identity, this.removing);
   }
 
-  /** Remembers which node is being removed; undefined: none. Returns false when another instance holds the lease by now. */
+  /**
+   * Records which node is being removed, or undefined for none. Returns false if another instance has taken over the
+   * lease.
+   */
   async noteRemoval(ordinal: number | undefined): Promise<boolean> {
     return ordinal === this.removing || (await this.#writeIfUnchanged(this.#options.identity, ordinal));
   }
 
-  /** Lets another instance take over at once. */
+  /** Releases the lease so that another instance can take over immediately. */
   async release(): Promise<void> {
     if (this.holder === this.#options.identity) await this.#writeIfUnchanged("", this.removing);
   }

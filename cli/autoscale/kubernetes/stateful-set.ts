@@ -1,4 +1,3 @@
-/** The StatefulSet of the cluster's pods, and its number of replicas. */
 import { z } from "zod";
 import type { ApiClient } from "./api-client.js";
 
@@ -44,7 +43,7 @@ export class StatefulSet {
     };
   }
 
-  /** Throws ApiError, with a conflict when the StatefulSet is not as it was read. */
+  /** Throws ApiError, which is a conflict if the StatefulSet has changed since it was read. */
   async setReplicas(replicas: number, { resourceVersion }: StatefulSetView): Promise<void> {
     await this.#api.ask("PUT", `${this.#path}/scale`, {
       apiVersion: "autoscaling/v1",

@@ -1,20 +1,20 @@
 /**
- * What to do next: a function of what the cluster and the StatefulSet look like now, so that a controller that was restarted in
- * the middle of a step goes on with it. A step up is to raise `replicas`; the new node joins and gets its share by itself. A step
- * down is to decommission the node of the highest ordinal, and to lower `replicas` when it has left: Kubernetes always stops that
- * one. There is one step at a time, and none while anything else changes or is broken.
+ * Decides the next step purely from the current state of the cluster and the StatefulSet, so a controller that restarts
+ * mid-step resumes it. To scale up, it raises `replicas`, and the new node joins and takes its share automatically. To
+ * scale down, it decommissions the node with the highest ordinal, since Kubernetes always stops that pod, and lowers
+ * `replicas` once the node has left. It takes one step at a time, and none while anything else is changing or broken.
  */
 import type { Load } from "./load-history.js";
 
 export interface Member {
   readonly name: string;
-  /** Of its pod. */
+  /** The ordinal of the member's pod. */
   readonly ordinal: number;
   readonly state: "joining" | "active" | "leaving";
-  /** Why it does not serve, such as "dead" or "draining"; "" when it does. */
+  /** Why the member is not serving, such as "dead" or "draining". Empty if it is healthy. */
   readonly problem: string;
   readonly partitions: number;
-  /** Its store may not return: it need not come back. */
+  /** The member's store is barred from the cluster, so its pod does not need to come back. */
   readonly isFenced: boolean;
 }
 
@@ -24,39 +24,38 @@ export interface Cluster {
   readonly strangers: readonly string[];
   readonly replicationFactor: number;
   readonly isMoving: boolean;
-  /** Groups that cannot decide anything. */
+  /** Number of replica groups that have lost their majority. */
   readonly withoutMajority: number;
 }
 
 export interface Pods {
   readonly replicas: number;
   readonly firstOrdinal: number;
-  /** Pods are being replaced by those of a new revision. */
+  /** True while pods are being updated to a new revision. */
   readonly isRollingOut: boolean;
-  /** The ordinal whose decommission was begun, as long as `replicas` counts it. */
+  /** The ordinal being decommissioned, until `replicas` is lowered to exclude it. */
   readonly removing: number | undefined;
 }
 
 export interface Limits {
   readonly min: number;
   readonly max: number;
-  /** Shares from 0 to 1. */
+  /** Target utilization, from 0 to 1. */
   readonly cpu: number;
   /** 1 means that disks are ignored. */
   readonly disk: number;
 }
 
 export type Decision =
-  /** Nothing is to be done. */
   | { readonly kind: "rest"; readonly reason: string }
-  /** Something is under way or broken. */
+  /** A change is in progress or something is broken. */
   | { readonly kind: "wait"; readonly reason: string }
   | { readonly kind: "setReplicas"; readonly replicas: number; readonly reason: string }
   | { readonly kind: "decommission"; readonly member: Member; readonly reason: string }
-  /** A node has joined and waits for its share. */
+  /** A node has joined but has no partitions yet. */
   | { readonly kind: "rebalance"; readonly reason: string };
 
-/** With one node less, load must be this far below the target: the gap in which neither step is taken. */
+/** A node is only removed if the projected load stays within this fraction of the target. The gap prevents flapping. */
 const HEADROOM = 0.8;
 
 export function decide(cluster: Cluster, pods: Pods, load: Load, limits: Limits): Decision {
@@ -72,8 +71,8 @@ export function decide(cluster: Cluster, pods: Pods, load: Load, limits: Limits)
 }
 
 /**
- * What to do while there is no cluster: `expect` nodes found one. A StatefulSet whose manifest leaves `replicas` to the autoscaler
- * begins with one pod.
+ * Decides what to do before a cluster exists. Bootstrap needs `expect` nodes, but a StatefulSet whose manifest omits
+ * `replicas` starts with one pod.
  */
 export function decideWithoutCluster({ replicas }: Pick<Pods, "replicas">, expect: number): Decision {
   if (replicas > 0 && replicas < expect)
@@ -85,30 +84,31 @@ export function decideWithoutCluster({ replicas }: Pick<Pods, "replicas">, expec
   return { kind: "wait", reason: "there is no cluster yet" };
 }
 
-/** Whether nodes are busy with a change, so that their load says nothing about clients. */
+/** Returns true while a change is in progress, when node load does not reflect client traffic. */
 export function isChanging({ members, isMoving }: Cluster, { isRollingOut }: Pods): boolean {
   return isRollingOut || isMoving || members.some(({ state }) => state === "leaving");
 }
 
 /**
- * Which ordinal to remember as being removed. Once that node has left, only this tells its pod from one whose node has yet to
- * join. Whoever began a decommission of the last pod, it ends with the pod's going.
+ * Returns the ordinal to record as being removed. Once that node has left, this record is the only way to distinguish
+ * its pod from one whose node has not joined yet. A decommission of the last pod always ends with the pod's removal,
+ * regardless of who started it.
  */
 export function removalOf({ members }: Cluster, pods: Pods): number | undefined {
   const last = lastOrdinal(pods);
   const there = members.filter(({ ordinal }) => ordinal === last);
   if (there.some(({ state }) => state === "joining")) return undefined;
-  // One that was replaced or declared lost makes way for a new node in the same pod.
+  // A member that was replaced or declared lost keeps its pod, which will run a new node.
   if (there.some(({ state, isFenced }) => state === "leaving" && !isFenced)) return last;
   return pods.removing === last ? last : undefined;
 }
 
-/** As with a HorizontalPodAutoscaler, 0 means that somebody wants no pods at all. */
+/** As with a HorizontalPodAutoscaler, scaling to 0 turns autoscaling off. */
 function stopped({ replicas }: Pods): Decision | undefined {
   return replicas === 0 ? { kind: "wait", reason: "the StatefulSet was scaled to 0" } : undefined;
 }
 
-/** Members that somebody scaled away without a decommission: they come back, since only they have their newest data. */
+/** Restores members that were scaled away without a decommission, because only they have their latest data. */
 function strayed({ members }: Cluster, { replicas, firstOrdinal }: Pods): Decision | undefined {
   const needed = members.filter(({ isFenced }) => !isFenced).map(({ ordinal }) => ordinal);
   const highest = Math.max(...needed, -1);
@@ -122,8 +122,8 @@ function strayed({ members }: Cluster, { replicas, firstOrdinal }: Pods): Decisi
 }
 
 /**
- * The decommissioned node has left: its pod may go. Not while others seem to be missing: the node that was asked may be cut off,
- * and its topology old.
+ * Removes the pod once its decommissioned node has left. Holds off while other members appear to be down, because the
+ * node we asked may be cut off and have a stale topology.
  */
 function removed({ members, withoutMajority }: Cluster, pods: Pods): Decision | undefined {
   const last = lastOrdinal(pods);
@@ -147,8 +147,8 @@ function obstacle(cluster: Cluster, pods: Pods, limits: Limits): Decision | unde
 }
 
 /**
- * The last pod has no node yet, for instance because there is no machine for it: Kubernetes would wait for it before it updates any
- * other.
+ * Removes the last pod if its node has not joined, for example because it cannot be scheduled. Kubernetes would
+ * otherwise wait for it before updating any other pod.
  */
 function unstarted(cluster: Cluster, pods: Pods, limits: Limits): Decision | undefined {
   const { members } = cluster;
@@ -167,7 +167,7 @@ function shareless({ members }: Cluster): Decision | undefined {
   return joined && { kind: "rebalance", reason: `${joined.name} has no share of the partitions` };
 }
 
-/** Pods whose nodes are not members yet: waited for, unless they are not needed any more. */
+/** Waits for pods whose nodes have not joined yet, unless they are no longer needed. */
 function starting(cluster: Cluster, pods: Pods, load: Load, limits: Limits): Decision | undefined {
   const { members } = cluster;
   const ordinals = new Set(members.map(({ ordinal }) => ordinal));
@@ -212,7 +212,7 @@ function resize(cluster: Cluster, { replicas }: Pods, load: Load, limits: Limits
   return { kind: "rest", reason: `CPU is ${cpu}, the target ${percent(limits.cpu)}` };
 }
 
-/** Why there should be more nodes. */
+/** Returns the reason to add a node, if there is one. */
 function pressureOf({ cpu, disk }: Load, limits: Limits): string | undefined {
   if (cpu !== undefined && cpu > limits.cpu)
     return `CPU is ${percent(cpu)}, above the target of ${percent(limits.cpu)}`;
@@ -221,7 +221,7 @@ function pressureOf({ cpu, disk }: Load, limits: Limits): string | undefined {
   return undefined;
 }
 
-/** Whether load would stay well below both targets if it grew by this factor on every node. */
+/** Whether load would stay well below both targets if it grew by the factor `growth` on every node. */
 function isLow({ cpuPeak, disk }: Load, limits: Limits, growth = 1): boolean {
   if (cpuPeak === undefined || disk === undefined) return false;
   return cpuPeak * growth <= limits.cpu * HEADROOM && fitsOnDisk(disk * growth, limits, HEADROOM);
@@ -231,7 +231,7 @@ function fitsOnDisk(share: number, limits: Limits, headroom = 1): boolean {
   return limits.disk === 1 || share <= limits.disk * headroom;
 }
 
-/** With fewer nodes, partitions would have fewer replicas. */
+/** Never fewer than the replication factor, or partitions would lose replicas. */
 function leastNodes({ replicationFactor }: Cluster, { min }: Limits): number {
   return Math.max(min, replicationFactor);
 }

@@ -1,10 +1,10 @@
 /**
- * How busy the cluster was since its members last changed. Two windows keep it from flapping: a short one, over which load is
- * averaged before a node is added, and a long one, in which no such average may have been high before a node is removed. What was
- * measured with other members does not count, so every change is followed by a pause as long as the window.
+ * Tracks cluster load since the last membership change. Two windows prevent flapping. Adding a node requires a high
+ * average over the short window, and removing one requires that no such average was high during the long window.
+ * Samples from a different membership are discarded, so each change is followed by a pause of one window.
  */
 
-/** What one node has used since it started; see node/composition/node-load.ts. */
+/** A node's cumulative usage since it started. See `node/composition/node-load.ts`. */
 export interface NodeUsage {
   readonly uptimeMs: number;
   readonly cpuMs: number;
@@ -16,18 +16,18 @@ export interface NodeUsage {
 
 export interface Sample {
   readonly atMs: number;
-  /** Mean of all nodes: 1 when none has CPU time left. */
+  /** Mean CPU utilization across nodes, from 0 to 1. */
   readonly cpu: number;
-  /** Of the fullest disk. */
+  /** Utilization of the fullest disk. */
   readonly disk: number;
 }
 
 export interface Load {
-  /** Mean over the short window; undefined until that is full. */
+  /** Mean over the short window. Undefined until that window is full. */
   readonly cpu: number | undefined;
-  /** The highest such mean in the long window; undefined until that is full. */
+  /** The highest short-window mean in the long window. Undefined until the long window is full. */
   readonly cpuPeak: number | undefined;
-  /** Undefined until the long window is full: disks shrink and grow for a while after partitions have moved. */
+  /** Undefined until the long window is full, because disk usage fluctuates for a while after partitions move. */
   readonly disk: number | undefined;
 }
 
@@ -36,10 +36,13 @@ export interface Windows {
   readonly downAfterMs: number;
 }
 
-/** A node that throttles more of its requests than this has no room left, whatever its CPU does. */
+/** A node that throttles a larger share of its requests counts as saturated, regardless of CPU usage. */
 const THROTTLED_SHARE_MAX = 0.01;
 
-/** Between two readings; undefined when the node was started in between, or no time has passed. */
+/**
+ * Returns the CPU utilization between two readings, or undefined if the node restarted in between or no time has
+ * passed.
+ */
 export function cpuShareOf(before: NodeUsage, after: NodeUsage): number | undefined {
   const elapsedMs = after.uptimeMs - before.uptimeMs;
   if (elapsedMs <= 0 || after.cpuMs < before.cpuMs) return undefined;
@@ -53,10 +56,10 @@ export function cpuShareOf(before: NodeUsage, after: NodeUsage): number | undefi
 
 export class LoadHistory {
   readonly #windows: Windows;
-  /** Names the members that the samples are of. */
+  /** Identifies the set of members that the samples cover. */
   #members = "";
   #sinceMs = 0;
-  /** Of the long window, oldest first; each with the mean over the short window that ended then, if that was full. */
+  /** Samples in the long window, oldest first. `mean` covers the short window ending at that sample, if it was full. */
   #samples: (Sample & { readonly mean: number | undefined })[] = [];
 
   constructor(windows: Windows) {
@@ -79,7 +82,7 @@ export class LoadHistory {
     this.#samples.push({ ...sample, mean: isFull ? sum / (recent.length + 1) : undefined });
   }
 
-  /** What was measured before says nothing about what comes. */
+  /** Discards all samples. Call this when past load no longer predicts future load. */
   clear(): void {
     this.#samples = [];
   }
