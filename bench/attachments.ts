@@ -1,11 +1,13 @@
 /**
- * What global indexes, streams and expiry cost, and how fast they are, on a cluster of three nodes:
+ * Measures the cost and speed of global indexes, streams and expiry on a three-node cluster.
  *
  *     node dist/bench/attachments.js [--only costs,lag,fill,stream] [--items 1000000] [--writes 500] [--rounds 20]
  *
- * `costs` compares the CPU per PutItem of a table with one attachment with that of a table without any, in turns. `lag` is the
- * time from a write's acknowledgement until a query of the index shows it, at half of peak load. `fill` builds an index over
- * `--items` small items beside `--writes` PutItem/s. `stream` reads 100,000 records with one consumer.
+ * - `costs` compares CPU per PutItem between a plain table and tables with one index, stream or TTL, in alternating
+ *   windows.
+ * - `lag` measures the time from a write's acknowledgment until an index query returns it, at half of peak load.
+ * - `fill` backfills an index over `--items` small items while running `--writes` PutItem/s.
+ * - `stream` reads 100,000 records with one consumer.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { parseArgs } from "node:util";
@@ -17,18 +19,18 @@ import { median, quantile } from "./load/quantile.js";
 const WORKERS = 64;
 const SLICE_MS = 1_000;
 const WARM_UP_MS = 6_000;
-/** Until V8 has compiled the write path of three new nodes. */
+/** Long enough for V8 to compile the write path on three fresh nodes. */
 const LAG_WARM_UP_MS = 30_000;
 const LAG_MS = 10_000;
 const LAG_PROBES = 400;
 const BATCH_ITEMS = 25;
 const LOADERS = 16;
 const PROGRESS_MS = 10_000;
-/** Seldom, because DescribeTable may read the statistics of every partition. */
+/** Poll infrequently, because DescribeTable may read the statistics of every partition. */
 const DESCRIBE_MS = 2_000;
 const STREAM_RECORDS = 100_000;
 const TEXT = "x".repeat(300);
-/** In each item, so that every write changes something: a stream has no record of one that does not. */
+/** Stored in each item so that every write changes it. No-op writes produce no stream record. */
 let writes = 0;
 
 const { values } = parseArgs({
@@ -56,7 +58,7 @@ try {
     await measure(client, cluster);
   }
 } catch (error) {
-  // Before the client is closed, which fails every request that is under way.
+  // Report the error now, because closing the client fails every in-flight request.
   console.error(error);
   process.exitCode = 1;
 } finally {
@@ -109,7 +111,9 @@ async function until(isSo: () => Promise<boolean>, pauseMs = 20): Promise<void> 
   while (!(await isSo())) if (pauseMs > 0) await sleep(pauseMs);
 }
 
-/** Puts items of a few hundred bytes, each under one of 10,000 keys, until `isOver`. Resolves to their number. */
+/**
+ * Puts items of a few hundred bytes across 10,000 keys until `isOver` returns true. Resolves to the number of writes.
+ */
 async function write(
   client: CoveyClient,
   tableName: string,
@@ -145,7 +149,7 @@ function afterMs(ms: number): () => boolean {
   return () => performance.now() >= endMs;
 }
 
-/** CPU of all nodes per PutItem, in turns on a plain table and on one with an attachment. */
+/** Measures total CPU per PutItem, alternating between a plain table and tables with an index, a stream or a TTL. */
 async function measureCosts(client: CoveyClient, cluster: BenchCluster): Promise<void> {
   const tables: Readonly<Record<string, TableOptions>> = {
     plain: {},
@@ -163,7 +167,7 @@ async function measureCosts(client: CoveyClient, cluster: BenchCluster): Promise
     for (const [name, found] of costs) {
       const before = await cluster.cpuMicroseconds();
       const count = await write(client, name, afterMs(SLICE_MS));
-      // What the write has left to be fed is part of its cost.
+      // Wait for the index feed to finish, since it is part of the writes' cost.
       await sleep(100);
       found.push(((await cluster.cpuMicroseconds()) - before) / count);
     }
@@ -195,14 +199,14 @@ async function measureLag(client: CoveyClient): Promise<void> {
   );
 }
 
-/** Resolves to the milliseconds that each of some writes took to show in the index. */
+/** Writes probe items and resolves to the milliseconds that each took to appear in the index. */
 async function probeLag(client: CoveyClient, isOver: () => boolean): Promise<number[]> {
   const lags: number[] = [];
   for (let probe = 0; probe < LAG_PROBES && !isOver(); probe++) {
     const owner = `probe-${probe}`;
     await client.putItem({ tableName: "lag", item: { id: owner, owner } });
     const acknowledgedMs = performance.now();
-    // Without a pause: a query takes long enough.
+    // Poll without a pause. The query's own latency paces the loop.
     await until(async () => {
       const { count } = await client.query({
         tableName: "lag",
@@ -219,7 +223,7 @@ async function probeLag(client: CoveyClient, isOver: () => boolean): Promise<num
   return lags;
 }
 
-/** Loads in the order of tokens, so that the writes of a batch share a partition and its messages. */
+/** Loads items in token order, so that the writes in a batch go to the same partition and share messages. */
 async function loadSmallItems(client: CoveyClient, items: number): Promise<void> {
   const began = performance.now();
   const tokens = Uint32Array.from({ length: items }, (_, i) => tokenOf(Buffer.from(`small-${i}`)));
@@ -257,7 +261,7 @@ function secondsSince(beganMs: number): number {
   return (performance.now() - beganMs) / 1_000;
 }
 
-/** Resolves to a function that says how much the cluster has fed to indexes since. */
+/** Resolves to a function that reports how much the cluster has fed to indexes since this call. */
 async function watchFeed(cluster: BenchCluster): Promise<() => Promise<string>> {
   const read = () =>
     Promise.all([cluster.total("covey_outbox_rows_fed_total"), cluster.total("covey_outbox_runs_total")]);

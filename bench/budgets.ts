@@ -1,7 +1,7 @@
 /**
- * What an operation should cost: the server CPU microseconds, of all nodes together, that a stripped prototype of the same shape
- * took (parse, store, answer; no validation, log or indexes) with 64 connections on a 2-core machine with Node 20. Full semantics
- * should cost 20 to 40 more, and never twice as much.
+ * CPU budgets per operation, in microseconds summed over all nodes. They were measured on a minimal prototype with the
+ * same architecture, which only parsed, stored and responded (no validation, log or indexes). It ran with 64
+ * connections on a 2-core machine with Node 20. Full semantics should add 20 to 40 µs and never double the cost.
  */
 import type { OperationName } from "./load/operations.js";
 
@@ -13,7 +13,10 @@ export interface Budget {
   readonly highMicroseconds: number;
 }
 
-/** `undefined` where the prototype was not measured. It had clusters of 1 and 3 nodes and spoke HTTP. */
+/**
+ * Returns the budget, or `undefined` if the prototype was not measured for this case. The prototype used HTTP, on
+ * clusters of 1 and 3 nodes.
+ */
 export function budgetOf(options: {
   nodes: number;
   operation: OperationName;

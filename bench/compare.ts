@@ -1,5 +1,5 @@
 /**
- * Two builds of Covey side by side: a cluster of each, the same load on one and then on the other, again and again.
+ * Compares two builds of Covey. It starts a cluster of each and alternates the same load between them.
  *
  *     node dist/bench/compare.js --with OTHER/dist [--rounds 12] [--warm-up 12] [the options in README.md]
  */
@@ -25,7 +25,7 @@ const builds = [OWN_BUILD, pathToFileURL(`${resolve(options.otherBuild)}/`)];
 const results: Result[] = [];
 console.log("ratio: this build over the other one; median of the rounds (quartiles)");
 for (const nodes of options.nodes) {
-  // Both start at once: a cluster that is started first costs some percent more, whatever its build.
+  // Start both concurrently. A cluster that starts first uses a few percent more CPU, regardless of its build.
   const starting = builds.map((build) =>
     BenchCluster.start({ nodes, nodeFlags: [], build, ...securityOf(options) }),
   );

@@ -1,5 +1,5 @@
 /**
- * Covey beside dynalite in memory, in alternating windows. docs/performance.md has the method.
+ * Compares Covey with in-memory dynalite, in alternating windows. `docs/performance.md` describes the method.
  *
  *     node dist/bench/dynalite.js [--rounds 12] [--warm-up 12] [--svg FILE] [--docs] [the options in README.md]
  */
@@ -17,7 +17,7 @@ import { describeMachine } from "./machine.js";
 import { parseOptions, securityOf } from "./options.js";
 
 const DOCS = new URL("../../docs/", import.meta.url);
-/** Between the first two clusters, so that each of their windows is next to one of dynalite's. */
+/** dynalite runs between the first two clusters, so that each of their windows is adjacent to one of its own. */
 const DYNALITE_AT = 1;
 
 const options = parseOptions(process.argv.slice(2), {

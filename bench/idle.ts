@@ -1,12 +1,12 @@
 /**
- * What a cluster costs that nobody uses: the CPU time and the memory of each node while it has nothing to do.
+ * Measures the CPU time and memory of each node in an idle cluster.
  *
  *     node dist/bench/idle.js [--seconds 60] [--nodes 3] [--tables 0] [--load 0] [--settle 20]
  *                             [--secure] [--with OTHER/dist] [--json FILE]
  *
- * `--load` writes items for so many seconds first; `--settle` is the pause before the measurement. With `--with` a cluster
- * of another build is measured at the same time. `--secure` adds a cluster secret, TLS, signatures and encryption at
- * rest. Linux only.
+ * `--load` first writes items for the given number of seconds. `--settle` is the pause before measuring. `--with`
+ * measures a cluster of another build at the same time. `--secure` adds a cluster secret, TLS, signatures and
+ * encryption at rest. Linux only.
  */
 import { writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
@@ -39,9 +39,9 @@ const { values } = parseArgs({
 interface IdleFigures extends MemoryUse {
   readonly build: string;
   readonly node: number;
-  /** Of one core. */
+  /** Percentage of one core. */
   readonly cpuPercent: number;
-  /** How often one of its threads was woken, in a second. */
+  /** Summed over all of the node's threads. */
   readonly wakesPerSecond: number;
   readonly threads: readonly ThreadUse[];
 }

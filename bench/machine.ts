@@ -1,4 +1,4 @@
-/** On what, and of what, the figures were measured: figures without it cannot be compared. */
+/** The machine and commit that produced a result. Results cannot be compared without this. */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { cpus, release, tmpdir, totalmem, type } from "node:os";
@@ -9,9 +9,9 @@ export interface Machine {
   readonly memoryGib: number;
   readonly system: string;
   readonly nodeVersion: string;
-  /** Of the nodes' data. */
+  /** Type of the filesystem that holds the nodes' data. */
   readonly filesystem: string;
-  /** Abbreviated, with "-dirty" when files were changed since. */
+  /** Short commit hash, with "-dirty" appended if there are uncommitted changes. */
   readonly commit: string;
   readonly date: string;
 }
@@ -34,12 +34,15 @@ function filesystemOf(path: string): string {
   try {
     mounts = readFileSync("/proc/self/mounts", "utf8");
   } catch {
-    return "unknown"; // Only Linux has it.
+    return "unknown"; // The file exists only on Linux.
   }
   return filesystemIn(mounts, path);
 }
 
-/** `mounts` in the form of fstab(5): a device, a directory and a type a line. The last of the longest directories counts. */
+/**
+ * Returns the filesystem type of `path`, given `mounts` in fstab(5) format. The longest matching mount point wins, and
+ * the last one breaks ties.
+ */
 export function filesystemIn(mounts: string, path: string): string {
   let found = { directory: "", type: "unknown" };
   for (const line of mounts.split("\n")) {
@@ -60,22 +63,22 @@ function commit(): string {
       stdio: ["ignore", "pipe", "ignore"],
     }).trim();
   } catch {
-    return "unknown"; // Not a checkout, or no git.
+    return "unknown"; // Not a git checkout, or git is not installed.
   }
 }
 
-/** CPU time that everything on the machine has taken so far, in microseconds. */
+/** Returns the cumulative CPU time of the whole machine, in microseconds. */
 export function busyMicroseconds(): number {
   if (process.platform === "linux") return machineTimesIn(readFileSync("/proc/stat", "utf8")).busy;
   return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0) * 1000;
 }
 
-/** CPU time that a hypervisor has given to other machines so far, in microseconds. Only Linux tells. */
+/** Returns the cumulative hypervisor steal time in microseconds. Always 0 except on Linux. */
 export function stolenMicroseconds(): number {
   return process.platform === "linux" ? machineTimesIn(readFileSync("/proc/stat", "utf8")).stolen : 0;
 }
 
-/** Microseconds, from the text of proc_stat(5), which counts hundredths of a second. */
+/** Parses proc_stat(5), converting hundredths of a second to microseconds. */
 export function machineTimesIn(stat: string): { busy: number; stolen: number } {
   const [, user, nice, system, , , irq, softIrq, steal] = stat
     .split(/\s+/, 9)

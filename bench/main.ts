@@ -1,6 +1,6 @@
 /**
- * What a client gets from whole clusters of real processes, and what that costs the nodes: operations per second, latencies
- * and CPU per operation. See README.md for what is measured how.
+ * Benchmarks clusters of real processes for throughput, latency and CPU per operation. `README.md` describes the
+ * method.
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { resolve } from "node:path";
@@ -36,7 +36,7 @@ try {
 }
 
 async function main(options: BenchOptions): Promise<void> {
-  // The nodes take their settings from the environment.
+  // The nodes read their settings from the environment.
   process.env["COVEY_DURABILITY"] = options.durability;
   const machine = describeMachine();
   for (const line of machineLines(machine)) console.log(line);
@@ -91,7 +91,7 @@ function progressOf(measurement: Measurement): string {
   return `${protocol}, ${loadName(measurement)}: ${operationsPerSecond} operations/s, ${serverCpuMicroseconds} µs of server CPU each`;
 }
 
-/** Figures with errors in them are no figures. */
+/** Fails the benchmark if any operation failed, because errors invalidate the results. */
 function failOnErrors(measurements: readonly Measurement[]): void {
   for (const { nodes, protocol, operation, errors, operations, firstError } of measurements) {
     if (errors === 0) continue;

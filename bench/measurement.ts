@@ -1,4 +1,4 @@
-/** One operation over one protocol on a running cluster. */
+/** One benchmark case on a cluster of a given size. */
 import { randomInt } from "node:crypto";
 import { BUDGET_CONNECTIONS, budgetOf, type Budget } from "./budgets.js";
 import type { BenchCluster } from "./cluster/bench-cluster.js";
@@ -17,31 +17,31 @@ export interface Measurement extends Scenario {
   readonly operations: number;
   readonly operationsPerSecond: number;
   readonly latencyMs: LoadResult["latencyMs"];
-  /** User and system time of all nodes together, each operation's share. */
+  /** User and system time per operation, summed over all nodes. */
   readonly serverCpuMicroseconds: number;
-  /** Of the load generator, each operation's share. */
+  /** The load generator's CPU time per operation. */
   readonly clientCpuMicroseconds: number;
-  /** Cores that everything else on the machine kept busy meanwhile. Much of it makes every other figure worse. */
+  /** Cores used by other processes during the measurement. A high value degrades all other results. */
   readonly otherCores: number;
-  /** What `serverCpuMicroseconds` should be; `null` where nothing is known. */
+  /** Target for `serverCpuMicroseconds`, or `null` if there is none. */
   readonly budget: Budget | null;
   readonly errors: number;
   readonly firstError?: string;
-  /** Written items that were read back, strongly, and found right. */
+  /** Number of written items verified with a strong read. */
   readonly verifiedItems: number;
 }
 
-/** A measurement, and what its profile needs. */
+/** A measurement plus the data needed for its profile report. */
 export interface Measured {
   readonly measurement: Measurement;
   readonly interval: Interval;
-  /** CPU microseconds by name of thread, all nodes together. */
+  /** CPU microseconds by thread name, summed over all nodes. */
   readonly threads: ReadonlyMap<string, number>;
 }
 
 /**
- * The nodes' CPU is read while nothing is in flight, before and after, so that it belongs to exactly the operations counted.
- * Rejects when an answer read back at the end is wrong.
+ * Measures one scenario. CPU time is sampled before and after, with nothing in flight, so it covers exactly the counted
+ * operations. Rejects if the final read-back finds a wrong item.
  */
 export async function measure(
   cluster: BenchCluster,

@@ -1,6 +1,6 @@
 /**
- * What clients that mean to fill it do to a node's memory: starts one node, sends each attack by itself, and prints the
- * node's resident memory before, at its highest, and a while after.
+ * Measures a node's memory under attack. Each attack runs separately against a single node, and the node's resident
+ * memory is printed before the attack, at its peak and some time after.
  *
  *     node dist/bench/memory.js [gzip] [grpc] [unread] [queries]
  */
@@ -18,7 +18,7 @@ import { BenchCluster } from "./cluster/bench-cluster.js";
 
 const MEBIBYTE = 1024 * 1024;
 const SAMPLE_MS = 20;
-/** How long an attack holds on to what it got, and how long after it the memory is read again. */
+/** How long an attack holds its connections. Memory is sampled again `AFTER_MS` later. */
 const HELD_MS = 5_000;
 const AFTER_MS = Number(process.env.AFTER_SECONDS ?? 30) * 1_000;
 

@@ -1,4 +1,4 @@
-/** The command line of the benchmarks of whole clusters. */
+/** Command-line options for the cluster benchmarks. */
 import { parseArgs } from "node:util";
 import { ITEM_COUNT, ITEM_COUNT_MAX, ITEMS_PER_KEY } from "./load/items.js";
 import { DISTRIBUTIONS, type Distribution } from "./load/keys.js";
@@ -13,53 +13,55 @@ const CONNECTIONS_MAX = 1_000;
 const RATE_MAX = 1_000_000;
 const ROUNDS_MAX = 1_000;
 export const RATE_CONNECTIONS = 32;
-/** Flags that not every program has. */
+/** Flags that only some of the programs accept. */
 const SPECIAL_FLAGS = ["quick", "profile", "protocols", "with", "rounds", "warm-up", "svg", "docs"] as const;
 const DURABILITIES = ["fsync", "os"] as const;
 
 export interface BenchOptions {
-  /** Sizes of the clusters, one after the other. */
+  /** Cluster sizes to measure. */
   readonly nodes: readonly number[];
   readonly protocols: readonly Protocol[];
   readonly operations: readonly OperationName[];
-  /** Operations in flight, and with HTTP connections. */
+  /** Numbers of concurrent operations. Over HTTP, each uses its own connection. */
   readonly connections: readonly number[];
   /** Fixed rates, in operations per second. */
   readonly rates: readonly number[];
-  /** What runs at these rates. */
+  /** The operations to run at the fixed rates. */
   readonly rateOperations: readonly OperationName[];
   readonly keys: Distribution;
   readonly items: number;
   readonly encryptAtRest: boolean;
-  /** Of a comparison: how many windows each server gets for each load, and before the first load. */
+  /** Windows per server and load in a comparison. `warmUpRounds` more run before the first load. */
   readonly rounds: number;
   readonly warmUpRounds: number;
   /** The `dist` folder to compare with. */
   readonly otherBuild?: string;
   readonly svgFile?: string;
-  /** Whether the results replace those in docs/performance.md. */
+  /** Whether to write the results to `docs/performance.md`. */
   readonly updatesDocs: boolean;
   readonly durability: (typeof DURABILITIES)[number];
-  /** Before the first operation over each protocol: V8 compiles the nodes' code while it runs, three nodes' code on two cores slowly. */
+  /**
+   * Warm-up before the first operation of each protocol. It is longer because V8 is slow to compile three nodes' code
+   * on two cores.
+   */
   readonly firstWarmUpMs: number;
   readonly warmUpMs: number;
   readonly measureMs: number;
-  /** Where the results go as JSON. */
   readonly jsonFile?: string;
-  /** Where the nodes' CPU profiles are kept; without it there are none. */
+  /** Directory for the nodes' CPU profiles. Profiling is off if this is omitted. */
   readonly profileDirectory?: string;
 }
 
-/** One thing to measure. */
+/** One benchmark case. */
 export interface Load {
   readonly protocol: Protocol;
   readonly operation: OperationName;
   readonly connections: number;
-  /** Operations per second. Absent: as many as the connections get. */
+  /** Operations per second. Omit to run as fast as possible. */
   readonly rate?: number;
 }
 
-/** How a program's command line differs from the others'. */
+/** The flags and defaults specific to one benchmark program. */
 interface Program {
   readonly flags: readonly (typeof SPECIAL_FLAGS)[number][];
   readonly defaults: { protocols: string; operations: string };
@@ -70,10 +72,11 @@ const MAIN: Program = {
   defaults: { protocols: "http,grpc", operations: "PutItem,GetItemEventual,GetItemStrong,Query" },
 };
 
-/** The command line is wrong. */
 export class UsageError extends Error {}
 
-/** `args` without the program. Throws UsageError, with one line that names the flag. */
+/**
+ * Parses `args`, which excludes the program name. Throws UsageError with a one-line message that names the bad flag.
+ */
 export function parseOptions(args: readonly string[], { flags, defaults }: Program = MAIN): BenchOptions {
   const given = parseFlags(args);
   const foreign = SPECIAL_FLAGS.find((flag) => flag in given && !flags.includes(flag));
@@ -107,7 +110,7 @@ export function parseOptions(args: readonly string[], { flags, defaults }: Progr
   };
 }
 
-/** Everything that the options ask for on one cluster, in order. */
+/** Returns the loads to run on each cluster, in order. */
 export function loadsOf(options: BenchOptions): Load[] {
   return options.protocols.flatMap((protocol) => [
     ...options.operations.flatMap((operation) =>
@@ -124,7 +127,7 @@ export function loadName({ operation, connections, rate }: Load): string {
   return `${operation}, ${connections} connection${connections === 1 ? "" : "s"}`;
 }
 
-/** For `BenchCluster.start`. */
+/** Returns the security options for `BenchCluster.start`. */
 export function securityOf({ encryptAtRest }: Pick<BenchOptions, "encryptAtRest">) {
   return encryptAtRest ? ({ security: { encryptAtRest, tls: false, auth: "any" } } as const) : {};
 }

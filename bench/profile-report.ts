@@ -1,4 +1,4 @@
-/** The profiles of a cluster's nodes, for people: microseconds per operation by group, by function and by thread. */
+/** Formats a cluster's CPU profiles as microseconds per operation, by group, function and thread. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Measured } from "./measurement.js";
@@ -9,7 +9,10 @@ import { SourcePositions } from "./profile/source-position.js";
 
 const FUNCTIONS_MAX = 40;
 
-/** `directory` holds one .cpuprofile of each node; the built files lie under `built`, their sources under `sources`. */
+/**
+ * Returns the report's lines. `directory` holds one .cpuprofile per node. `built` and `sources` are the roots of the
+ * compiled files and their sources.
+ */
 export async function profileLines(
   directory: string,
   profiled: readonly Measured[],

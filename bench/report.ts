@@ -1,4 +1,4 @@
-/** Measurements for people. */
+/** Formats measurements as text tables. */
 import { BUDGET_SOURCE, type Budget } from "./budgets.js";
 import type { Machine } from "./machine.js";
 import type { Measurement } from "./measurement.js";
@@ -20,7 +20,7 @@ const HEADINGS = [
   "client µs/op",
   "other cores",
 ];
-/** The columns of words; figures stand on the right. */
+/** Number of left-aligned text columns. The numeric columns after them are right-aligned. */
 const WORDS = 3;
 
 export function machineLines(machine: Machine): string[] {
@@ -35,7 +35,7 @@ export function measurementLines(measurements: readonly Measurement[]): string[]
   return tableLines([HEADINGS, ...measurements.map(rowOf)]);
 }
 
-/** Columns as wide as their widest cells. The first `words` columns are aligned left. */
+/** Pads each column to its widest cell. The first `words` columns are left-aligned. */
 export function tableLines(rows: readonly (readonly string[])[], words = WORDS): string[] {
   const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
   return rows.map((row) =>

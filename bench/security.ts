@@ -1,9 +1,10 @@
 /**
- * What each part of security costs a PutItem and a GetItem: one cluster for each, loaded in turns as in compare.ts. The load
- * signs its requests for all of them, so that it is equally fast.
+ * Measures what each security feature adds to a PutItem and a GetItem. Each feature gets its own cluster, and the load
+ * alternates between them as in `compare.ts`. Requests to every cluster are signed, so that the load generator's cost
+ * is the same for all.
  *
- * `node dist/bench/security.js [--nodes 1] [--rounds 30] [--only everything]` prints the CPU time of all nodes per operation beyond that of a
- * cluster without security, with twice the standard error.
+ * `node dist/bench/security.js [--nodes 1] [--rounds 30] [--only everything]` prints the extra CPU time per operation
+ * compared with an unsecured cluster, summed over all nodes, ± two standard errors.
  */
 import { parseArgs } from "node:util";
 import type { Credentials } from "../core/signature.js";
@@ -17,7 +18,7 @@ interface Variant {
   readonly name: string;
   readonly encryptAtRest?: true;
   readonly tls?: true;
-  /** Whose signatures are verified. The administrator has no policy to evaluate. */
+  /** If set, signatures are verified and this principal signs. The administrator skips policy evaluation. */
   readonly signer?: "administrator" | "user";
 }
 

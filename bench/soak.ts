@@ -1,9 +1,9 @@
 /**
- * Fills a cluster with more data than its memory holds, and watches memory and pauses under mixed load. Linux only.
+ * Fills a cluster with more data than fits in memory, then monitors memory use and pauses under mixed load. Linux only.
  *
  *     node dist/bench/soak.js [--gigabytes 5] [--minutes 60] [--nodes 1] [--rate 500] [--item-bytes 400,4000] [--encrypt-at-rest]
  *
- * Exit code 0: every limit held. 1: one did not. 130: interrupted, and every limit held until then.
+ * Exits with 0 if all limits held, 1 if one was exceeded, and 130 if interrupted before any was exceeded.
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -85,7 +85,7 @@ async function fill({ httpAddresses }: BenchCluster, observer: Observer): Promis
   for (let isDone = false; !isDone;) {
     isDone = await Promise.race([filled, sleep(MINUTE_MS, false, { ref: false })]);
     const { peakBytes } = await observer.report("fill");
-    // The fill overloads the nodes on purpose: its memory counts, its pauses do not.
+    // The initial load overloads the nodes on purpose, so count its memory use but not its pauses.
     totals.samples.push({ ...worstOf([]), peakBytes });
     console.log(`${sent} items after ${((performance.now() - startMs) / 1000).toFixed()} s`);
   }
@@ -99,7 +99,7 @@ async function soak(calls: readonly Call[], observer: Observer): Promise<void> {
     const result = await runLoad(session, { workers: calls.length, rate }, forMs, signal);
     for (const figure of ["operations", "errors", "elapsedMs"] as const) totals[figure] += result[figure];
     if (result.firstError !== undefined) console.log(`first error: ${result.firstError}`);
-    if (minute + 1 >= minutes || signal.aborted) await sleep(SAMPLE_MS); // For the probes' last samples.
+    if (minute + 1 >= minutes || signal.aborted) await sleep(SAMPLE_MS); // Wait for the probes' last samples.
     totals.samples.push(await observer.report(String(minute + 1), result));
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What transactions cost on a cluster of three nodes: their latency, how often they conflict, and how long the items of a
- * dead coordinator stay locked. Arguments name the parts to run; default: all.
+ * Benchmarks transactions on a three-node cluster: latency, conflict rate, and how long a dead coordinator's items stay
+ * locked. The arguments select the parts to run. By default, all of them run.
  */
 import { BenchCluster } from "./cluster/bench-cluster.js";
 import { fillTable } from "./cluster/bench-table.js";

@@ -1,6 +1,6 @@
 /**
- * The same application as `chat.ts`, through Covey's own client: plain values, over gRPC, straight to the node that holds
- * the item. Run it against any node's gRPC endpoint:
+ * The same application as `chat.ts`, written with Covey's own client. The client takes plain JavaScript values and
+ * sends requests over gRPC directly to the node that holds the item. Run it against any node's gRPC endpoint:
  *
  *     node dist/examples/chat-client.js 127.0.0.1:7000
  */
@@ -19,8 +19,8 @@ const MESSAGES = 100;
 const BATCH = 25;
 
 /**
- * `endpoint` is "host:port" of a node's gRPC server. The table is made, used and deleted. `print` gets one line for each
- * step. Rejects when a step's result is not what it must be.
+ * Creates a table, uses it and deletes it. `endpoint` is the "host:port" of a node's gRPC server. `print` receives one
+ * line per step. Rejects if a step gives an unexpected result.
  */
 export async function chatClient(
   endpoint: string,
@@ -117,13 +117,13 @@ export async function chatClient(
   }
 }
 
-/** Message n of all, spread over the chats. */
+/** Builds the request for message `n`. Messages are assigned to chats round-robin. */
 function putRequest(n: number): WriteRequest {
   const message_id = Math.floor(n / CHATS);
   return { putRequest: { item: { chat_id: `chat-${n % CHATS}`, message_id, text: `message ${n}` } } };
 }
 
-/** A batch is not atomic: what was not done is asked for again. */
+/** A batch is not atomic, so this retries unprocessed items until none are left. */
 async function writeAll(client: CoveyClient, tableName: string, requests: WriteRequest[]): Promise<void> {
   let left: readonly WriteRequest[] | undefined = requests;
   while (left?.length) {

@@ -1,6 +1,6 @@
 /**
- * A chat application's table through the stock AWS SDK, step by step; each step checks its own result. Run it against any
- * node's DynamoDB endpoint:
+ * Walks through a chat application's table operations with the stock AWS SDK, checking the result of each step. Run it
+ * against any node's DynamoDB endpoint:
  *
  *     node dist/examples/chat.js http://127.0.0.1:8000
  */
@@ -29,8 +29,8 @@ const MESSAGES = 100;
 const BATCH = 25;
 
 /**
- * `endpoint` is the URL of a DynamoDB endpoint. The table is made, used and deleted. `print` gets one line for each step.
- * Rejects when a step's result is not what it must be.
+ * Creates a table, uses it and deletes it. `endpoint` is the URL of a DynamoDB endpoint. `print` receives one line per
+ * step. Rejects if a step gives an unexpected result.
  */
 export async function chat(
   endpoint: string,
@@ -140,14 +140,14 @@ export async function chat(
   }
 }
 
-/** Message n of all, spread over the chats. */
+/** Builds the request for message `n`. Messages are assigned to chats round-robin. */
 function putRequest(n: number): WriteRequest {
   const chatId = { S: `chat-${n % CHATS}` };
   const messageId = { N: `${Math.floor(n / CHATS)}` };
   return { PutRequest: { Item: { chat_id: chatId, message_id: messageId, text: { S: `message ${n}` } } } };
 }
 
-/** A batch is not atomic: what was not done is asked for again. */
+/** A batch is not atomic, so this retries unprocessed items until none are left. */
 async function writeAll(client: DynamoDBClient, tableName: string, requests: WriteRequest[]): Promise<void> {
   let left: WriteRequest[] | undefined = requests;
   while (left?.length) {

@@ -1,6 +1,6 @@
 /**
- * Products in a table, and a search index that follows them: `covey sink search` reads the table's stream and sends each
- * change to Elasticsearch or OpenSearch. Run it with the DynamoDB endpoint and the gRPC address of any node, and the search
+ * Keeps a search index in sync with a table of products. `covey sink search` reads the table's stream and sends each
+ * change to Elasticsearch or OpenSearch. Run it with any node's DynamoDB endpoint and gRPC address, and the search
  * cluster's URL:
  *
  *     node dist/examples/search-sync.js http://127.0.0.1:8000 127.0.0.1:7000 http://127.0.0.1:9200
@@ -25,19 +25,19 @@ const WRITERS = 10;
 const LOOK_AGAIN_MS = 200;
 
 export interface SearchSyncOptions {
-  /** Of a node, for the AWS SDK. */
+  /** A node's DynamoDB endpoint, for the AWS SDK. */
   readonly endpoint: string;
   /** gRPC addresses of some nodes, for the sink. */
   readonly nodes: readonly string[];
   readonly searchUrl: string;
-  /** The program `covey`, with its first arguments. */
+  /** The `covey` executable and any leading arguments. */
   readonly covey?: readonly string[];
-  /** Is waited for when half of the changes are made. */
+  /** Called and awaited halfway through the changes. */
   readonly halfway?: () => Promise<unknown>;
   readonly print?: (line: string) => void;
 }
 
-/** Resolves when the index has exactly what the table has. */
+/** Runs the example. Resolves once the index matches the table. */
 export async function searchSync(options: SearchSyncOptions): Promise<void> {
   const { endpoint, nodes, searchUrl, halfway, print = () => {} } = options;
   const client = new DynamoDBClient({
@@ -97,7 +97,7 @@ async function createTable(client: DynamoDBClient): Promise<void> {
   await waitUntilTableExists({ client, maxWaitTime: 30, minDelay: 1 }, { TableName: TABLE });
 }
 
-/** Changes each product, a few at a time. */
+/** Calls `one` for every product, a few at a time. */
 async function change(
   client: DynamoDBDocumentClient,
   one: (client: DynamoDBDocumentClient, n: number) => Promise<unknown>,
@@ -113,7 +113,7 @@ function putProduct(client: DynamoDBDocumentClient, n: number): Promise<unknown>
   return client.send(new PutCommand({ TableName: TABLE, Item }));
 }
 
-/** Every third product is deleted, and every third gets another price. */
+/** Deletes a third of the products and changes the price of another third. */
 async function reviseProduct(client: DynamoDBDocumentClient, n: number): Promise<void> {
   const key = { TableName: TABLE, Key: { sku: `sku-${n}` } };
   if (n % 3 === 0) await client.send(new DeleteCommand(key));
@@ -124,7 +124,7 @@ async function reviseProduct(client: DynamoDBDocumentClient, n: number): Promise
   );
 }
 
-/** By sku. */
+/** Keyed by SKU. */
 type Products = ReadonlyMap<string, object>;
 
 async function productsInTable(client: DynamoDBDocumentClient): Promise<Products> {
@@ -137,7 +137,7 @@ async function productsInTable(client: DynamoDBDocumentClient): Promise<Products
 
 async function productsInIndex(searchUrl: string): Promise<Products> {
   const response = await fetch(`${searchUrl}/${TABLE}/_search?size=${2 * PRODUCTS}`);
-  // The index is made with its first document.
+  // The index does not exist until its first document is written.
   if (response.status === 404) return new Map();
   const { hits } = (await response.json()) as { hits: { hits: { _id: string; _source: object }[] } };
   return new Map(hits.hits.map(({ _id, _source }) => [_id, _source]));

@@ -1,6 +1,6 @@
 /**
- * Sessions that expire, through the stock AWS SDK: each is valid for a while after it was last used, and deleted soon after.
- * Run it against any node's DynamoDB endpoint:
+ * Stores expiring sessions with the stock AWS SDK. A session stays valid for a while after its last use, and is deleted
+ * soon after it expires. Run it against any node's DynamoDB endpoint:
  *
  *     node dist/examples/sessions.js http://127.0.0.1:8000
  */
@@ -59,7 +59,7 @@ class Sessions {
     return id;
   }
 
-  /** The user of a session, which is valid for `seconds` from now on; `undefined` when it has expired. */
+  /** Extends a session to `seconds` from now and returns its user. Returns `undefined` if the session has expired. */
   async use(id: string, seconds: number): Promise<string | undefined> {
     try {
       const { Attributes } = await this.#client.send(
@@ -67,7 +67,7 @@ class Sessions {
           TableName: this.#tableName,
           Key: { session_id: { S: id } },
           UpdateExpression: "SET expires_at = :until",
-          // An expired session is still there until it is deleted.
+          // Expired items stay in the table until they are deleted, so check the expiry time.
           ConditionExpression: "expires_at > :now",
           ExpressionAttributeValues: {
             ":now": { N: String(secondIn(0)) },
@@ -93,8 +93,8 @@ class Sessions {
 }
 
 /**
- * `endpoint` is the URL of a DynamoDB endpoint. The table is made, used and deleted. `print` gets one line for each step.
- * Rejects when a step's result is not what it must be.
+ * Creates a table, uses it and deletes it. `endpoint` is the URL of a DynamoDB endpoint. `print` receives one line per
+ * step. Rejects if a step gives an unexpected result.
  */
 export async function sessions(
   endpoint: string,

@@ -1,9 +1,9 @@
 /**
- * Sends the traces of a node to an OpenTelemetry collector. The node loads it before it starts:
+ * Sends a node's traces to an OpenTelemetry collector. Preload this file when starting the node:
  *
  *     NODE_OPTIONS="--import ./dist/examples/tracing.js" OTEL_SERVICE_NAME=covey covey start …
  *
- * docs/tracing.md lists the variables that it understands.
+ * `docs/tracing.md` lists the supported environment variables.
  */
 import { OTLPTraceExporter } from "@opentelemetry/exporter-trace-otlp-http";
 import { defaultResource, detectResources, envDetector, hostDetector } from "@opentelemetry/resources";

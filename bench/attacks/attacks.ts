@@ -1,6 +1,6 @@
 /**
- * Clients that mean to fill a node's memory, each a number of connections that go on holding what they got until they are
- * released. They speak bare HTTP and HTTP/2: no client library would do what they do.
+ * Malicious clients that try to exhaust a node's memory. Each attack opens many connections and holds them until it is
+ * released. They use raw HTTP and HTTP/2, because no client library would behave this way.
  */
 import { connect as connectHttp2, type ClientHttp2Session } from "node:http2";
 import { connect, type Socket } from "node:net";
@@ -11,10 +11,10 @@ export type Release = () => Promise<void>;
 
 const MEBIBYTE = 1024 * 1024;
 
-/** Of an unfinished gRPC message: as long as the largest that a node takes. */
+/** Declared length of an unfinished gRPC message. This is the largest size that a node accepts. */
 const MESSAGE_BYTES = 32 * MEBIBYTE;
 
-/** The head and body of a DynamoDB request, as an SDK would send it. */
+/** Builds the raw bytes of a DynamoDB request, as an SDK would send it. */
 export function requestBytes(operation: string, body: Buffer | string, headers = ""): Buffer {
   const bytes = Buffer.from(body);
   const head =
@@ -24,7 +24,10 @@ export function requestBytes(operation: string, body: Buffer | string, headers =
   return Buffer.concat([Buffer.from(head), bytes]);
 }
 
-/** Requests of 16 KB that unpack to 16 MB. Resolves when each was answered or cut off, to how many got which status. */
+/**
+ * Sends 16 KB requests that decompress to 16 MB. Once each has been served or disconnected, resolves to the count of
+ * each status.
+ */
 export async function sendGzipBombs(address: string, count: number): Promise<Map<string, number>> {
   const item = { id: { S: "a" }, n: { N: "1" }, text: { S: "a".repeat(16 * MEBIBYTE - 200) } };
   const text = JSON.stringify({ TableName: "large", Item: item });
@@ -39,7 +42,7 @@ export async function sendGzipBombs(address: string, count: number): Promise<Map
   return statuses;
 }
 
-/** gRPC messages of which all but the last byte is sent, each on a connection of its own. */
+/** Opens `count` connections, and sends all but the last byte of a gRPC message on each. */
 export function sendUnfinishedMessages(address: string, count: number): Release {
   const sessions = Array.from({ length: count }, () => sendUnfinishedMessage(address));
   return async () => {
@@ -54,7 +57,7 @@ export function sendUnfinishedMessages(address: string, count: number): Release 
   };
 }
 
-/** Connections that send one request and never read its answer. */
+/** Opens connections that each send one request and never read the response. */
 export function leaveUnread(address: string, count: number, request: Buffer): Release {
   const sockets = Array.from({ length: count }, () => {
     const socket = open(address);
@@ -65,7 +68,7 @@ export function leaveUnread(address: string, count: number, request: Buffer): Re
   return () => closeAll(sockets);
 }
 
-/** Connections on which nothing is ever sent. Resolves when each is open or was refused. */
+/** Opens connections that never send anything. Resolves once each has connected or been refused. */
 export async function openIdle(address: string, count: number): Promise<Release> {
   const sockets = Array.from({ length: count }, () => open(address));
   await Promise.all(
@@ -80,7 +83,7 @@ export async function openIdle(address: string, count: number): Promise<Release>
   return () => closeAll(sockets);
 }
 
-/** The status of one request on a connection of its own; "closed" when there was no answer. */
+/** Sends one request on a new connection. Resolves to the status code, or "closed" if there was no response. */
 export function statusOf(address: string, request: Buffer): Promise<string> {
   return new Promise((resolve) => {
     const socket = open(address);
@@ -122,7 +125,7 @@ function sendUnfinishedMessage(address: string): ClientHttp2Session {
 function open(address: string): Socket {
   const [host, port] = address.split(":") as [string, string];
   const socket = connect(Number(port), host);
-  // `close` follows; a node that cuts an attacker off does what it should.
+  // Ignore errors, since the node is expected to disconnect attackers. A `close` event follows.
   socket.on("error", () => undefined);
   return socket;
 }

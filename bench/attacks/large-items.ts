@@ -1,4 +1,7 @@
-/** Items near the largest there may be, all under one key, and the requests that read as much of them as is allowed. */
+/**
+ * Items close to the maximum size that share one partition key, and requests that read as much of them as the limits
+ * allow.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { CoveyClient } from "../../client/index.js";
 
@@ -10,17 +13,17 @@ const POLL_MS = 50;
 
 const keys = Array.from({ length: ITEMS }, (_, i) => ({ id: { S: "a" }, n: { N: String(i) } }));
 
-/** The answer is as long as one can be: 16 MB. */
+/** Produces a response of the maximum size, 16 MB. */
 export const largeBatch = JSON.stringify({ RequestItems: { [LARGE_TABLE]: { Keys: keys } } });
 
-/** The answer is a full page. */
+/** Produces a full page. */
 export const largeQuery = JSON.stringify({
   TableName: LARGE_TABLE,
   KeyConditionExpression: "id = :id",
   ExpressionAttributeValues: { ":id": { S: "a" } },
 });
 
-/** `endpoints` are gRPC addresses. Resolves when the table and its items are there. */
+/** Creates the table and writes its items. `endpoints` are gRPC addresses. */
 export async function fillLarge(endpoints: readonly string[]): Promise<void> {
   const client = new CoveyClient({ endpoints });
   try {

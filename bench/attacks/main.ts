@@ -1,6 +1,7 @@
 /**
- * Everything at once against one node, until the process is ended: packed requests, large queries, unfinished messages, unread
- * answers, and idle connections for all that is left. The table of `large-items.ts` must be there.
+ * Runs all attacks concurrently against one node until this process is killed: compressed requests, large queries,
+ * unfinished messages, unread responses, and idle connections to use up any remaining slots. The table from
+ * `large-items.ts` must already exist.
  *
  *     node dist/bench/attacks/main.js <host:port of HTTP> <host:port of gRPC>
  */

@@ -1,4 +1,4 @@
-/** A cluster of real node processes on free ports of this machine, with data that is gone afterwards. */
+/** A cluster of real node processes on free local ports, with temporary data directories. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,14 +13,14 @@ import { freePlacement } from "../../test/support/free-placement.js";
 import { cpuMicrosecondsOf } from "../profile/process-use.js";
 
 const READY_TIMEOUT_MS = 60_000;
-/** The built product that this program belongs to. */
+/** The build that contains this benchmark. */
 export const OWN_BUILD = new URL("../../", import.meta.url);
 const CPU_SECONDS = /^process_cpu_(?:user|system)_seconds_total ([\d.e+-]+)$/gm;
 
 type Security = Pick<NodeConfig, "tls" | "auth" | "encryptAtRest">;
 
 export class BenchCluster {
-  /** As the administrator, if there is a secret. */
+  /** Authenticates as the administrator if the cluster has a secret. */
   readonly connection: Connection;
   readonly #directory: string;
   readonly #command: NodeCommand;
@@ -35,15 +35,15 @@ export class BenchCluster {
   }
 
   /**
-   * Resolves when every node is ready. `nodeFlags` are for Node.js itself. Settings of Covey come from the environment.
-   * `build` is the `dist` folder of the product to run, with a slash at its end; default: this one.
-   * Rejects, with nothing left running, when a node ends or is not ready in time.
+   * Starts the cluster and resolves when every node is ready. `nodeFlags` are passed to Node.js, while Covey's settings
+   * come from the environment. `build` is the `dist` folder to run, with a trailing slash, and defaults to this build.
+   * If a node exits or is not ready in time, stops all nodes and rejects.
    */
   static async start(options: {
     readonly nodes: number;
     readonly nodeFlags: readonly string[];
     readonly build?: URL;
-    /** Absent: there is no cluster secret. */
+    /** Omit to run without a cluster secret. */
     readonly security?: Security;
   }): Promise<BenchCluster> {
     const { nodes, nodeFlags, build = OWN_BUILD } = options;
@@ -78,14 +78,14 @@ export class BenchCluster {
     return this.#children.map((child) => child.pid!);
   }
 
-  /** User and system time of all nodes so far. Rejects when a node does not answer. */
+  /** Returns the total user and system CPU time of all nodes. Rejects if a node does not respond. */
   async cpuMicroseconds(): Promise<number> {
-    // Rendering its metrics costs a node milliseconds, which would be counted.
+    // Avoid the metrics endpoint if possible. Rendering it costs a node milliseconds, which would skew the result.
     if (process.platform === "linux") return cpuMicrosecondsOf(this.processIds);
     return (await this.metrics()).reduce((sum, page) => sum + cpuSecondsIn(page), 0) * 1e6;
   }
 
-  /** Each node's metrics in Prometheus's text format. Rejects when a node does not answer. */
+  /** Fetches each node's metrics in Prometheus text format. Rejects if a node does not respond. */
   metrics(): Promise<string[]> {
     return Promise.all(
       this.#children.map(async ({ plan, running, log }) => {
@@ -96,7 +96,7 @@ export class BenchCluster {
     );
   }
 
-  /** The sum over all nodes of a metric without labels. Rejects when a node does not answer or does not report it. */
+  /** Sums an unlabeled metric over all nodes. Rejects if a node does not respond or lacks the metric. */
   async total(metric: string): Promise<number> {
     let sum = 0;
     for (const page of await this.metrics()) {
@@ -107,7 +107,7 @@ export class BenchCluster {
     return sum;
   }
 
-  /** Starts node `i` again, which was killed. Resolves when every node is ready; rejects when one is not in time. */
+  /** Restarts node `i` after it was killed. Resolves when every node is ready, and rejects on timeout. */
   async restart(i: number): Promise<void> {
     const killed = this.#children[i]!;
     await killed.ended;
@@ -117,7 +117,7 @@ export class BenchCluster {
     await this.#untilReady();
   }
 
-  /** Resolves when no process and no file is left. */
+  /** Stops all nodes and deletes their data. */
   async stop(): Promise<void> {
     for (const child of this.#children) child.signal("SIGTERM");
     await Promise.all(this.#children.map((child) => child.ended));

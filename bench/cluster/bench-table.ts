@@ -1,4 +1,4 @@
-/** Makes the table that is measured and fills it. */
+/** Creates and populates the benchmark table. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { CoveyClient, CoveyError, type CoveyClientOptions } from "../../client/index.js";
 import { createTableInput, FIRST_REVISION, ITEM_COUNT, itemOf, TABLE } from "../load/items.js";
@@ -7,7 +7,7 @@ const BATCH_ITEMS = 25;
 const BATCHES_IN_FLIGHT = 8;
 const POLL_MS = 50;
 
-/** `addresses` are gRPC endpoints. Resolves when every item is stored. */
+/** Creates the table and resolves when every item is stored. `addresses` are gRPC endpoints. */
 export async function fillTable(
   addresses: readonly string[],
   access: Pick<CoveyClientOptions, "tls" | "credentials"> = {},
@@ -35,7 +35,7 @@ async function isActive(client: CoveyClient): Promise<boolean> {
   try {
     return (await client.describeTable({ tableName: TABLE })).table.tableStatus === "ACTIVE";
   } catch (error) {
-    // As with the service, a node may not know of a new table for a moment.
+    // As in DynamoDB, a node may briefly not know about a new table.
     if (error instanceof CoveyError && error.code === "ResourceNotFoundException") return false;
     throw error;
   }

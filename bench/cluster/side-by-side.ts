@@ -1,11 +1,14 @@
-/** Loads several clusters in turns. The speed of a shared machine changes by half within minutes, but hardly between two turns. */
+/**
+ * Applies load to several clusters in alternating windows. A shared machine's speed can vary by 50% within minutes, but
+ * barely changes between adjacent windows.
+ */
 import { runWindow, type Side, type Window } from "./window.js";
 
 const SLICE_MS = 700;
-/** Rounds until V8 has compiled what runs most. */
+/** Enough rounds for V8 to compile the hot code. */
 const WARM_UP_ROUNDS = 15;
 
-/** By side and round. Rejects when an operation fails. */
+/** Runs the rounds and returns the windows, indexed by side and then by round. Rejects if an operation fails. */
 export async function windowsInTurns(
   sides: readonly Side[],
   rounds: number,
@@ -13,7 +16,7 @@ export async function windowsInTurns(
 ): Promise<Window[][]> {
   const windows = new Map(sides.map((side) => [side, [] as Window[]]));
   for (let round = 0; round < rounds; round++) {
-    // Each side goes before each other one as often as after it.
+    // Reverse the order every round, so that no side always runs first.
     for (const side of round % 2 === 0 ? sides : sides.toReversed()) {
       const window = await runWindow(side, windowMs);
       if (window.errors > 0)
@@ -24,7 +27,7 @@ export async function windowsInTurns(
   return [...windows.values()];
 }
 
-/** By round and side: microseconds of CPU per operation. Rejects when an operation fails. */
+/** Returns CPU microseconds per operation, indexed by round and then by side. Rejects if an operation fails. */
 export async function costsInTurns(sides: readonly Side[], rounds: number): Promise<number[][]> {
   await windowsInTurns(sides, WARM_UP_ROUNDS, SLICE_MS);
   const bySide = await windowsInTurns(sides, rounds, SLICE_MS);
@@ -32,7 +35,7 @@ export async function costsInTurns(sides: readonly Side[], rounds: number): Prom
   return Array.from({ length: rounds }, (_, round) => bySide.map((windows) => costOf(windows[round]!)));
 }
 
-/** `error` is the standard error of the mean. */
+/** Returns the mean and its standard error. */
 export function meanAndError(samples: readonly number[]): { readonly mean: number; readonly error: number } {
   const mean = samples.reduce((sum, sample) => sum + sample, 0) / samples.length;
   const squares = samples.reduce((sum, sample) => sum + (sample - mean) ** 2, 0);

@@ -1,4 +1,4 @@
-/** One stretch of load on one server, and what it cost. */
+/** Runs one window of load against a server and measures its cost. */
 import { availableParallelism } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LoadProcess } from "../load/load-process.js";
@@ -6,8 +6,8 @@ import type { LoadResult } from "../load/load.js";
 import { busyMicroseconds, stolenMicroseconds } from "../machine.js";
 
 /**
- * Covers the work that a node defers for a write, except its last batch for RocksDB (at most about 1,000 mutations). That
- * may be applied up to a second after the window, and is then not counted.
+ * Long enough for the work that a node defers after a write. The exception is its last RocksDB batch (up to about 1,000
+ * mutations), which may be applied up to a second after the window and then goes uncounted.
  */
 const SETTLE_MS_MIN = 150;
 const SETTLE_MS_MAX = 2_000;
@@ -15,7 +15,7 @@ const SETTLE_STEP_MS = 50;
 const SETTLED_CORES = 0.25;
 
 export interface Metered {
-  /** CPU time of all threads of all its processes so far. */
+  /** Returns the cumulative CPU time of all the server's processes and threads. */
   cpuMicroseconds(): Promise<number>;
 }
 
@@ -25,17 +25,20 @@ export interface Side {
 }
 
 export interface Window extends LoadResult {
-  /** Including the work that was done after the last response. */
+  /** Includes work done after the last response. */
   readonly serverCpuMicroseconds: number;
-  /** `elapsedMs`, plus the time that all cores would need for that work. */
+  /** `elapsedMs` plus the time that the deferred work would take if spread over all cores. */
   readonly chargedMs: number;
-  /** Used by everything else on the machine. */
+  /** Cores used by other processes on the machine. */
   readonly otherCores: number;
-  /** Withheld by the hypervisor. */
+  /** Cores taken by the hypervisor (steal time). */
   readonly stolenCores: number;
 }
 
-/** Resolves when the server has come to rest, so that it pays for deferred work and the next window does not. */
+/**
+ * Runs one window and waits for the server to go idle, so that deferred work is charged to this window instead of the
+ * next.
+ */
 export async function runWindow({ cluster, load }: Side, forMs: number): Promise<Window> {
   const cpuBefore = await cluster.cpuMicroseconds();
   const [busyBefore, stolenBefore] = [busyMicroseconds(), stolenMicroseconds()];

@@ -1,8 +1,8 @@
-/** Starts servers, and stops them however the program ends. */
+/** Starts servers and makes sure that they are stopped, however the program exits. */
 export const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 export const EXIT_INTERRUPTED = 130;
 
-/** Runs `work` once all have started. On SIGINT and SIGTERM, it stops them and exits. */
+/** Runs `work` once all servers have started. On SIGINT or SIGTERM, stops the servers and exits. */
 export async function withServers<Server extends { stop(): Promise<void> }, T>(
   starting: readonly Promise<Server>[],
   work: (servers: Server[]) => Promise<T>,

@@ -1,10 +1,11 @@
 /**
- * One of the three processes of ../parts/replication-floor.ts. It makes the calls into Node.js that a replicated write needs,
- * batched per turn, and nothing else: it parses no request, checks nothing and keeps no data.
+ * One of the three processes of `../parts/replication-floor.ts`. It makes only the Node.js calls that a replicated
+ * write needs, batched per turn. It does not parse requests, validate anything or keep data.
  *
- * A request's first byte is the number of its proposer; any other value makes it a read. Arguments: the number of this
- * node, and a directory. It sends its parent its `Ports`, expects those of all nodes, and then answers every message with its CPU
- * time in microseconds.
+ * The first byte of a request is the leader's node number. Any other value means a read.
+ *
+ * The arguments are this node's number and a directory. The process sends its `Ports` to the parent and waits for the
+ * ports of all nodes. It then replies to every message with its CPU time in microseconds.
  */
 import { once } from "node:events";
 import { connect, createServer as createPeerServer, type Http2Stream } from "node:http2";
@@ -43,7 +44,7 @@ function send(to: number, kind: number, id: number): void {
     setImmediate(() => stream.write(Buffer.concat(outbox.splice(0))));
 }
 
-/** Returns an id. `then` is called when it has been answered so many times. */
+/** Returns a new message id, and calls `then` after `count` replies with that id. */
 function expectAnswers(count: number, then: () => void): number {
   const id = ++lastId;
   awaited.set(id, () => {
@@ -90,7 +91,7 @@ async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-// On loopback, a request arrives in one piece.
+// On loopback, each request arrives in a single chunk.
 const clientServer = createServer({ noDelay: true }, (socket) =>
   socket.on("data", (request) => {
     const proposer = request[0]!;

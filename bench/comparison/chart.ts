@@ -1,4 +1,4 @@
-/** Throughput ratios as an SVG bar chart. Lengths are in pixels. */
+/** Renders throughput ratios as an SVG bar chart. Dimensions are in pixels. */
 import { loadName } from "../options.js";
 import type { Result } from "./contest.js";
 
@@ -9,10 +9,13 @@ const TOP = 96;
 const BAR = 18;
 const GAP = 14;
 const TICKS_MAX = 10;
-/** Distinct also to the color-blind. */
+/** A colorblind-safe palette. */
 const COLORS = ["#56b4e9", "#e69f00", "#009e73", "#cc79a7"];
 
-/** A group of bars for each load, and a color for each cluster size. Loads at a fixed rate have no throughput to compare. */
+/**
+ * Draws one group of bars per load, with one color per cluster size. Fixed-rate loads are skipped because their
+ * throughput is not comparable.
+ */
 export function chartOf(all: readonly Result[]): string {
   const results = all.filter(({ rate }) => rate === undefined);
   const loads = [...new Set(results.map(loadName))];

@@ -1,4 +1,6 @@
-/** Runs the loads of a command line on several servers in turns, and prints comparisons. */
+/**
+ * Runs the loads given on the command line against several servers in alternating windows, and formats the comparisons.
+ */
 import { randomInt } from "node:crypto";
 import { windowsInTurns } from "../cluster/side-by-side.js";
 import type { Metered, Side, Window } from "../cluster/window.js";
@@ -16,14 +18,17 @@ export interface Contender extends Metered {
   readonly grpcAddresses: readonly string[];
 }
 
-/** Yields each load with its windows, by server and round. Rejects when an operation fails or a response is wrong. */
+/**
+ * Yields each load with its windows, indexed by server and then by round. Rejects if an operation fails or a response
+ * is wrong.
+ */
 export async function* contest(servers: readonly Contender[], options: BenchOptions) {
   const run = (load: Load, rounds: number) => runRounds(servers, load, { ...options, rounds });
   const warm = new Set<string>();
   for (const load of loadsOf(options)) {
     const { protocol, operation } = load;
     if (!warm.has(protocol + operation)) {
-      // At full load, because V8 compiles code after a number of calls, not after a time.
+      // Warm up at full load, because V8 optimizes by call count, not by elapsed time.
       const rounds = Math.ceil(options.warmUpRounds / (warm.size === 0 ? 1 : 3));
       await run({ protocol, operation, connections: WARM_UP_CONNECTIONS }, rounds);
       warm.add(protocol + operation);
@@ -37,7 +42,7 @@ async function runRounds(
   { protocol, operation, connections, rate }: Load,
   { items, keys, rounds }: BenchOptions,
 ): Promise<Window[][]> {
-  // A load that repeated the keys of the warm-up would find all of them in memory.
+  // Use a new seed. Repeating the warm-up's keys would make every read a cache hit.
   const workload = { operation, workers: connections, rate, items, keys, seed: randomInt(2 ** 31) };
   const sides: (Side & { load: LoadProcess })[] = [];
   try {
@@ -45,7 +50,7 @@ async function runRounds(
       const addresses = protocol === "http" ? cluster.httpAddresses : cluster.grpcAddresses;
       sides.push({ cluster, load: await LoadProcess.start(protocol, { ...workload, addresses }) });
     }
-    await windowsInTurns(sides, 1, WINDOW_MS / 2); // The load generators are new, too.
+    await windowsInTurns(sides, 1, WINDOW_MS / 2); // Warm up the new load generators.
     const windows = await windowsInTurns(sides, rounds, rate === undefined ? WINDOW_MS : RATE_WINDOW_MS);
     await Promise.all(sides.map(({ load }) => load.verify()));
     return windows;
@@ -56,7 +61,7 @@ async function runRounds(
 
 export type Result = Load & Comparison & { readonly nodes: number };
 
-/** A title, and a table with a row for each server and one for their ratios. */
+/** Formats a title and a table with one row per server and one row of ratios. */
 export function resultText(result: Result, ownName: string, otherName: string): string {
   const { throughput, cpu, p50, p99 } = result.ratios;
   const rows = [

@@ -1,4 +1,4 @@
-/** The generated part of docs/performance.md. */
+/** The generated section of `docs/performance.md`. */
 import type { Machine } from "../machine.js";
 import { loadName, type BenchOptions } from "../options.js";
 import { machineLines } from "../report.js";
@@ -6,7 +6,7 @@ import type { Result } from "./contest.js";
 import { ratioText, type Summary } from "./summary.js";
 
 const GENERATED = /(?<=<!-- results -->\n).*(?=<!-- end of results -->)/s;
-/** The servers that wait for their turn stay well below this. */
+/** Threshold for reporting the machine as disturbed. Idle servers between their windows use far less than this. */
 const DISTURBING_CORES = 0.3;
 
 export interface Run extends Pick<
@@ -38,7 +38,7 @@ export function resultsMarkdown({
   ].join("\n");
 }
 
-/** `page` with `markdown` and the chart in place of its last results. Throws when its markers are missing. */
+/** Replaces the results section of `page` with the chart and `markdown`. Throws if the section markers are missing. */
 export function withResults(page: string, markdown: string): string {
   if (!GENERATED.test(page)) throw new Error("the page has no markers for results");
   const chart = "![Covey's throughput as a multiple of dynalite's](performance.svg)";

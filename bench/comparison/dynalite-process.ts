@@ -1,4 +1,4 @@
-/** The benchmark's end of dynalite-server.ts. Calls reject once that process has ended. */
+/** Runs `dynalite-server.ts` as a child process. Calls reject once that process has exited. */
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";

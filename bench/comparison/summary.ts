@@ -1,9 +1,9 @@
-/** The figures of many windows, and the ratios between two servers. */
+/** Aggregates the stats of many windows and computes ratios between two servers. */
 import type { Window } from "../cluster/window.js";
 import { latencyOf, type LoadResult } from "../load/load.js";
 import { median, quantile } from "../load/quantile.js";
 
-/** Over all windows together: no window is left out, and percentiles are those of all operations. */
+/** Stats over all windows, with none discarded. Percentiles are computed over all operations. */
 export interface Summary {
   readonly operationsPerSecond: number;
   /** Per operation. */
@@ -15,7 +15,7 @@ export interface Summary {
   readonly stolenCores: number;
 }
 
-/** The median of the rounds' ratios, and their quartiles. */
+/** The median and quartiles of the per-round ratios. */
 export interface Ratio {
   readonly median: number;
   readonly low: number;
@@ -25,11 +25,11 @@ export interface Ratio {
 export interface Comparison {
   readonly own: Summary;
   readonly other: Summary;
-  /** Own over other. */
+  /** `own` divided by `other`. */
   readonly ratios: Readonly<Record<"throughput" | "cpu" | "p50" | "p99", Ratio>>;
 }
 
-/** The windows at the same index are of the same round. */
+/** Compares two servers. Windows with the same index must come from the same round. */
 export function compareWindows(own: readonly Window[], other: readonly Window[]): Comparison {
   const ratio = (figureOf: (window: Window) => number): Ratio => {
     const ratios = own.map((window, round) => figureOf(window) / figureOf(other[round]!));

@@ -1,10 +1,12 @@
-/** Whether an answer is the right one: a benchmark of wrong answers measures nothing. All functions throw AssertionError. */
+/**
+ * Verifies responses, because a benchmark that gets wrong results is meaningless. All functions throw AssertionError.
+ */
 import assert from "node:assert/strict";
 import { FIRST_REVISION, ITEMS_PER_KEY, itemOf, partitionKeyOf, toWireItem } from "./items.js";
 
 type Plain = Readonly<Record<string, unknown>>;
 
-/** `item` as DynamoDB JSON. Without `revision` any is right. */
+/** Checks an item in DynamoDB JSON. Accepts any revision if `revision` is omitted. */
 export function checkWireItem(item: Plain | undefined, number: number, revision?: number): void {
   const updated = (item?.["updated"] as { N?: string } | undefined)?.N;
   const expected = revision ?? requireRevision(Number(updated), number);
@@ -15,13 +17,15 @@ export function checkWireItem(item: Plain | undefined, number: number, revision?
   );
 }
 
-/** `item` as plain values. Without `revision` any is right. */
+/** Checks an item with native JavaScript values. Accepts any revision if `revision` is omitted. */
 export function checkNativeItem(item: Plain | undefined, number: number, revision?: number): void {
   const expected = revision ?? requireRevision(item?.["updated"] as number, number);
   assert.deepEqual({ ...item }, itemOf(number, expected), `item ${number} differs from what was written`);
 }
 
-/** All items of a customer, in the order of their sort keys; `check` is one of the two functions above. */
+/**
+ * Checks that a page has all of a customer's items in sort key order. `check` is `checkWireItem` or `checkNativeItem`.
+ */
 export function checkPage(
   items: readonly Plain[] | undefined,
   customer: number,

@@ -1,4 +1,7 @@
-/** Operations through `CoveyClient`, which knows the ring and sends all calls of a turn to a node in one frame. */
+/**
+ * Runs operations through `CoveyClient`, which routes by the ring and batches each turn's calls into one frame per
+ * node.
+ */
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { CoveyClient } from "../../client/index.js";

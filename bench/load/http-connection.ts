@@ -1,6 +1,6 @@
 /**
- * One keep-alive HTTP/1.1 connection with one request in flight, and no more of HTTP than a benchmark needs: an SDK or
- * `node:http` would cost more than the server that is measured.
+ * A minimal keep-alive HTTP/1.1 connection with one request in flight. An SDK or `node:http` would use more CPU than
+ * the server being measured.
  */
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
@@ -21,7 +21,7 @@ export interface HttpAnswer {
 export class HttpConnection {
   readonly #socket: Socket;
   #received: Buffer | undefined;
-  /** Length of the answer with its head; 0 while the head is not complete. */
+  /** Total length of the response, including headers. 0 until the headers are complete. */
   #expectedBytes = 0;
   #bodyAt = 0;
   #waiting: { resolve: (answer: HttpAnswer) => void; reject: (error: Error) => void } | undefined;
@@ -36,7 +36,7 @@ export class HttpConnection {
       if (this.#received?.buffer === buffer.buffer) this.#received = Buffer.from(this.#received);
       return true;
     };
-    // `onread` spares every response an allocation and the way through a stream.
+    // `onread` avoids an allocation and the stream overhead for every response.
     const target = {
       host: address.slice(0, colon),
       port: Number(address.slice(colon + 1)),
@@ -48,14 +48,17 @@ export class HttpConnection {
     socket.on("close", () => this.#end(new Error("the server closed the connection")));
   }
 
-  /** `address` is host:port. With `ca`, it uses TLS. Rejects when the connection cannot be made. */
+  /** Connects to `address` (host:port), using TLS if `ca` is given. Rejects if the connection fails. */
   static async open(address: string, ca?: string): Promise<HttpConnection> {
     const connection = new HttpConnection(address, ca);
     await once(connection.#socket, "connect");
     return connection;
   }
 
-  /** `request` must not change before the answer. Rejects when the connection ends. */
+  /**
+   * Sends a request and resolves to its response. `request` must not be modified until then. Rejects if the connection
+   * closes.
+   */
   exchange(request: Buffer): Promise<HttpAnswer> {
     if (this.#ended) return Promise.reject(this.#ended);
     return new Promise((resolve, reject) => {
@@ -88,7 +91,7 @@ export class HttpConnection {
     waiting?.resolve(answer);
   }
 
-  /** False when the head is not complete. */
+  /** Parses the headers. Returns false if they are incomplete or invalid. */
   #readHead(received: Buffer): boolean {
     const headEnd = received.indexOf(HEAD_END);
     if (headEnd < 0) return false;

@@ -1,7 +1,6 @@
 /**
- * A prepared HTTP request with the headers of a stock AWS SDK. What must differ from one sending to the next stands at a
- * known place and is overwritten there: the invocation id, by which the cluster recognises a repeated write, and the key
- * and revision of the item.
+ * A prebuilt HTTP request with the headers of a stock AWS SDK. The fields that change between sends are overwritten in
+ * place: the item's key and revision, and the invocation id, which the cluster uses to detect retried writes.
  */
 import { randomUUID } from "node:crypto";
 import {
@@ -17,7 +16,7 @@ import type { RequestSigner } from "./request-signer.js";
 
 const ZERO = "0".charCodeAt(0);
 const COUNT_DIGITS = 12;
-/** The first digits of an invocation id, the same for this process. */
+/** Prefix shared by all invocation ids from this process. */
 const INVOCATION_PREFIX = randomUUID().slice(0, -COUNT_DIGITS);
 const SIGNED =
   "amz-sdk-invocation-id;amz-sdk-request;content-length;content-type;host;x-amz-content-sha256;x-amz-date;x-amz-target;x-amz-user-agent";
@@ -58,7 +57,7 @@ export class HttpRequest {
     this.#revisionAt = revisionAt < 0 ? -1 : head.length + revisionAt + 1;
   }
 
-  /** Makes this the same request for another item of items.ts, or for the page of that item. */
+  /** Points the request at another item from `items.ts`, or at that item's page. */
   aimAt(item: number): this {
     const { customer, sortKey, title } = (this.#itemPlaces ??= {
       customer: this.#after('"customer-'),
@@ -71,7 +70,10 @@ export class HttpRequest {
     return this;
   }
 
-  /** The bytes to send, as a new invocation. They are good until the next call. Throws RangeError when there is no place for a revision. */
+  /**
+   * Returns the bytes to send, with a new invocation id. They are valid until the next call. Throws RangeError if
+   * `revision` is given but the request has no revision field.
+   */
   next(revision?: number, signer?: RequestSigner): Buffer {
     this.#write(++invocations, this.#countAt, COUNT_DIGITS);
     if (revision !== undefined) {
@@ -81,7 +83,7 @@ export class HttpRequest {
     return signer?.sign(this.#bytes) ?? this.#bytes;
   }
 
-  /** -1 when the request does not contain `text`. */
+  /** Returns the offset just past `text`, or -1 if the request does not contain it. */
   #after(text: string): number {
     const at = this.#bytes.indexOf(text);
     return at < 0 ? at : at + text.length;

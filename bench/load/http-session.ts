@@ -1,4 +1,4 @@
-/** Operations over the DynamoDB endpoint: one connection for each worker, spread over all nodes. */
+/** Runs operations against the DynamoDB endpoint, with one connection per worker, spread over all nodes. */
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { checkPage, checkWireItem } from "./answer-check.js";
@@ -22,7 +22,7 @@ export class HttpSession implements Session {
   readonly #nextStep: () => Step;
   readonly #addresses: readonly string[];
   readonly #connections: readonly HttpConnection[];
-  /** By worker; made when first used. */
+  /** Indexed by worker and built lazily. */
   readonly #requests: Partial<Record<RequestKind, HttpRequest>>[];
   readonly #signer: RequestSigner | undefined;
   readonly #revisions: Revisions;
@@ -121,7 +121,7 @@ export class HttpSession implements Session {
   }
 }
 
-/** A response that is too short for its items is always looked at. */
+/** Verifies sampled responses, and any response too short to contain its items. */
 function check({ kind, item, isChecked }: Step, body: Buffer): void {
   if (kind === "Query") {
     if (isChecked || body.length < ITEMS_PER_KEY * ITEM_JSON_BYTES)

@@ -1,4 +1,4 @@
-/** Makes the measured table and fills it over HTTP, on any server that speaks the DynamoDB API. */
+/** Creates and populates the benchmark table over HTTP. Works with any DynamoDB-compatible server. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { HttpConnection } from "./http-connection.js";
 import { HttpRequest } from "./http-request.js";
@@ -9,10 +9,10 @@ const FILL_CONNECTIONS = 12;
 const RETRY_MS = 100;
 const ATTEMPTS_MAX = 600;
 
-/** One request at a time, in DynamoDB JSON. Rejects unless the status is 200. */
+/** Sends one request in DynamoDB JSON. Calls must not overlap. Rejects unless the status is 200. */
 export type Call = <Output>(operation: string, input: object) => Promise<Output>;
 
-/** The server is overloaded, or does not know of the new table yet. */
+/** The server is overloaded or does not know about the new table yet. */
 class TransientError extends Error {}
 
 /** Runs `work` with `count` connections, spread over `addresses` (host:port), and closes them afterwards. */
@@ -31,7 +31,10 @@ export async function withCalls<T>(
   }
 }
 
-/** Resolves when the items 0 to `items` - 1 are stored, or `signal` is aborted. Rejects when a batch is refused for a minute. */
+/**
+ * Creates the table and stores items 0 to `items` - 1, stopping early if `signal` is aborted. Rejects if a batch keeps
+ * failing for a minute.
+ */
 export function fillOverHttp(
   addresses: readonly string[],
   items: number,

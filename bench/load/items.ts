@@ -1,30 +1,31 @@
 /**
- * The table and the items that are measured: by default 50,000 items of 11 attributes and about 400 bytes, as `PARTITION_KEYS` customers
- * with `ITEMS_PER_KEY` orders each. Every request can be made, and every answer checked, from the item's number and its revision.
+ * The benchmark table and its items. By default there are 50,000 items with 11 attributes and about 400 bytes each,
+ * modeling `PARTITION_KEYS` customers with `ITEMS_PER_KEY` orders each. An item's number and revision are enough to
+ * build any request and verify any response.
  */
 export const TABLE = "bench";
 export const PARTITION_KEYS = 1_000;
 export const ITEMS_PER_KEY = 50;
 export const ITEM_COUNT = PARTITION_KEYS * ITEMS_PER_KEY;
 
-/** Every number in an item has a fixed length, so that a prepared request can be changed in place. */
+/** All numbers in an item have a fixed width, so that a prebuilt request can be modified in place. */
 export const ITEM_COUNT_MAX = 50_000_000;
 export const ITEM_DIGITS = 8;
 export const CUSTOMER_DIGITS = 6;
 export const SORT_KEY_DIGITS = 2;
 export const FIRST_SORT_KEY = 10;
 
-/** Revisions count up from here, so that their decimal text has one length for years. */
+/** Revisions count up from here, so that they keep the same number of digits. */
 export const FIRST_REVISION = 1_764_000_000_000;
 
-/** How the text of a revision stands in a request, so that a prepared one can be changed in place. */
+/** Width of a revision in a request, needed to modify a prebuilt request in place. */
 export const REVISION_DIGITS = String(FIRST_REVISION).length;
 
 const TEXT =
   "Some more text, so that the item has a usual size of a few hundred bytes in all: it was ordered on a Monday, " +
   "paid on a Tuesday, packed on a Wednesday, and has been waiting for the weather ever since.";
 
-/** An attribute in the JSON form of DynamoDB. */
+/** An item in DynamoDB JSON. */
 export type WireItem = Record<string, Record<string, unknown>>;
 
 export type NativeBenchItem = Readonly<Record<string, string | number | boolean | string[]>> & {
@@ -46,7 +47,7 @@ export const createTableInput = {
   BillingMode: "PAY_PER_REQUEST",
 };
 
-/** `number` counts from 0; neighbours share a partition key. */
+/** Returns the item with the given zero-based number. Consecutive items share a partition key. */
 export function itemOf(number: number, revision: number): NativeBenchItem {
   return {
     ...keyOf(number),
@@ -73,7 +74,7 @@ export function partitionKeyOf(customer: number): string {
   return `customer-${String(customer).padStart(CUSTOMER_DIGITS, "0")}`;
 }
 
-/** The JSON form of an item or a key. */
+/** Converts an item or key to DynamoDB JSON. */
 export function toWireItem(item: Readonly<Record<string, unknown>>): WireItem {
   return Object.fromEntries(Object.entries(item).map(([name, value]) => [name, toWireValue(value)]));
 }

@@ -1,17 +1,18 @@
-/** Which item the next request is for. */
+/** Chooses the item for each request. */
 import { nextInteger, type Random } from "../../core/random.js";
 
 export const DISTRIBUTIONS = ["zipfian", "uniform"] as const;
 export type Distribution = (typeof DISTRIBUTIONS)[number];
 
-/** The exponent of YCSB's workloads. */
+/** The Zipf exponent used by YCSB. */
 const SKEW = 0.99;
-/** A prime above every count, so that its multiples visit every number once. */
+/** A prime larger than any `count`, so that multiplying by it permutes the range. */
 const SCATTER = 67_867_967;
 
 /**
- * Draws numbers from 0 to `count` - 1, for a `count` of up to 50 million. With `zipfian`, the k-th most popular number comes
- * in proportion to 1 / k^0.99, and popular numbers are scattered over the range.
+ * Returns a function that draws numbers from 0 to `count` - 1, where `count` is at most 50 million. With `zipfian`, the
+ * k-th most popular number has a probability proportional to 1 / k^0.99, and popular numbers are scattered over the
+ * range.
  */
 export function keyChooser(distribution: Distribution, count: number, random: Random): () => number {
   if (distribution === "uniform") return () => nextInteger(random, count);

@@ -1,4 +1,4 @@
-/** The process that makes the load, apart from the benchmark so that its CPU is its own. Ends with the benchmark. */
+/** Generates load in a separate process, so that its CPU time is measured separately. Exits when the benchmark does. */
 import { GrpcSession } from "./grpc-session.js";
 import { HttpSession } from "./http-session.js";
 import type { LoadAnswer, LoadOrder } from "./load-messages.js";

@@ -1,4 +1,4 @@
-/** What the benchmark and its load generator say to each other. Each order has one answer. */
+/** Messages between the benchmark and its load generator. Each command gets exactly one reply. */
 import type { LoadOptions, LoadResult } from "./load.js";
 import type { Protocol } from "./operations.js";
 

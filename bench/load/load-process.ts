@@ -1,4 +1,4 @@
-/** The benchmark's end of a load generator. */
+/** Controls a load generator process. */
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
@@ -13,7 +13,7 @@ export class LoadProcess {
     this.#process = process;
   }
 
-  /** Rejects when a connection cannot be made. */
+  /** Starts the process and opens its connections. Rejects if a connection fails. */
   static async start(protocol: Protocol, options: LoadOptions): Promise<LoadProcess> {
     const program = fileURLToPath(new URL("load-generator.js", import.meta.url));
     const load = new LoadProcess(fork(program, { serialization: "advanced" }));
@@ -25,7 +25,7 @@ export class LoadProcess {
     return (await this.#order({ kind: "run", forMs })).result;
   }
 
-  /** Resolves to how many items were read back. Rejects when one is not as it was written. */
+  /** Reads items back and resolves to their count. Rejects if one differs from what was written. */
   async verify(): Promise<number> {
     return (await this.#order({ kind: "verify" })).items;
   }
@@ -48,7 +48,7 @@ export class LoadProcess {
       const ended = once(this.#process, "exit", { signal }).then(([code]): LoadAnswer => {
         return { kind: "failed", message: `the load generator ended with exit code ${code}` };
       });
-      // Whichever is not first ends with the signal.
+      // The promise that loses the race rejects when the signal is aborted.
       answered.catch(() => undefined);
       ended.catch(() => undefined);
       this.#process.send(order);

@@ -1,27 +1,26 @@
-/** Runs operations, as fast as they are answered or at a fixed rate, and times them. */
+/** Runs and times operations, either as fast as the server responds or at a fixed rate. */
 import type { Credentials } from "../../core/signature.js";
 import type { Workload } from "./operations.js";
 import { closedLoop, openLoop } from "./schedule.js";
 
-/** Whoever performs operations over one protocol. */
+/** Performs operations over one protocol. */
 export interface Session {
-  /** One operation by one worker, which waits for it. Rejects when it fails or its answer is wrong. */
+  /** Performs one operation for `worker`. Rejects if it fails or the response is wrong. */
   perform(worker: number): Promise<void>;
-  /** Reads back a sample of what was written. Resolves to how many items that were; rejects when one is not there. */
+  /** Reads back a sample of the written items and resolves to the sample size. Rejects if one is missing or wrong. */
   verify(): Promise<number>;
   close(): void;
 }
 
-/** What is to be loaded how. */
 export interface LoadOptions extends Workload {
   /** host:port of every node. */
   readonly addresses: readonly string[];
   readonly workers: number;
-  /** Operations per second. Absent: as many as the workers get. */
+  /** Operations per second. Omit to run as fast as possible. */
   readonly rate?: number | undefined;
-  /** Over HTTP: use TLS, and trust these authorities. */
+  /** HTTP only. Enables TLS with these trusted CA certificates. */
   readonly ca?: string | undefined;
-  /** Over HTTP. Absent: signatures are made up. */
+  /** HTTP only. If omitted, requests carry a fake signature. */
   readonly credentials?: Credentials | undefined;
 }
 
@@ -34,19 +33,18 @@ export interface LoadResult {
     readonly p99: number;
     readonly max: number;
   };
-  /** Of every operation, from the time at which it was due. */
+  /** Latency of every operation, measured from its scheduled start. */
   readonly latenciesMs: readonly number[];
-  /** Of this process. */
+  /** CPU time used by the load generator. */
   readonly cpuMicroseconds: number;
   readonly errors: number;
-  /** What the first error said. */
   readonly firstError?: string;
 }
 
-/** A run that only fails ends after so many errors, for there is nothing to measure. */
+/** A run stops after this many errors, since its results would be meaningless. */
 const ERRORS_MAX = 1_000;
 
-/** Ends early when `signal` is aborted. */
+/** Runs the load for `forMs`, or until `signal` is aborted. */
 export async function runLoad(
   session: Pick<Session, "perform">,
   { workers, rate }: Pick<LoadOptions, "workers" | "rate">,
@@ -83,7 +81,7 @@ export async function runLoad(
   };
 }
 
-/** Percentiles by nearest rank; NaN when there are no latencies. */
+/** Computes nearest-rank percentiles. They are NaN if there are no latencies. */
 export function latencyOf(latenciesMs: readonly number[]): LoadResult["latencyMs"] {
   const sorted = new Float64Array(latenciesMs).sort();
   const at = (percent: number) => sorted[Math.ceil((sorted.length * percent) / 100) - 1] ?? NaN;

@@ -1,9 +1,9 @@
-/** The operations that are measured, and the sequence of requests that each stands for. */
+/** The benchmarked operations and the request sequence that each one generates. */
 import { SeededRandom } from "../../core/random.js";
 import { ITEM_COUNT, ITEMS_PER_KEY } from "./items.js";
 import { keyChooser, type Distribution } from "./keys.js";
 
-/** `Counter`: all clients add to one item. `Mixed`: half GetItemEventual, half UpdateItem. */
+/** With `Counter`, all clients increment one item. `Mixed` is half GetItemEventual and half UpdateItem. */
 export const OPERATIONS = [
   "PutItem",
   "GetItemEventual",
@@ -19,15 +19,15 @@ export type RequestKind = Exclude<OperationName, "Mixed">;
 export const PROTOCOLS = ["http", "grpc"] as const;
 export type Protocol = (typeof PROTOCOLS)[number];
 
-/** One response in so many is compared in full. A page takes 50 times as long to compare as an item. */
+/** One in this many responses is fully verified. Verifying a page costs 50 times as much as verifying an item. */
 const CHECK_INTERVAL = 64;
 const PAGE_CHECK_INTERVAL = 512;
 
 export interface Workload {
   readonly operation: OperationName;
-  /** In the table; a multiple of ITEMS_PER_KEY. Default: ITEM_COUNT. */
+  /** Number of items in the table. Must be a multiple of `ITEMS_PER_KEY`. Defaults to `ITEM_COUNT`. */
   readonly items?: number;
-  /** Default: zipfian. */
+  /** Defaults to `zipfian`. */
   readonly keys?: Distribution;
   /** Loads with the same seed send the same requests. */
   readonly seed?: number;
@@ -35,7 +35,7 @@ export interface Workload {
 
 export interface Step {
   readonly kind: RequestKind;
-  /** For Query, the first item of the page. */
+  /** The item number. A Query uses the first item of its page. */
   readonly item: number;
   readonly isChecked: boolean;
 }

@@ -1,6 +1,4 @@
-/** Medians and percentiles of measured figures. */
-
-/** The figure that `share` (0 to 1) of the figures lie below, interpolated between neighbours. NaN when there are none. */
+/** Returns the quantile at `share` (0 to 1), using linear interpolation. Returns NaN if there are no values. */
 export function quantile(figures: readonly number[], share: number): number {
   const sorted = figures.toSorted((a, b) => a - b);
   const rank = (sorted.length - 1) * share;

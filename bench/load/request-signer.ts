@@ -1,4 +1,7 @@
-/** Signs prepared requests over the same headers as the JavaScript SDK. It keeps its signing key, which `signRequest` does not. */
+/**
+ * Signs prebuilt requests, covering the same headers as the JavaScript SDK. Unlike `signRequest`, it caches the signing
+ * key.
+ */
 import { createHmac, hash } from "node:crypto";
 import { SIGNATURE_ALGORITHM, signatureDate, signingKey, type Credentials } from "../../core/signature.js";
 
@@ -15,7 +18,7 @@ export class RequestSigner {
     this.#current = this.#renewed();
   }
 
-  /** A copy of the bytes of an HttpRequest, with a real signature. */
+  /** Returns a copy of an `HttpRequest`'s bytes with a valid signature. */
   sign(request: Buffer): Buffer {
     if (Date.now() > this.#current.untilMs) this.#current = this.#renewed();
     const { date, scope, key } = this.#current;

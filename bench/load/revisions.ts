@@ -1,8 +1,8 @@
-/** What was last written to each item, to hold answers against. Of writes that overlap, any may be the last. */
+/** Tracks the last revision written to each item, for verifying reads. If writes overlap, any of them may win. */
 import { FIRST_REVISION, ITEM_COUNT } from "./items.js";
 
 export class Revisions {
-  /** By item: the revision of the last write, or 0 if there is none or it overlapped another one. */
+  /** The last revision written to each item, or 0 if there was no write or it overlapped another. */
   readonly #last: Float64Array;
   readonly #unanswered: Uint16Array;
   #next = FIRST_REVISION + 1;
@@ -12,7 +12,7 @@ export class Revisions {
     this.#unanswered = new Uint16Array(items);
   }
 
-  /** The revision to write next. */
+  /** Records the start of a write and returns the revision to use. */
   begin(item: number): number {
     this.#last[item] = this.#unanswered[item]!++ === 0 ? this.#next : 0;
     return this.#next++;
@@ -22,7 +22,7 @@ export class Revisions {
     this.#unanswered[item]!--;
   }
 
-  /** Up to `count` of the items with an acknowledged write whose revision is certain, evenly chosen. */
+  /** Returns an evenly spaced sample of up to `count` written items whose current revision is known. */
   sample(count: number): { item: number; revision: number }[] {
     const certain: number[] = [];
     this.#last.forEach((revision, item) => {

@@ -1,13 +1,13 @@
-/** When operations are sent. Times are those of `performance.now()`. */
+/** Schedules operations in a closed or open loop. Times come from `performance.now()`. */
 
 export interface Schedule {
   readonly workers: number;
   readonly forMs: number;
-  /** One operation, which was due at `dueMs`. Resolves to false to end the run. Never rejects. */
+  /** Performs one operation that was due at `dueMs`. Resolves to false to stop the run. Never rejects. */
   readonly perform: (worker: number, dueMs: number) => Promise<boolean>;
 }
 
-/** Each worker asks again when it is answered, so the rate is what the server can do. */
+/** Each worker sends its next request as soon as it gets a response, so the server sets the pace. */
 export async function closedLoop({ workers, forMs, perform }: Schedule): Promise<void> {
   const endMs = performance.now() + forMs;
   const work = async (worker: number) => {
@@ -19,8 +19,9 @@ export async function closedLoop({ workers, forMs, perform }: Schedule): Promise
 }
 
 /**
- * `rate` operations per second fall due at equal distances, however slow the server is. Each goes to the worker that has been
- * free longest, or waits for one. Timers count whole milliseconds, so an operation leaves up to about 1 ms late.
+ * Schedules `rate` evenly spaced operations per second, no matter how slow the server is. Each goes to the worker that
+ * has been idle longest, or waits for a free one. Timers have millisecond resolution, so an operation can start up to
+ * about 1 ms late.
  */
 export async function openLoop({ workers, forMs, perform }: Schedule, rate: number): Promise<void> {
   const startMs = performance.now();

@@ -1,5 +1,6 @@
 /**
- * The row cache alone: the CPU time of hits and writes, and memory and pauses while 5 GB of rows pass through it.
+ * Benchmarks the row cache in isolation. Measures the CPU time of hits and writes, then memory use and pauses while 5
+ * GB of rows pass through it.
  *
  *     node dist/bench/parts/cache.js
  */
@@ -34,7 +35,7 @@ function cpuMs(): number {
   return (user + system) / 1_000;
 }
 
-/** Pauses are measured in CPU time too, which other processes do not inflate. */
+/** Measures pauses in CPU time as well, so that other processes cannot inflate them. */
 function measure(name: string, count: number, step: (i: number) => unknown): void {
   const startMs = cpuMs();
   let longestMs = 0;

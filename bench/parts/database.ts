@@ -1,7 +1,7 @@
 /**
- * What the database costs by itself: one CPU's microseconds per operation through the real operations and the real
- * machine, over a memory store and without replication, network or HTTP. The request is given as JSON text and parsed
- * within the measurement, as an endpoint does.
+ * Measures the database layer's CPU microseconds per operation. It runs the real operations and state machine over an
+ * in-memory store, without replication, networking or HTTP. The measurement includes parsing the request JSON, as an
+ * endpoint would.
  *
  *     node dist/bench/parts/database.js [--seconds 2] [--plain]
  */
@@ -134,7 +134,7 @@ async function createTable(name: string, localIndexes: readonly object[]): Promi
   );
 }
 
-/** Runs an operation, some at a time, for the given seconds after a warm-up of a quarter of them. */
+/** Runs an operation concurrently for `seconds`, after warming up for a quarter of that time. */
 async function measure(operation: string, name: string, request: (i: number) => string): Promise<Row> {
   const requests = Array.from({ length: ITEMS }, (_, i) => request(i));
   let next = 0;

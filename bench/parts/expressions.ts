@@ -1,5 +1,5 @@
 /**
- * What expressions cost: parsing when the text is new and when it is known, binding, and evaluation.
+ * Benchmarks expression parsing (cold and cached), binding and evaluation.
  *
  *     node dist/bench/parts/expressions.js
  */

@@ -1,7 +1,7 @@
 /**
- * What the gRPC edge and the client cost by themselves: operations per second and the CPU microseconds of each end per
- * operation, against a database that answers at once. The server is a process of its own, so that its CPU is told from the
- * client's. Items have 11 attributes, about 400 bytes as JSON.
+ * Benchmarks the gRPC server and client against a stub database that responds immediately. Reports throughput and each
+ * side's CPU microseconds per operation. The server runs in its own process so that its CPU time is measured
+ * separately. Items have 11 attributes and are about 400 bytes as JSON.
  *
  *     node dist/bench/parts/grpc.js [--seconds 2] [--in-flight 256]
  */
@@ -94,7 +94,7 @@ async function measureAll(): Promise<void> {
   console.log(JSON.stringify(rows));
 }
 
-/** Keeps `width` operations in flight for the time of a measurement. */
+/** Keeps `width` operations in flight for the duration of the measurement. */
 async function measure(
   server: ChildProcess,
   scenario: string,
@@ -148,7 +148,10 @@ function unaryGet(client: Client): Promise<unknown> {
   });
 }
 
-/** The stream without the client library: frames of exactly `calls` calls, sent when so many are asked for. */
+/**
+ * Uses the stream directly, without the client library. A frame is sent once it has `calls` calls, or at the end of the
+ * turn.
+ */
 function bareCalls(client: Client, body: Buffer, calls: number): () => Promise<unknown> {
   const { path, requestSerialize, responseDeserialize } = pipelineMethod;
   const stream = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize);
@@ -161,7 +164,7 @@ function bareCalls(client: Client, body: Buffer, calls: number): () => Promise<u
       waiting.delete(reply.id!);
     }
   });
-  // Ends with the client.
+  // The stream fails when the client is closed.
   stream.on("error", () => undefined);
   const send = () => {
     if (frame.length > 0) stream.write({ calls: frame });

@@ -1,7 +1,7 @@
 /**
- * What the DynamoDB endpoint costs by itself: server CPU per request of 600 bytes each way, with a database that answers
- * at once. Client and server are separate processes, so that the figure is the server's alone. The client speaks raw
- * HTTP/1.1 on keep-alive connections, because an SDK costs twenty times what is measured here.
+ * Measures the DynamoDB endpoint's CPU per request, with 600-byte requests and responses and a stub database that
+ * responds immediately. The server runs in its own process so that only its CPU time is counted. The client uses raw
+ * HTTP/1.1 on keep-alive connections, because an SDK uses twenty times as much CPU as the endpoint.
  *
  *     node dist/bench/parts/http.js [--connections 64] [--seconds 5]
  */
@@ -19,7 +19,7 @@ import { PageGuard } from "../../node/page-guard.js";
 
 const BODY_BYTES = 600;
 
-/** What the server process says: where it listens, and, when asked, its CPU time so far. */
+/** Messages from the server process. It sends its port at startup and its CPU time on request. */
 type Report = { readonly port: number } | { readonly cpuMicroseconds: number };
 
 if (process.argv[2] === "--server") await serve();
@@ -69,7 +69,7 @@ async function measure(): Promise<void> {
   const server = fork(fileURLToPath(import.meta.url), ["--server"]);
   const { port } = (await nextReport(server)) as { port: number };
 
-  await load(port, connections, 1); // Compiles the hot path.
+  await load(port, connections, 1); // Warm up the JIT.
   const before = await cpuMicroseconds(server);
   const requests = await load(port, connections, seconds);
   const after = await cpuMicroseconds(server);
@@ -95,7 +95,7 @@ async function cpuMicroseconds(server: ChildProcess): Promise<number> {
   return ((await report) as { cpuMicroseconds: number }).cpuMicroseconds;
 }
 
-/** Resolves to the number of requests answered on all connections, one in flight on each. */
+/** Keeps one request in flight per connection. Resolves to the total number of responses. */
 async function load(port: number, connections: number, seconds: number): Promise<number> {
   const endMs = performance.now() + seconds * 1000;
   const counts = await Promise.all(Array.from({ length: connections }, () => client(port, endMs)));
@@ -132,7 +132,7 @@ function client(port: number, endMs: number): Promise<number> {
     socket.on("connect", () => socket.write(request));
     socket.on("data", (chunk) => {
       received += chunk.length;
-      // Every answer is as long as the first, which comes in one piece.
+      // All responses have the same length as the first, which arrives in a single chunk.
       if (answers === 0 && expected === 0) expected = chunk.length;
       if (received < expected) return;
       received = 0;

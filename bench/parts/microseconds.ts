@@ -1,12 +1,12 @@
-/** Microseconds per call of something that does not wait: the best of several rounds, after a warm-up. */
+/** Times a synchronous function in microseconds per call, taking the best of several rounds after a warm-up. */
 const ROUNDS = 7;
 const ROUND_MS = 150;
 const BATCH = 64;
 
-/** The last result: keeps the engine from finding out that nobody needs any. */
+/** Holds the last result, so that V8 cannot optimize the calls away. */
 export let sink: unknown;
 
-/** `operation` gets the number of its call. */
+/** Returns the microseconds per call. `operation` receives the call's index. */
 export function microsecondsOf(operation: (call: number) => unknown): number {
   let best = Infinity;
   let call = 0;
@@ -23,7 +23,7 @@ export function microsecondsOf(operation: (call: number) => unknown): number {
   return best;
 }
 
-/** Prints one line: what was done, and what it cost. */
+/** Times `operation` and prints its label and cost on one line. */
 export function report(what: string, operation: (call: number) => unknown): void {
   const micros = microsecondsOf(operation);
   process.stdout.write(`${what.padEnd(64)} ${micros.toFixed(2).padStart(8)} µs\n`);

@@ -1,7 +1,7 @@
 /**
- * What the peer stream costs: records a second and CPU per record for Accepts of one 400-byte entry, sent 1, 8 and 32 a
- * turn from one process to another over loopback, and acknowledged once a turn; and what writing and reading the frames
- * takes of it.
+ * Benchmarks the peer stream between two processes over loopback. It sends 1, 8 or 32 Accepts per turn, each with one
+ * 400-byte entry, and the receiver acknowledges once per turn. Reports records per second, CPU per record, and the CPU
+ * spent encoding and decoding frames.
  *
  *     node dist/bench/parts/peer.js [--seconds 3]
  */
@@ -22,16 +22,16 @@ import type { Accept, PeerMessage } from "../../replication/messages.js";
 const SENDER = "00000000000000aa";
 const RECEIVER = "00000000000000bb";
 const ENTRY_BYTES = 400;
-/** How many turns' records the sender is ahead of the receiver, who says once a turn how far it is. */
+/** Maximum number of turns' worth of unacknowledged records. */
 const TURNS_AHEAD = 8;
 const WARM_UP_MS = 1_500;
 
-/** What the receiving process says: where it listens, and, when asked, its CPU time so far. */
+/** Messages from the receiver process. It sends its port at startup and its CPU time on request. */
 type Report = { readonly port: number } | { readonly cpuMicroseconds: number };
 
 interface Row {
   readonly "records a turn": number;
-  /** More than were sent in a turn when gRPC had not taken the frame before. */
+  /** Exceeds the records per turn when gRPC has not yet taken the previous frame. */
   readonly "records a frame": string;
   readonly "records/s": number;
   readonly "sender µs": string;
@@ -40,7 +40,7 @@ interface Row {
   readonly "reading µs": string;
 }
 
-/** One for each of 64 partitions. */
+/** One Accept for each of 64 partitions. */
 const accepts = makeAccepts();
 
 if (process.argv[2] === "--receiver") await receive();
@@ -128,7 +128,7 @@ async function measure(): Promise<void> {
   child.disconnect();
 }
 
-/** CPU µs per record of writing and of reading frames, without any transport. */
+/** Measures CPU µs per record for encoding and decoding frames, without a transport. */
 function codecCost(recordsPerFrame: number): { writing: number; reading: number } {
   const list = accepts.slice(0, recordsPerFrame);
   const writer = new FrameWriter();

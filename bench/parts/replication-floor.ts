@@ -1,9 +1,10 @@
 /**
- * What moderate load costs three Node.js processes that only move bytes: half reads and half writes, each write with Covey's
- * frames and journal writes. It estimates the part of `compare.js --rates` that leaner code cannot remove. It is no strict
- * bound: waiting for larger batches would cost less.
+ * Measures the CPU cost of moderate load on three Node.js processes that only move bytes. The load is half reads and
+ * half writes, and each write uses the same frames and journal writes as Covey. This estimates how much of the cost in
+ * `compare.js --rates` leaner code could not remove. It is not a strict lower bound, because larger batches would be
+ * cheaper.
  *
- * `node dist/bench/parts/replication-floor.js` prints the CPU time of all three per operation, with twice the standard error.
+ * `node dist/bench/parts/replication-floor.js` prints the total CPU time per operation, ± two standard errors.
  */
 import { fork, type Serializable } from "node:child_process";
 import { randomInt } from "node:crypto";
@@ -25,7 +26,7 @@ const CONNECTIONS = 32;
 const WARM_UP = { workers: 8, forMs: 15_000 };
 const WINDOW_MS = 2_000;
 const ROUNDS = 10;
-/** A write for each proposer, and as many reads. */
+/** One write for each leader, and an equal number of reads. */
 const REQUESTS = Array.from({ length: 2 * NODES }, (_, first) => Buffer.alloc(1_000, first));
 
 async function startNode(number: number) {

@@ -20,11 +20,11 @@ import { V8_FLAGS } from "../../node/v8-flags.js";
 import { meanAndError } from "../cluster/side-by-side.js";
 import { HttpConnection } from "../load/http-connection.js";
 
-/** Each includes those before it. */
+/** Each step includes the previous ones. */
 const STEPS = ["nothing", "TLS", "a signature", "sealing the item"] as const;
 type Step = (typeof STEPS)[number];
 
-/** A read from memory decrypts nothing. */
+/** GetItem skips the last step, because cached reads need no decryption. */
 const OPERATIONS = [
   { name: "PutItem", bodyBytes: 560, responseBytes: 230, steps: STEPS },
   { name: "GetItem", bodyBytes: 80, responseBytes: 760, steps: STEPS.slice(0, -1) },
@@ -68,7 +68,7 @@ async function startSide({ name, bodyBytes }: Operation, step: Step) {
   );
   const request = randomBytes(HEAD_BYTES + bodyBytes);
   let usedMicroseconds = 0;
-  /** Resolves to microseconds per request. */
+  /** Runs one round and resolves to the server's CPU microseconds per request. */
   const load = async (): Promise<number> => {
     await Promise.all(
       connections.map(async (connection) => {
@@ -89,7 +89,7 @@ function serve({ responseBytes }: Operation, step: Step): void {
   const work = workOf(step);
   const waiting: Socket[] = [];
   const respond = (): void => waiting.splice(0).forEach((socket) => socket.write(response, "latin1"));
-  // On loopback, a request of this size arrives in one piece.
+  // On loopback, a request of this size arrives in a single chunk.
   const accept = (socket: Socket): void => {
     socket.setNoDelay().on("data", (request) => {
       work(request.subarray(HEAD_BYTES));

@@ -1,4 +1,7 @@
-/** What the gate costs a request: signature, key lookup and pass, without policies. `node dist/bench/parts/signatures.js` */
+/**
+ * Measures the gate's cost per request: signature check, key lookup and auth context, without policies. Run with `node
+ * dist/bench/parts/signatures.js`.
+ */
 import type { AccessKey } from "../../access/principal.js";
 import type { SignatureClaim } from "../../access/signatures/verifier.js";
 import { signRequest } from "../../core/signature.js";
@@ -25,7 +28,7 @@ const services = ["dynamodb"];
 
 for (const bodyBytes of [60, 400, 4_096]) {
   const body = Buffer.alloc(bodyBytes, "x");
-  // Those that the JavaScript SDK signs.
+  // The headers that the JavaScript SDK signs.
   const headers = {
     "content-type": "application/x-amz-json-1.0",
     "x-amz-target": "DynamoDB_20120810.PutItem",
@@ -41,7 +44,7 @@ for (const bodyBytes of [60, 400, 4_096]) {
   const head = Buffer.from(
     ["POST / HTTP/1.1", ...signed.map((pair) => pair.join(": ")), "\r\n"].join("\r\n"),
   );
-  // Read anew each time: the engine remembers the hashes of strings that it has seen.
+  // Parse the headers on every call, because V8 caches the hash of a string that is reused.
   report(`read the head, body of ${bodyBytes} B`, () => readHead(head));
   report(`read the head and pass the gate, body of ${bodyBytes} B`, () => {
     const rawHeaders = (readHead(head) as RequestHead).headers.raw;

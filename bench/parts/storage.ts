@@ -1,6 +1,6 @@
 /**
- * What the store costs: CPU microseconds and wall time per operation, for the shapes that replication and the database
- * make. `node dist/bench/parts/storage.js [directory]`; the directory decides which disk is measured.
+ * Measures the store's CPU microseconds and latency per operation, for the access patterns of replication and the
+ * database. Run with `node dist/bench/parts/storage.js [directory]`, where the directory selects the disk to measure.
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -21,7 +21,7 @@ interface Result {
   readonly p99Ms: number;
 }
 
-/** Runs `operation` from `inFlight` loops for a while, after a short warm-up. */
+/** Runs `operation` in `inFlight` concurrent loops, after a short warm-up. */
 async function measure(inFlight: number, operation: () => Promise<unknown>): Promise<Result> {
   await drive(inFlight, operation, SECONDS_EACH * 250);
   const cpu = process.cpuUsage();

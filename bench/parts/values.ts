@@ -1,5 +1,5 @@
 /**
- * What attribute values cost: validation, normalisation, size and JSON of items; numbers; keys.
+ * Benchmarks attribute values: item validation, normalization, sizing and JSON encoding, as well as numbers and keys.
  *
  *     node dist/bench/parts/values.js
  */
@@ -9,7 +9,7 @@ import { itemSize } from "../../core/items/item-size.js";
 import { decodeKeyValue, encodeKeyValue, KeyReader, KeyWriter } from "../../core/items/key-encoding.js";
 import { report } from "./microseconds.js";
 
-/** Eleven attributes; `padding` makes up the size. */
+/** Returns an item with eleven attributes. `padding` controls its size. */
 function item(padding: number): Record<string, unknown> {
   return {
     pk: { S: "user#000000000042" },

@@ -1,15 +1,15 @@
 /**
- * Where a node's main thread spent its time: self time per function, out of a V8 CPU profile, which holds a tree of call
- * stacks and a sample of it every so many microseconds.
+ * Computes the time per function on a node's main thread from a V8 CPU profile. A profile consists of a call tree and
+ * periodic samples of it.
  */
 
-/** When the measured time began and ended, on the clock of `process.hrtime`, which is also that of CPU profiles. */
+/** The measured interval, on the `process.hrtime` clock that CPU profiles also use. */
 export interface Interval {
   readonly fromMicroseconds: number;
   readonly toMicroseconds: number;
 }
 
-/** The parts of a .cpuprofile file that are used. Times are microseconds. */
+/** The .cpuprofile fields that we use. Times are in microseconds. */
 export interface CpuProfile {
   readonly startTime: number;
   readonly nodes: readonly {
@@ -18,14 +18,14 @@ export interface CpuProfile {
     readonly children?: readonly number[];
   }[];
   readonly samples: readonly number[];
-  /** Before each sample. */
+  /** Time elapsed before each sample. */
   readonly timeDeltas: readonly number[];
 }
 
 export interface CallFrame {
   readonly functionName: string;
   readonly url: string;
-  /** From 0, as the column is. */
+  /** Line and column are zero-based. */
   readonly lineNumber: number;
   readonly columnNumber: number;
 }
@@ -33,16 +33,16 @@ export interface CallFrame {
 export interface FunctionTime {
   readonly frame: CallFrame;
   readonly selfMicroseconds: number;
-  /** With what it called; of a function that calls itself, counted once. */
+  /** Includes callees. Recursive calls are counted once. */
   readonly totalMicroseconds: number;
 }
 
-/** Only samples within `interval` count, on the clock of the profile. In no particular order. */
+/** Returns the time per function, unsorted, counting only the samples within `interval`. */
 export function functionTimes(profile: CpuProfile, interval: Interval): FunctionTime[] {
   const selfByNode = selfTimes(profile, interval);
   const nodes = new Map(profile.nodes.map((node) => [node.id, node]));
   const times = new Map<string, { frame: CallFrame; selfMicroseconds: number; totalMicroseconds: number }>();
-  /** Depth first; returns the time of the whole subtree. `open` are the functions on the stack above. */
+  /** Visits a subtree depth-first and returns its total time. `open` holds the functions already on the stack. */
   const visit = (id: number, open: ReadonlySet<string>): number => {
     const { callFrame: frame, children = [] } = nodes.get(id)!;
     const key = `${frame.functionName}|${frame.url}|${frame.lineNumber}|${frame.columnNumber}`;
@@ -67,7 +67,7 @@ function selfTimes(profile: CpuProfile, { fromMicroseconds, toMicroseconds }: In
   profile.samples.forEach((id, i) => {
     at += profile.timeDeltas[i]!;
     if (at < fromMicroseconds || at > toMicroseconds) return;
-    // The time up to the next sample was spent where this one was taken.
+    // Attribute the time until the next sample to this sample's node.
     self.set(id, (self.get(id) ?? 0) + Math.max(0, profile.timeDeltas[i + 1] ?? 0));
   });
   return self;

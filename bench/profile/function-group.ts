@@ -1,4 +1,4 @@
-/** To whom a function belongs: a folder of Covey, a package, Node.js, or what lies below JavaScript. */
+/** Groups profiled functions by origin: a Covey folder, a package, Node.js or native code. */
 import { fileURLToPath } from "node:url";
 import type { CallFrame } from "./cpu-profile.js";
 
@@ -8,7 +8,7 @@ const NATIVE_GROUPS: Readonly<Record<string, string>> = {
   "(idle)": "idle",
 };
 
-/** `root` is the directory that holds Covey's folders, with a slash at its end. */
+/** Returns a frame's group. `root` is the directory that contains Covey's folders, with a trailing slash. */
 export function groupOf({ functionName, url }: CallFrame, root: string): string {
   if (url === "") return NATIVE_GROUPS[functionName] ?? "built-in functions";
   if (url.startsWith("node:")) return "Node.js";

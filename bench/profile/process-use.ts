@@ -1,4 +1,4 @@
-/** What a process uses, finely enough for one that hardly does anything. Linux only. */
+/** Reads a process's CPU and memory use, precisely enough to measure an idle process. Linux only. */
 import { readdirSync, readFileSync } from "node:fs";
 
 const KIBIBYTES_PER_MEBIBYTE = 1024;
@@ -6,15 +6,15 @@ const KIBIBYTES_PER_MEBIBYTE = 1024;
 export interface ThreadUse {
   readonly id: string;
   readonly name: string;
-  /** So far. */
+  /** Cumulative CPU time. */
   readonly cpuMs: number;
-  /** How often it has waited for something and gone on. */
+  /** Number of voluntary context switches. */
   readonly wakes: number;
 }
 
 export interface MemoryUse {
   readonly residentMib: number;
-  /** Resident, each shared page divided by the number of processes that have it. */
+  /** Proportional set size (PSS), which divides each shared page among the processes that map it. */
   readonly proportionalMib: number;
   readonly privateMib: number;
 }
@@ -31,7 +31,10 @@ export function threadUse(processId: number): ThreadUse[] {
   });
 }
 
-/** CPU time so far of all threads of the processes, as the scheduler counts it. Node.js and RocksDB keep their threads. */
+/**
+ * Returns the cumulative CPU time of the processes' threads, from the scheduler's stats. Exited threads would be
+ * missed, but Node.js and RocksDB keep theirs alive.
+ */
 export function cpuMicrosecondsOf(processIds: readonly number[]): number {
   let nanoseconds = 0;
   for (const processId of processIds) {

@@ -1,4 +1,4 @@
-/** Where a function stands in the TypeScript sources, by the source maps beside the built files. */
+/** Maps profiled functions to their TypeScript source positions, using the source maps next to the built files. */
 import { existsSync, readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
 import { dirname, relative, resolve } from "node:path";
@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { CallFrame } from "./cpu-profile.js";
 
 export class SourcePositions {
-  /** The directory that the sources are named from. */
+  /** Source paths are reported relative to this directory. */
   readonly #root: string;
   readonly #maps = new Map<string, SourceMap | undefined>();
 
@@ -14,7 +14,10 @@ export class SourcePositions {
     this.#root = root;
   }
 
-  /** file:line, from 1; the built file's where there is no source map, and "" for what is in no file. */
+  /**
+   * Returns "file:line" with a one-based line. Falls back to the built file if there is no source map, and returns ""
+   * for a frame with no file.
+   */
   of({ url, lineNumber, columnNumber }: CallFrame): string {
     if (!url.startsWith("file:")) return url === "" ? "" : `${url}:${lineNumber + 1}`;
     const path = fileURLToPath(url);

@@ -1,10 +1,16 @@
-/** CPU time of each thread of a process by its name: how much is not the main thread's, which is all that a profile sees. Linux only. */
+/**
+ * Reads CPU time by thread name, to show the cost that a profile misses because it covers only the main thread. Linux
+ * only.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 
-/** Of every architecture that Node.js runs on. */
+/** The clock tick is the same on every architecture that Node.js supports. */
 const TICK_MICROSECONDS = 10_000;
 
-/** Microseconds so far, summed over threads of one name and over processes; empty on other systems. The main thread is "main". */
+/**
+ * Returns cumulative CPU microseconds by thread name, summed over the processes. The main thread is named "main". The
+ * map is empty except on Linux.
+ */
 export function threadTimes(processIds: readonly number[]): Map<string, number> {
   const times = new Map<string, number>();
   if (process.platform !== "linux") return times;
@@ -20,7 +26,7 @@ export function threadTimes(processIds: readonly number[]): Map<string, number> 
   return times;
 }
 
-/** proc_pid_stat(5); the name stands in parentheses and may hold any character. */
+/** Parses proc_pid_stat(5). The thread name is in parentheses and may contain any character. */
 export function readStat(stat: string): { name: string; microseconds: number } {
   const nameEnd = stat.lastIndexOf(")");
   const fields = stat.slice(nameEnd + 2).split(" ");

@@ -1,17 +1,18 @@
 /**
- * The soak's items, and what a read of each may return. An item's content follows from its number and revision, so gigabytes
- * are checked with eight bytes per item. Even revisions are puts, odd ones updates, and every eighth is a deletion.
+ * The soak test's items and the values that a read may return. An item's content is derived from its number and
+ * revision, so verifying gigabytes of data takes only eight bytes per item. Even revisions are puts and odd ones are
+ * updates, except that every eighth revision is a deletion.
  */
 import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import type { WireItem } from "../load/items.js";
 
 export const PAGE_ITEMS = 10;
-/** Keeps a page below the 1 MB of a Query. */
+/** Keeps a page below Query's 1 MB limit. */
 export const ITEM_BYTES_MAX = 100_000;
 export const MIXED_SIZES = [400, 4_000, 400, 32_000, 400, 4_000, 400, 32_000, 400, 4_000];
 const CYCLE = 8;
-/** Texts are cut from this many random characters, so that compression gains next to nothing. */
+/** Item texts are slices of a random string with this many start offsets, so they barely compress. */
 const TEXT_STARTS = 4_000_037;
 
 export class DataSet {
@@ -21,12 +22,12 @@ export class DataSet {
   readonly #acknowledged: Uint32Array;
   readonly #sent: Uint32Array;
 
-  /** At least `bytes` of text, in items whose sizes in bytes go round `sizes`. */
+  /** Creates a data set with at least `bytes` of text. Item sizes, in bytes, cycle through `sizes`. */
   constructor(bytes: number, sizes: readonly number[]) {
     const meanBytes = sizes.reduce((sum, size) => sum + size) / sizes.length;
     this.items = Math.ceil(bytes / meanBytes / PAGE_ITEMS) * PAGE_ITEMS;
     this.#sizes = sizes;
-    // Items start anywhere in the cycle, so that rarely written ones are deleted too.
+    // Start items at different points in the cycle, so that rarely written items get deleted too.
     this.#acknowledged = new Uint32Array(this.items).map((_, number) => number % (CYCLE - 1));
     this.#sent = this.#acknowledged.slice();
   }
@@ -35,14 +36,17 @@ export class DataSet {
     return { pk: { S: `page-${Math.floor(number / PAGE_ITEMS)}` }, sk: { N: String(number) } };
   }
 
-  /** By default, as the last write that was sent leaves it. */
+  /** Returns the item at `revision`, which defaults to that of the last write sent. */
   itemOf(number: number, revision = this.#sent[number]!): WireItem {
     const start = (number * 104_729 + (revision >> 1) * 7_919) % TEXT_STARTS;
     const text = this.#text.slice(start, start + this.#sizes[number % this.#sizes.length]!);
     return { ...this.keyOf(number), revision: { N: String(revision) }, text: { S: text } };
   }
 
-  /** The write that the item gets next; `undefined` while the outcome of its last one is unknown. */
+  /**
+   * Starts the item's next write and returns its kind. Returns `undefined` while the previous write's outcome is
+   * unknown.
+   */
   beginWrite(number: number): "put" | "update" | "delete" | undefined {
     if (this.#sent[number] !== this.#acknowledged[number]) return undefined;
     const revision = ++this.#sent[number]!;
@@ -54,7 +58,7 @@ export class DataSet {
     this.#acknowledged[number] = this.#sent[number]!;
   }
 
-  /** Call it before a read is sent. The function that it returns throws if the read found what it must not. */
+  /** Call this before sending a read. Returns a function that throws if the read's result is invalid. */
   beginRead(number: number, isStrong: boolean): (found: WireItem | undefined) => void {
     const oldest = isStrong ? this.#acknowledged[number]! : 0;
     return (found) => {

@@ -1,4 +1,7 @@
-/** The soak's requests. Half of the keys are zipfian and half uniform, so the cache both hits and evicts; half of the reads are strong. */
+/**
+ * Generates the soak test's requests. Half of the keys are zipfian and half are uniform, to cause both cache hits and
+ * evictions. Half of the reads are strong.
+ */
 import assert from "node:assert/strict";
 import { SeededRandom } from "../../core/random.js";
 import type { Call } from "../load/http-table.js";
@@ -6,7 +9,7 @@ import { TABLE, type WireItem } from "../load/items.js";
 import { keyChooser } from "../load/keys.js";
 import { PAGE_ITEMS, type DataSet } from "./data-set.js";
 
-/** Shares of the requests; the rest are GetItems. */
+/** Fractions of all requests. The rest are GetItems. */
 const WRITES = 0.4;
 const QUERIES = 0.09;
 const SCANS = 0.01;
@@ -30,7 +33,7 @@ export class MixedLoad {
     this.#uniform = keyChooser("uniform", data.items, this.#random);
   }
 
-  /** One request. Rejects when it fails or its response is wrong. */
+  /** Sends one request. Rejects if it fails or the response is wrong. */
   perform(call: Call): Promise<void> {
     const number = this.#random.next() < 0.5 ? this.#zipfian() : this.#uniform();
     const isStrong = this.#random.next() < 0.5;
@@ -75,7 +78,7 @@ export class MixedLoad {
     assert.equal(Items.length, 0, `the page of item ${first} has items out of place`);
   }
 
-  /** The next page of a scan that goes round the table. */
+  /** Reads the next page of a scan that restarts at the end of the table. */
   async #scan(call: Call): Promise<void> {
     const page = await call<Page>("Scan", {
       TableName: TABLE,

@@ -32,18 +32,18 @@ export class Observer {
   readonly #cluster: BenchCluster;
   readonly #directory: string;
   readonly #budgetBytes: number;
-  /** By process id. */
+  /** Keyed by process id. */
   readonly #linesRead = new Map<number, number>();
   #before = { hits: 0, misses: 0, evictions: 0, stolen: stolenMicroseconds() };
 
-  /** `directory` is where the probes write. */
+  /** `directory` holds the probes' output files. */
   constructor(cluster: BenchCluster, directory: string, budgetBytes: number) {
     this.#cluster = cluster;
     this.#directory = directory;
     this.#budgetBytes = budgetBytes;
   }
 
-  /** Prints and returns the worst of any node since the last call. Rejects when a node does not answer. */
+  /** Prints and returns the worst values on any node since the last call. Rejects if a node does not respond. */
   async report(label: string, load?: LoadResult): Promise<Sample> {
     const pages = await this.#cluster.metrics();
     const worst = worstOf(
@@ -84,7 +84,7 @@ export class Observer {
   }
 }
 
-/** Summed over all labels. */
+/** Returns a metric's value, summed over all labels. */
 function metricIn(page: string, name: string): number {
   const lines = page.matchAll(new RegExp(`^${name}(?:\\{.*\\})? (\\S+)$`, "gm"));
   return [...lines].reduce((sum, [, value]) => sum + Number(value), 0);

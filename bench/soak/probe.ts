@@ -1,6 +1,6 @@
 /**
- * Preloaded into a node with `--import probe.js?directory=D`: appends a `Sample` to D/<process id> twice a second, as a line of
- * JSON. The node's own metric of event-loop delay samples too rarely to find the longest pause. Linux only.
+ * Preloaded into a node with `--import probe.js?directory=D`. Twice a second, it appends a `Sample` to `D/<process id>`
+ * as a line of JSON. The node's own event-loop delay metric samples too rarely to catch the longest pause. Linux only.
  */
 import { createWriteStream, openSync, readSync } from "node:fs";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { PerformanceObserver } from "node:perf_hooks";
 import { isMainThread } from "node:worker_threads";
 import { NO_PAUSE, PAUSE_MS_MAX, SAMPLE_MS, type Sample } from "./samples.js";
 
-/** A pause is the time between two ticks, so it is overstated by up to this much, and never understated. */
+/** Pauses are measured between ticks, so they can be overstated by up to this much but are never understated. */
 const TICK_MS = 4;
 
 if (isMainThread) watch(new URL(import.meta.url).searchParams.get("directory")!);

@@ -1,24 +1,27 @@
-/** What the probe finds in a node, and the limits that the soak holds it to. */
+/** The probe's samples and the limits that the soak test enforces on them. */
 
 export const PAUSE_MS_MAX = 100;
 export const SAMPLE_MS = 500;
 
-/** A time in which the event loop ran no timer. When the main thread neither ran nor waited, it slept or was blocked. */
+/**
+ * A period in which the event loop ran no timers. For any time not counted as running or waiting, the main thread was
+ * asleep or blocked.
+ */
 export interface Pause {
   readonly ms: number;
   readonly runningMs: number;
-  /** For a core. */
+  /** Time spent waiting for a core. */
   readonly waitingMs: number;
 }
 
 export const NO_PAUSE: Pause = { ms: 0, runningMs: 0, waitingMs: 0 };
 
 export interface Sample {
-  /** The longest. */
+  /** The longest pause. */
   readonly pause: Pause;
-  /** How many were above PAUSE_MS_MAX. */
+  /** Number of pauses longer than `PAUSE_MS_MAX`. */
   readonly longPauses: number;
-  /** The longest when waiting for a core is not counted. */
+  /** The longest pause, excluding time spent waiting for a core. */
   readonly ownPauseMs: number;
   /** The longest garbage collection. */
   readonly gcMs: number;
@@ -40,7 +43,7 @@ export function worstOf(samples: readonly Sample[]): Sample {
   };
 }
 
-/** Why a soak has failed; empty if it has not. */
+/** Returns the reasons why the soak test failed, or an empty list if it passed. */
 export function failuresOf(worst: Sample, budgetBytes: number, errors: number): string[] {
   return [
     ...(worst.peakBytes > budgetBytes ? ["resident memory exceeded the budget"] : []),

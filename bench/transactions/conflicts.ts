@@ -1,4 +1,6 @@
-/** How often transactions cancel each other when 64 clients write two random items each, without pauses or retries. */
+/**
+ * Measures the conflict rate when 64 clients each write two random items per transaction, without pauses or retries.
+ */
 import type { BenchCluster } from "../cluster/bench-cluster.js";
 import { ITEM_COUNT } from "../load/items.js";
 import { randomItems, Writer, type Written } from "./writer.js";
@@ -7,11 +9,11 @@ const CLIENTS = 64;
 const SIZE = 2;
 const MEASURE_MS = 8_000;
 
-/** Prints a table. */
+/** Measures the conflict rates and prints them as a table. */
 export async function measureConflicts(cluster: BenchCluster): Promise<void> {
   const rows: Record<string, object> = {};
   await Writer.with(cluster.httpAddresses, CLIENTS, async (writers) => {
-    await load(writers, ITEM_COUNT); // The warm-up.
+    await load(writers, ITEM_COUNT); // Warm up.
     for (const items of [100, ITEM_COUNT]) {
       const cpuBefore = await cluster.cpuMicroseconds();
       const startedMs = performance.now();

@@ -1,6 +1,6 @@
 /**
- * The latency of transactions as a multiple of a PutItem's, with one request in flight. The loads take turns in short
- * windows, and each is compared with the PutItems just before it, because a machine's speed changes from moment to moment.
+ * Measures transaction latency as a multiple of PutItem latency, with one request in flight. Machine speed fluctuates,
+ * so the loads alternate in short windows and each is compared with the PutItem window just before it.
  */
 import { randomInt } from "node:crypto";
 import type { BenchCluster } from "../cluster/bench-cluster.js";
@@ -13,10 +13,10 @@ const WARM_UP_ROUNDS = 3;
 const ROUNDS = 16;
 const WINDOW_MS = 200;
 
-/** The latencies of each round's window, in milliseconds. */
+/** Latencies in milliseconds, grouped by round. */
 type Windows = (readonly number[])[];
 
-/** Prints a table. Rejects when a write is refused. */
+/** Measures the latencies and prints them as a table. Rejects if a write is refused. */
 export async function measureLatency({ httpAddresses }: BenchCluster): Promise<void> {
   const rows = SIZES.map((size) => ({
     size,

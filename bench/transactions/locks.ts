@@ -1,7 +1,7 @@
 /**
- * How long locks outlive their coordinator (T8). One node coordinates transactions without a pause until it is killed or
- * frozen. Then each of their items is written through the other nodes until that succeeds. So are items that were in no
- * transaction: they show how much of the time goes into replacing the node as a proposer.
+ * Measures how long locks outlive their coordinator (T8). One node coordinates transactions continuously until it is
+ * killed or frozen. Each of their items is then written through the other nodes until the write succeeds. Items outside
+ * the transactions are written too, to show how much of the delay comes from leader failover.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { BenchCluster } from "../cluster/bench-cluster.js";
@@ -13,7 +13,7 @@ const TRANSACTIONS = 4;
 const SIZE = 10;
 const HELD_ITEMS = TRANSACTIONS * SIZE;
 const LOAD_MS = 2_000;
-/** The signal comes at any point between two looks of the keepers. */
+/** Randomizes the signal's timing relative to the periodic check for abandoned prepares. */
 const JITTER_MS = 1_000;
 const PROBE_MS = 50;
 const GIVE_UP_MS = 30_000;
@@ -22,12 +22,15 @@ const PROMISED_MS = 3_000;
 type Fault = "SIGKILL" | "SIGSTOP";
 
 interface Probed {
-  /** From the signal to the first acknowledged write. */
+  /** Time from the signal to the first acknowledged write. */
   readonly writtenMs: number;
   readonly wasLocked: boolean;
 }
 
-/** Prints a table, and sets the exit code when an item was blocked for too long. Rejects when one is never free. */
+/**
+ * Prints a table of results, and sets the exit code if an item was blocked for too long. Rejects if an item never
+ * becomes writable.
+ */
 export async function measureLocks(cluster: BenchCluster): Promise<void> {
   const rows = [];
   for (let round = 0; round < 2 * ROUNDS; round++) {
@@ -52,7 +55,10 @@ export async function measureLocks(cluster: BenchCluster): Promise<void> {
   if (worstMs > PROMISED_MS) process.exitCode = 1;
 }
 
-/** Resolves to the items of the transactions, followed by as many others. A frozen node runs again afterwards. */
+/**
+ * Kills or freezes the coordinator. Resolves to the probe results for the transactions' items, followed by those for an
+ * equal number of other items. A frozen node is resumed afterward.
+ */
 async function strike(cluster: BenchCluster, node: number, fault: Fault): Promise<Probed[]> {
   const items = randomItems(2 * HELD_ITEMS, ITEM_COUNT);
   const pid = cluster.processIds[node]!;
@@ -62,7 +68,7 @@ async function strike(cluster: BenchCluster, node: number, fault: Fault): Promis
       const loads = writers.map(async (writer, i) => {
         while (!isStruck) await writer.transact(items.slice(i * SIZE, (i + 1) * SIZE));
       });
-      // A load that fails before the signal fails the run. Afterwards its connection is expected to end.
+      // An error before the signal fails the run. After the signal, connection errors are expected.
       await Promise.race([...loads, delay(LOAD_MS + Math.random() * JITTER_MS)]);
       isStruck = true;
       process.kill(pid, fault);
@@ -80,7 +86,7 @@ async function strike(cluster: BenchCluster, node: number, fault: Fault): Promis
 async function probe(writer: Writer, item: number, struckMs: number): Promise<Probed> {
   let wasLocked = false;
   while (performance.now() - struckMs < GIVE_UP_MS) {
-    // Also before the first write, which must not overtake the coordinator's last prepares.
+    // Wait before the first write too, so that it does not overtake the coordinator's last prepares.
     await delay(PROBE_MS);
     const { outcome } = await writer.put(item);
     if (outcome === "done") return { writtenMs: performance.now() - struckMs, wasLocked };

@@ -1,19 +1,22 @@
-/** A client that writes the benchmark's items over one connection. It never retries, so that every refusal is seen. */
+/** A client that writes benchmark items over one connection. It never retries, so every rejection is visible. */
 import { randomInt, randomUUID } from "node:crypto";
 import { HttpConnection } from "../load/http-connection.js";
 import { HttpRequest } from "../load/http-request.js";
 import { FIRST_REVISION, itemOf, ITEMS_PER_KEY, PARTITION_KEYS, TABLE, toWireItem } from "../load/items.js";
 
 export interface Written {
-  /** `conflict`: a transaction holds an item. `unavailable`: throttled, or a status of 500 and above. */
+  /** `conflict` means that a transaction has locked an item. `unavailable` means throttling or a 5xx status. */
   readonly outcome: "done" | "conflict" | "unavailable";
-  /** From sending the request to the end of the response. */
+  /** Time from sending the request to receiving the full response. */
   readonly latencyMs: number;
 }
 
 let revision = FIRST_REVISION;
 
-/** Items are numbered from 0 to ITEM_COUNT - 1. Writes reject when the connection ends, and on any other error than those of `Written`. */
+/**
+ * Items are numbered from 0 to `ITEM_COUNT` - 1. Writes reject if the connection closes, or on any error that `Written`
+ * does not cover.
+ */
 export class Writer {
   readonly #address: string;
   readonly #connection: HttpConnection;
@@ -64,14 +67,14 @@ export class Writer {
   }
 }
 
-/** `count` different numbers from 0 to `among` - 1. */
+/** Returns `count` distinct random numbers from 0 to `among` - 1. */
 export function randomItems(count: number, among: number): number[] {
   const items = new Set<number>();
   while (items.size < count) items.add(randomInt(among));
   return [...items];
 }
 
-/** Neighbours get different partition keys, so that even a few items are spread over the partitions. */
+/** Gives consecutive items different partition keys, so that even a few items spread across partitions. */
 function putOf(item: number): object {
   const number = (item % PARTITION_KEYS) * ITEMS_PER_KEY + Math.floor(item / PARTITION_KEYS);
   return { TableName: TABLE, Item: toWireItem(itemOf(number, ++revision)) };
