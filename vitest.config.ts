@@ -26,11 +26,12 @@ const END_TO_END = ["test/{end-to-end,clients}/**/*.test.ts"];
 
 export default defineConfig({
   test: {
-    // Tests wait for what must come, on a machine of any speed; only what hangs is ended here.
+    // Tests wait on conditions and must pass on machines of any speed, so these timeouts only catch hangs.
     testTimeout: 600_000,
     hookTimeout: 600_000,
     expect: { poll: { timeout: 60_000 } },
-    // A third of the time went into loading the same modules for each file. So no file may change what it shares.
+    // Reloading modules for each file took a third of the run time. Without isolation, tests must not modify shared
+    // state.
     isolate: false,
     setupFiles: ["test/harness/setup.ts"],
     reporters: ["default", new SkipReporter()],
@@ -48,7 +49,7 @@ export default defineConfig({
           name: "unit",
           include: ["test/**/*.test.ts"],
           exclude: [...INTEGRATION, ...SIMULATIONS, ...END_TO_END],
-          // Two cores are the smallest machine that the suite must pass on.
+          // The suite must pass on a two-core machine.
           maxWorkers: 2,
         },
       },
@@ -66,11 +67,11 @@ export default defineConfig({
       {
         extends: true,
         test: {
-          // Clusters of real processes wait much, so that two fit on two cores.
+          // Clusters of real processes are mostly idle, so two of them fit on two cores.
           name: "end-to-end",
           include: END_TO_END,
           globalSetup: ["test/end-to-end/build.ts"],
-          // Every new node would write and sync 128 MiB.
+          // Skip the ballast file, or every new node would write and sync 128 MiB.
           env: { COVEY_BALLAST_SIZE: "0" },
           maxWorkers: 2,
           sequence: { groupOrder: 1 },

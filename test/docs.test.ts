@@ -1,9 +1,9 @@
 /**
- * Every file, link and npm script that a document names exists. Paths in backticks count when they end in `.ts`, `.md` or
- * `.proto`, or begin with a top folder.
+ * Checks that every file, link and npm script mentioned in a document exists. Text in backticks counts as a path if it
+ * ends in `.ts`, `.md` or `.proto`, or starts with a top-level folder.
  *
- * A path is relative to the document or to the root. It may be shortened to its end; in a folder's README, only the path of
- * a file below that folder.
+ * Paths are relative to the document or the root, and may be shortened to a suffix. In a folder's README, only files
+ * under that folder may be shortened.
  */
 import { readFileSync, readdirSync } from "node:fs";
 import { dirname, join, normalize } from "node:path";
@@ -23,7 +23,7 @@ const BUILT = /\bdist\/([\w./-]+)\.js\b/g;
 describe.each(paths.filter((path) => path.endsWith(".md")))("%s", (document) => {
   const text = readFileSync(join(root, document), "utf8");
   const folder = dirname(document);
-  /** Where a path may be shortened to its end. */
+  /** Only paths under this prefix may be shortened. */
   const scope = document.endsWith("/README.md") ? `${folder}/` : "";
 
   it("names files that exist", () => {
@@ -62,7 +62,7 @@ it("no two rules have the same id, because the code cites them by id alone", () 
   expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
 });
 
-/** Every file and folder of the repository below `folder`, from the root. */
+/** Lists all files and folders under `folder`, relative to the root. */
 function pathsIn(folder: string): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true })
     .filter(({ name }) => !name.startsWith(".") && !ELSEWHERE.has(name))
@@ -72,7 +72,7 @@ function pathsIn(folder: string): string[] {
     });
 }
 
-/** The anchors that GitHub gives a document's headings. */
+/** Returns the anchors that GitHub generates for a document's headings. */
 function anchorsOf(path: string): string[] {
   const headings = readFileSync(join(root, path), "utf8").matchAll(/^#+ (.+)$/gm);
   return [...headings].map(

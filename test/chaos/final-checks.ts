@@ -1,11 +1,11 @@
-/** With everything healed: no node keeps anything for another any more, and all replicas are equal. */
+/** Checks that all hints have drained and all replicas match once the cluster has healed. */
 import { checkHintsDrained } from "../checkers/hints.js";
 import { InvariantViolation } from "../checkers/violation.js";
 import { metricOf } from "../end-to-end/support/metrics.js";
 import { until } from "../end-to-end/support/patience.js";
 import type { Cluster } from "./cluster/cluster.js";
 
-/** Resolves to what was found. Rejects with the first violation. */
+/** Runs the checks and resolves to a summary. Rejects with the first violation. */
 export async function checkAtRest(
   cluster: Cluster,
   members: readonly string[],

@@ -58,7 +58,7 @@ console.log(result.verdict.join("\n"));
 if (result.violation !== undefined) {
   console.error(result.violation);
 }
-// After a violation, a change of the topology may still be waiting for nodes that are gone.
+// Exit explicitly, because after a violation a topology change may still be waiting for nodes that are gone.
 process.exit(result.violation === undefined ? 0 : 1);
 
 function inSeconds(ms: number): string {

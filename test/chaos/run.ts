@@ -1,6 +1,6 @@
 /**
- * One run: a cluster of real nodes on a network of their own, clients that write down what they see, and one fault after
- * another. After each, all nodes must be ready and clients served again. In the end everything is checked.
+ * Runs a cluster of real nodes on a private network, with clients that record their results, and injects one fault at a
+ * time. After each fault, all nodes must become ready and serve clients again. All guarantees are checked at the end.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { SeededRandom, shuffle } from "../../core/random.js";
@@ -17,26 +17,26 @@ export const CHAOS_REQUIREMENTS = ["network namespaces", "loop disks", "gcc", "f
 
 export interface RunOptions {
   readonly seed: number;
-  /** Nodes that found the cluster; faults strike these. */
+  /** Number of bootstrap nodes. Faults target only these. */
   readonly nodes: number;
   readonly faults: Iterable<PlannedFault>;
-  /** No fault begins after this time; default: all of them strike. */
+  /** No new fault starts after this long. By default, all of `faults` are injected. */
   readonly durationMs?: number;
-  /** Also let nodes join, replace others and leave, all the time. */
+  /** If true, nodes continuously join, get replaced and leave during the run. */
   readonly changesTopology?: boolean;
-  /** Of a product that is broken on purpose; see `HostOptions`. */
+  /** Path of a mutant build to run. See `HostOptions`. */
   readonly build?: string | undefined;
-  /** Told what happens, line by line. */
+  /** Receives progress messages. */
   readonly say: (line: string) => void;
 }
 
-/** Wall-clock times in milliseconds. */
+/** A fault that was injected. Times are wall-clock milliseconds. */
 export interface StruckFault {
   readonly nemesis: string;
   readonly isSurvivable: boolean;
   readonly proof: string;
   readonly fromMs: number;
-  /** When it began to be healed. */
+  /** When healing began. */
   readonly heldUntilMs: number;
   /** When every node was ready again. */
   readonly readyAtMs: number;
@@ -57,9 +57,9 @@ export interface RunResult {
   readonly faults: readonly StruckFault[];
   readonly topologySteps: readonly TopologyStep[];
   readonly load: LoadReport;
-  /** What was shown, line by line. */
+  /** One line for each check that passed. */
   readonly verdict: readonly string[];
-  /** What went wrong first; undefined when nothing did. */
+  /** The first violation, or undefined if there was none. */
   readonly violation: string | undefined;
 }
 
@@ -68,15 +68,15 @@ const SPARES = 2;
 const SETTINGS = {
   COVEY_JOIN_POLICY: "manual",
   COVEY_BALLAST_SIZE: "16MiB",
-  // Replicas are compared all the time.
+  // Scrub continuously.
   COVEY_SCRUB_INTERVAL: "15s",
 };
-/** Between two faults at least so many operations succeed. */
+/** Minimum number of successful operations between two faults. */
 const CALM_OPERATIONS = 150;
 const SWEEP_MS = 500;
 const TOPOLOGY_PAUSE_MS = 10_000;
 
-/** Rejects only when the run itself cannot go on; what Covey does wrong is in the result. */
+/** Performs a run. Violations are reported in the result, so this rejects only if the harness itself fails. */
 export async function run(options: RunOptions): Promise<RunResult> {
   const { seed, nodes, changesTopology = false, build, say } = options;
   const cluster = await Cluster.start({
@@ -122,7 +122,7 @@ export async function run(options: RunOptions): Promise<RunResult> {
       verdict: [...(report.verdict ?? []), ...atRest, ...documents],
     };
   } finally {
-    // After a violation these still go on.
+    // The watch is still running if there was a violation.
     await Promise.allSettled([watch?.stop()]);
     await cluster.remove();
   }
@@ -159,7 +159,7 @@ async function strikeAll(
   }
 }
 
-/** One change of the topology after another, beside the faults. */
+/** Runs topology changes one after another, concurrently with the faults. */
 class TopologyTrack {
   readonly steps: TopologyStep[] = [];
   readonly #stopped = new AbortController();
@@ -167,11 +167,11 @@ class TopologyTrack {
 
   constructor(cluster: Cluster, members: readonly string[], say: (line: string) => void) {
     this.#running = this.#run(cluster, members, say);
-    // Told by `stop`.
+    // `stop` reports any errors.
     this.#running.catch(() => undefined);
   }
 
-  /** Resolves when the change under way is done. Rejects with what kept one from it. */
+  /** Resolves when the current change has finished. Rejects if a change failed. */
   async stop(): Promise<void> {
     this.#stopped.abort();
     await this.#running;

@@ -1,17 +1,17 @@
-/** Which faults strike, and for how long: decided by a seed alone, so that a run can be repeated. */
+/** Plans the order and duration of faults from the seed alone, so that a run can be repeated. */
 import { nextBetween, SeededRandom, shuffle } from "../../core/random.js";
 
 export interface PlannedFault {
   readonly nemesis: string;
   readonly holdMs: number;
-  /** For what the fault itself draws, such as its victims. */
+  /** Seeds the fault's own random choices, such as its victims. */
   readonly seed: number;
 }
 
-/** Longer than it takes until a node that does not answer is declared dead. */
+/** Longer than the time it takes to declare an unresponsive node dead. */
 const HOLD_MS = { least: 7_000, most: 14_000 };
 
-/** Every fault once, in a random order, then all of them again in another. */
+/** Yields every fault once in random order, then reshuffles and repeats. */
 export function* planFaults(seed: number, nemeses: readonly string[]): Generator<PlannedFault, never> {
   const random = new SeededRandom(seed);
   for (;;) {

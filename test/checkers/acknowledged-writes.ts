@@ -1,11 +1,14 @@
-/** No acknowledged write is lost (I3): it is in the agreed log, and every replica has applied that much in the end. */
+/**
+ * Checks that no acknowledged write is lost (I3). Each must be in the agreed log, and every replica must have applied
+ * it by the end of the run.
+ */
 import type { FinishedWrite, LoggedOperation } from "./operations.js";
 import { InvariantViolation } from "./violation.js";
 
 export function checkAcknowledgedWrites(
   writes: readonly FinishedWrite[],
   logged: readonly LoggedOperation[],
-  /** The lowest index that every replica of a partition has applied at the end. */
+  /** The lowest final applied index among the replicas, keyed by partition. */
   appliedEverywhere: ReadonlyMap<number, number>,
 ): void {
   const byId = new Map(logged.map((operation) => [operation.operationId, operation]));

@@ -1,4 +1,4 @@
-/** All keys of one batch change at once: a strong read of all of them never sees half of one (R25). */
+/** Checks that a strong read of all the keys in a batch sees either the whole batch or none of it (R25). */
 import { InvariantViolation } from "./violation.js";
 
 export function checkAtomicRead(keys: readonly string[], values: readonly (number | null)[]): void {

@@ -1,4 +1,4 @@
-/** Every checker accepts what keeps its promise, and can fail. */
+/** Tests that each checker accepts valid histories and rejects invalid ones. */
 import { describe, expect, test } from "vitest";
 import { checkAcknowledgedWrites } from "./acknowledged-writes.js";
 import { checkAtomicRead } from "./atomic-batches.js";

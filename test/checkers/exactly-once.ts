@@ -1,23 +1,22 @@
-/** An operation takes effect once, however often it is sent (I5, R11). */
+/** Checks that an operation takes effect only once, no matter how often it is sent (I5, R11). */
 import type { LoggedOperation } from "./operations.js";
 import { InvariantViolation } from "./violation.js";
 
-/** Increments of one counter. */
 export interface CounterTotal {
   readonly key: string;
-  /** Increments that were acknowledged. */
+  /** Number of acknowledged increments. */
   readonly acknowledged: number;
-  /** The same, and those whose outcome is unknown. */
+  /** Acknowledged increments plus increments with an unknown outcome. */
   readonly possible: number;
   readonly value: number;
 }
 
-/** An operation that had succeeded was sent again with the same id. */
+/** A successful operation that was sent again with the same id. */
 export interface Repetition {
   readonly operationId: string;
   readonly samePayload: boolean;
   readonly first: string;
-  /** The answer to the second; undefined when it was refused because its payload differs. */
+  /** Response to the second request, or undefined if it was rejected because its payload differs. */
   readonly second: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** What a client was told to have failed never appears (I4). */
+/** Checks that no write reported as failed appears in the log (I4). */
 import type { FinishedWrite, LoggedOperation } from "./operations.js";
 import { InvariantViolation } from "./violation.js";
 

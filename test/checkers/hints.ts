@@ -1,4 +1,4 @@
-/** After healing nobody keeps hints for anybody any more (I7). */
+/** Hints that one node stores for another. None may remain after the cluster has healed (I7). */
 import { InvariantViolation } from "./violation.js";
 
 export interface KeptHints {

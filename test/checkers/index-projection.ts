@@ -1,4 +1,7 @@
-/** Once nobody writes and everything has arrived, a global index is the projection of its table, and so are its figures (I9). */
+/**
+ * Checks that a global index and its stats match the projection of its table, once writes have stopped and all changes
+ * have arrived (I9).
+ */
 import type { Item, KeyType } from "../../core/items/attribute-value.js";
 import { itemSize } from "../../core/items/item-size.js";
 import { textOfItem, textOfKey } from "./item-text.js";
@@ -6,21 +9,23 @@ import { InvariantViolation } from "./violation.js";
 
 export interface ProjectedIndex {
   readonly name: string;
-  /** Of the table. */
   readonly tableKeys: readonly string[];
-  /** Of the index: an item that lacks one of them, or has another type there, has no row. */
+  /** The index's key attributes. An item has no index row if one of them is missing or has a different type. */
   readonly keys: readonly { readonly name: string; readonly type: KeyType }[];
-  /** What rows have besides all these keys. */
+  /** Attributes projected in addition to the table and index keys. */
   readonly projects: "ALL" | readonly string[];
 }
 
 export interface IndexContent {
   readonly rows: readonly Item[];
-  /** What the index says of itself; absent: that is not checked. */
+  /** Stats reported by the index. Omit to skip checking them. */
   readonly figures?: { readonly count: number; readonly bytes: number };
 }
 
-/** `items` are all those of the table; none when the index is deleted. Throws InvariantViolation. */
+/**
+ * Compares the index's content with the projection of `items`. Pass all of the table's items, or none if the index was
+ * deleted. Throws InvariantViolation.
+ */
 export function checkIndexProjection(
   index: ProjectedIndex,
   items: readonly Item[],

@@ -1,4 +1,4 @@
-/** Items as text: the same for equal values, whatever the order of attributes and of the members of sets. */
+/** Renders items as canonical text, so that attribute order and set member order do not affect comparisons. */
 import type { AttributeValue, Item } from "../../core/items/attribute-value.js";
 
 const SETS: ReadonlySet<string> = new Set(["SS", "NS", "BS"]);

@@ -72,7 +72,7 @@ describe("the search for an order that explains a history", () => {
       fc.property(fc.array(fc.boolean(), { minLength: 2, maxLength: 30 }), fc.nat(), (steps, pick) => {
         let state: number | null = null;
         const history = steps.map((isWrite, i): HistoryEntry => {
-          // Operations overlap with their neighbours; they take effect in the order of the list.
+          // Operations overlap their neighbors and take effect in list order.
           const [calledMs, returnedMs] = [i * 10 - 7, i * 10 + 7];
           if (!isWrite) return read(calledMs, returnedMs, state);
           state = i + 1;

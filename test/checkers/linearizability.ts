@@ -1,12 +1,14 @@
 /**
- * Is a history of one register explained by some order of its operations that respects real time? An operation whose
- * outcome is unknown may take effect at any moment after its call, or never (I1, I4).
+ * Checks whether the history of one register is linearizable, meaning that some order of its operations explains the
+ * results and respects real time. An operation with an unknown outcome may take effect at any time after its call, or
+ * never (I1, I4).
  *
- * A history is cut into windows wherever no operation is under way; each window is searched by itself, from every state
- * that the one before may have left. The search is bounded: past the bound the verdict is "undecided", which is neither.
+ * The history is split into windows at points where no operation is in flight. Each window is searched separately,
+ * starting from every possible end state of the previous window. If the search exceeds its limit, the verdict is
+ * "undecided".
  *
- * Source: Wing and Gong, "Testing and Verifying Concurrent Objects"; Lowe, "Testing for Linearizability" (the memo of
- * configurations already refuted).
+ * Sources: Wing and Gong, "Testing and Verifying Concurrent Objects"; Lowe, "Testing for Linearizability" (memoizing
+ * refuted configurations).
  */
 import type { RegisterCommand, RegisterResult } from "../simulator/world/register-machine.js";
 
@@ -20,26 +22,29 @@ export type RegisterOperation =
 export interface HistoryEntry {
   readonly operation: RegisterOperation;
   readonly calledMs: number;
-  /** Infinity: the outcome is unknown. */
+  /** Infinity if the outcome is unknown. */
   readonly returnedMs: number;
-  /** What was answered; undefined when nothing was, or nothing that says something of the value before. */
+  /** Undefined if there was no response, or if the response reveals nothing about the previous value. */
   readonly result: RegisterResult | { readonly value: number | null } | undefined;
-  /** Where it probably took effect among the others: tried first, believed never. Absent: nobody knows. */
+  /** The operation's likely position in the order, if known. It guides the search but never affects correctness. */
   readonly position?: number | undefined;
 }
 
 export interface Verdict {
   readonly outcome: "linearizable" | "violated" | "undecided";
-  /** The longest part that could be explained, as indexes into the history; for people. */
+  /** The longest valid order found, as indexes into the history. Only used for diagnostics. */
   readonly longest: readonly number[];
 }
 
-/** Configurations (a state, and which operations have taken effect) looked at in one history before giving up. */
+/**
+ * Maximum number of configurations to search per history. A configuration is a state plus the set of applied
+ * operations.
+ */
 const CONFIGURATIONS_MAX = 100_000;
 
 type State = number | null;
 
-/** Applies one operation; undefined when its recorded answer contradicts the state. */
+/** Applies one operation. Returns undefined if its recorded result contradicts the state. */
 function step(state: State, { operation, result }: HistoryEntry): { readonly next: State } | undefined {
   if (operation.kind === "read") {
     return result === undefined || (result as { value: State }).value === state ? { next: state } : undefined;
@@ -67,7 +72,10 @@ interface Indexed {
   readonly index: number;
 }
 
-/** `history` must hold no operation that certainly did nothing. The register is empty at first. */
+/**
+ * Checks the history of an initially empty register. The caller must leave out operations that definitely had no
+ * effect.
+ */
 export function checkLinearizable(
   history: readonly HistoryEntry[],
   configurationsMax: number = CONFIGURATIONS_MAX,
@@ -87,7 +95,7 @@ export function checkLinearizable(
   return { outcome: "linearizable", longest };
 }
 
-/** Cuts a history where every operation called before has returned. Entries are in order of their calls. */
+/** Sorts the history by call time and splits it wherever all earlier operations have returned. */
 function windowsOf(history: readonly HistoryEntry[]): Indexed[][] {
   const entries = history
     .map((entry, index) => ({ entry, index }))
@@ -105,7 +113,9 @@ function windowsOf(history: readonly HistoryEntry[]): Indexed[][] {
 /** A depth-first search over the orders of one window's operations. */
 class WindowSearch {
   readonly #entries: readonly Indexed[];
-  /** An operation without an outcome keeps its window open to the end: one explanation is enough then. */
+  /**
+   * An operation with an unknown outcome never returns, so its window is the last one and needs only one valid order.
+   */
   readonly #isLast: boolean;
   readonly #done: Uint8Array;
   readonly #seen = new Set<string>();
@@ -125,18 +135,18 @@ class WindowSearch {
     return this.configurationsLeft <= 0;
   }
 
-  /** Adds the states in which the window may end when it begins in `state`. */
+  /** Adds to `endStates` every state that the window can end in when it starts in `state`. */
   from(state: State): void {
     this.#search(state, 0);
   }
 
-  /** True: nothing more needs to be looked for. */
+  /** Returns true if the search can stop. */
   #search(state: State, from: number): boolean {
     const count = this.#entries.length;
     let first = from;
     while (first < count && this.#done[first] === 1) first++;
     const earliestReturnMs = this.#earliestReturnMs(first);
-    // Everything that returned is explained; what is left is unknown and may never have happened.
+    // All completed operations are ordered. The rest have unknown outcomes and may never have happened.
     if (earliestReturnMs === Infinity) {
       this.endStates.add(state);
       return this.#isLast;
@@ -159,8 +169,8 @@ class WindowSearch {
   }
 
   /**
-   * Operations that may take effect next, the likeliest first. One that was answered and changes nothing may as well take
-   * effect at once: whatever order explains the rest explains it then too.
+   * Returns the operations that can take effect next, most likely first. If a completed operation leaves the state
+   * unchanged, it is the only candidate, because applying it now cannot invalidate any order of the rest.
    */
   #candidates(state: State, first: number, earliestReturnMs: number): number[] {
     const candidates: number[] = [];

@@ -1,21 +1,22 @@
 /**
- * At most one committed entry per partition and index, and commit indexes that never go back in one life of a replica
- * (I12). Every entry that any replica applies is compared, while the cluster runs, with what was first applied there.
+ * Checks that each partition has at most one committed entry per index, and that a replica's commit index never
+ * decreases between restarts (I12). During the run, every applied entry is compared with the first entry applied at
+ * that index.
  */
 import { InvariantViolation } from "./violation.js";
 
 export interface Applier {
   readonly nodeId: string;
-  /** Numbers the lives of the node's process. */
+  /** Distinguishes successive runs of the node's process. */
   readonly life: number;
 }
 
 export class LogAgreement {
-  /** By partition; the entry with index i is at i - 1. */
+  /** Keyed by partition. The entry with index i is stored at position i - 1. */
   readonly #logs = new Map<number, { readonly bytes: Uint8Array; readonly by: string }[]>();
   readonly #commitIndexes = new Map<string, number>();
 
-  /** A replica has applied `bytes` (ballot and entry) at `index`. Throws InvariantViolation. */
+  /** Records that a replica applied `bytes` (ballot and entry) at `index`. Throws InvariantViolation. */
   applied(by: Applier, partition: number, index: number, bytes: Uint8Array): void {
     let log = this.#logs.get(partition);
     if (log === undefined) this.#logs.set(partition, (log = []));
@@ -36,7 +37,7 @@ export class LogAgreement {
     }
   }
 
-  /** A node keeps `bytes` for a replica elsewhere: only what is committed, as it was committed (R9). Throws InvariantViolation. */
+  /** Checks that a stored hint is identical to the committed entry at its index (R9). Throws InvariantViolation. */
   kept(by: Applier, partition: number, index: number, bytes: Uint8Array): void {
     const known = this.#logs.get(partition)?.[index - 1];
     if (known === undefined || Buffer.compare(known.bytes, bytes) !== 0) {
@@ -48,7 +49,9 @@ export class LogAgreement {
     }
   }
 
-  /** A replica's commit index, as often as possible. Throws InvariantViolation. */
+  /**
+   * Records a replica's commit index. Call this as often as possible. Throws InvariantViolation if the index decreased.
+   */
   committed(by: Applier, partition: number, commitIndex: number): void {
     const key = `${nameOf(by)}/${partition}`;
     const before = this.#commitIndexes.get(key) ?? 0;
@@ -61,12 +64,12 @@ export class LogAgreement {
     this.#commitIndexes.set(key, commitIndex);
   }
 
-  /** An unsafe recovery has given up what came after `index`. */
+  /** Records that an unsafe recovery discarded the entries after `index`. */
   lost(partition: number, index: number): void {
     this.#logs.get(partition)?.splice(index);
   }
 
-  /** Everything that was ever applied in a partition, in order from index 1, as it was given to `applied`. */
+  /** Returns a partition's applied entries in order from index 1, as they were passed to `applied`. */
   entries(partition: number): Uint8Array[] {
     return (this.#logs.get(partition) ?? []).map(({ bytes }) => bytes);
   }

@@ -1,18 +1,18 @@
 /**
- * Eventual reads at one life of one replica never go back: a read shows no less than any read that had returned before it
- * was called. Made for values that only grow, such as counters.
+ * Checks that eventual reads from one replica are monotonic between restarts. A read must not return less than any read
+ * that completed before it began. Only works for values that never decrease, such as counters.
  */
 import { InvariantViolation } from "./violation.js";
 
 export class MonotonicReads {
   readonly #shown = new Map<string, number>();
 
-  /** What a read that begins now must show at least. `reader` names the life of the replica. */
+  /** Returns the lowest value that a read starting now may return. `reader` identifies one run of the replica. */
   floor(reader: string, key: string): number {
     return this.#shown.get(`${reader}/${key}`) ?? 0;
   }
 
-  /** The read has returned `value`; `null`: there was none. Throws InvariantViolation. */
+  /** Records the result of a read, which is `null` if the key had no value. Throws InvariantViolation. */
   shown(reader: string, key: string, value: number | null, floor: number): void {
     if ((value ?? 0) < floor) {
       throw new InvariantViolation("eventual reads", `${reader} showed ${key} = ${floor}, and then ${value}`);

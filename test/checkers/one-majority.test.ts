@@ -1,4 +1,7 @@
-/** Two majorities are found, and nodes that merely were asked at different moments are not taken for them. */
+/**
+ * Tests that the checker detects two majorities, without false positives from nodes that were polled at different
+ * times.
+ */
 import { expect, it } from "vitest";
 import type { PartitionConfiguration } from "../../ring/topology.js";
 import { checkOneMajority, type ConfigurationsByNode } from "./one-majority.js";

@@ -1,19 +1,19 @@
 /**
- * Never may two sets of nodes each be a majority of one partition under different epochs at the same moment (I11): both
- * could commit, and neither would know.
+ * Checks that a partition never has two simultaneous majorities under different epochs (I11). Both could commit without
+ * knowing about each other.
  *
- * Nodes are asked one after another, so what they say is not of one moment. But epochs only grow: a node that names the
- * same epoch in two sweeps had it at every moment between them. Only such nodes are counted.
+ * Nodes are polled one at a time, so a sweep is not an atomic snapshot. However, epochs only increase, so a node that
+ * reports the same epoch in two sweeps had that epoch the whole time in between. Only those nodes are counted.
  */
 import type { NodeId } from "../../core/ids.js";
 import { configurationOf, isQuorum } from "../../ring/configuration.js";
 import type { PartitionConfiguration } from "../../ring/topology.js";
 import { InvariantViolation } from "./violation.js";
 
-/** Of the nodes that answered, what each has in force, by partition. */
+/** The current configurations of each node that replied, indexed by partition. */
 export type ConfigurationsByNode = ReadonlyMap<NodeId, readonly PartitionConfiguration[]>;
 
-/** `before` and `after` are two sweeps, one begun after the other had ended. Throws InvariantViolation. */
+/** Compares two sweeps. `after` must have started after `before` finished. Throws InvariantViolation. */
 export function checkOneMajority(before: ConfigurationsByNode, after: ConfigurationsByNode): void {
   const partitions = Math.max(0, ...[...after.values()].map(({ length }) => length));
   for (let partition = 0; partition < partitions; partition++) {

@@ -1,11 +1,11 @@
-/** What the checkers of single operations need to know: how each ended for its client, and which the agreed logs hold. */
+/** Inputs for the per-operation checkers: the outcomes that clients saw, and the operations in the agreed logs. */
 
 export interface FinishedWrite {
   readonly operationId: string;
   readonly partition: number;
-  /** `failed`: the client was told that it had no effect and never will. */
+  /** `failed` means the client was told that the write had no effect and never will. */
   readonly end: "ok" | "failed" | "unknown";
-  /** False: a condition did not hold, so that there was nothing to log. Only with `ok`. */
+  /** False if a condition failed, so nothing was logged. Only meaningful if `end` is `ok`. */
   readonly applied: boolean;
 }
 

@@ -1,23 +1,23 @@
 /**
- * A node's eventual reads show every write that the node itself has acknowledged (R37). Shown by counters that only grow: a
- * read that begins after an increment was acknowledged returns at least what that made of them.
+ * Checks that a node's eventual reads reflect every write that the node has acknowledged (R37). It uses counters that
+ * only increase, so a read that starts after an acknowledged increment must return at least the incremented value.
  */
 import { InvariantViolation } from "./violation.js";
 
 export class OwnWrites {
-  /** By node, in one of its lives, and key: the greatest value that it has acknowledged. */
+  /** The highest acknowledged value, keyed by node and key. A restarted node counts as a new node. */
   readonly #acknowledged = new Map<string, number>();
 
   acknowledged(node: string, key: string, value: number): void {
     if (value > this.least(node, key)) this.#acknowledged.set(`${node}/${key}`, value);
   }
 
-  /** What a read that begins now has to return at least. */
+  /** Returns the lowest value that a read starting now may return. */
   least(node: string, key: string): number {
     return this.#acknowledged.get(`${node}/${key}`) ?? 0;
   }
 
-  /** Throws InvariantViolation. `least` is as of the read's beginning. */
+  /** Throws InvariantViolation if `value` is below `least`, which must be taken when the read starts. */
   shown(node: string, key: string, value: number | null, least: number): void {
     if ((value ?? 0) < least)
       throw new InvariantViolation(

@@ -1,10 +1,10 @@
-/** With everything healed, requests are served again within a deadline (I14). */
+/** Checks that requests are served within a deadline once all faults have healed (I14). */
 import { InvariantViolation } from "./violation.js";
 
 export interface Probe {
   readonly what: string;
   readonly sentMs: number;
-  /** undefined: not answered. */
+  /** Undefined if there was no response. */
   readonly answeredMs: number | undefined;
 }
 

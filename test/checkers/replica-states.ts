@@ -1,6 +1,6 @@
 /**
- * In the end every replica holds exactly what the agreed log leaves behind (I6); above all, nothing that the log has
- * deleted (I8). Replaying the whole log from its first entry is slow and obviously right.
+ * Checks that every replica ends up with exactly the state that the agreed log produces (I6), and in particular with no
+ * deleted keys (I8). Replaying the whole log is slow, but obviously correct.
  */
 import { InvariantViolation } from "./violation.js";
 
@@ -9,7 +9,7 @@ export type State = ReadonlyMap<string, string>;
 
 export interface Replayed {
   readonly state: State;
-  /** Keys whose last change was their deletion. */
+  /** Keys whose last change was a deletion. */
   readonly deleted: ReadonlySet<string>;
 }
 

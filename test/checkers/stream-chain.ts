@@ -1,7 +1,7 @@
 /**
- * A stream tells each change of an item's value once and in order, and nothing else (I10): every record begins with the image
- * that the one before it ended with, and the last one ends with the item as it is. It needs images old and new, and
- * clients that never write the same value twice.
+ * Checks that a stream contains each change to an item exactly once, in order, and nothing else (I10). Each record's
+ * old image must equal the previous record's new image, and the last new image must equal the current item. The stream
+ * must include both images, and clients must never write the same value twice.
  */
 import { InvariantViolation } from "./violation.js";
 
@@ -9,25 +9,28 @@ export interface SeenRecord {
   readonly sequenceNumber: string;
   /** The item's key, as text. */
   readonly key: string;
-  /** Images as text (item-text.ts); undefined: there was no item, or there is none any more. */
+  /** Images as text (see `item-text.ts`). Undefined if the item did not exist before or after the change. */
   readonly before: string | undefined;
   readonly after: string | undefined;
 }
 
-/** A write that put a value which no other write puts. */
+/** A write of a unique value. */
 export interface WrittenValue {
   readonly key: string;
   readonly value: string;
   readonly end: "ok" | "failed" | "unknown";
 }
 
-/** An unsafe recovery changes the beginning of all later sequence numbers: these are not chained with earlier ones. */
+/**
+ * Length of the sequence number prefix that holds the recovery epoch. Records are not chained across an unsafe
+ * recovery.
+ */
 const ERA_DIGITS = 11;
 
 interface Shard {
-  /** An unsafe recovery may have given up the records seen before, as many as there were. */
+  /** Number of records seen before the last unsafe recovery. These records may have been lost. */
   recoveredAt: number;
-  /** In order of their sequence numbers, and of their first appearance. */
+  /** Sorted by sequence number, which is also the order in which they were first seen. */
   readonly records: SeenRecord[];
   readonly bySequenceNumber: Map<string, SeenRecord>;
 }
@@ -35,14 +38,14 @@ interface Shard {
 export class StreamChain {
   readonly #shards = new Map<string, Shard>();
 
-  /** How many different records were seen. */
+  /** Number of distinct records seen. */
   get count(): number {
     return [...this.#shards.values()].reduce((sum, { records }) => sum + records.length, 0);
   }
 
   /**
-   * A reader has got a page: all records after `after` up to the last one of the page. `isWhole`: and those after it, if there
-   * were any. Throws InvariantViolation.
+   * Records a page that a reader received. The page must contain every record from just past `after` to its own last
+   * record, or to the end of the shard if `isWhole` is set. Throws InvariantViolation.
    */
   read(
     shardId: string,
@@ -73,15 +76,15 @@ export class StreamChain {
     }
   }
 
-  /** A shard has lost the end of its log for good: records seen up to now may be gone. */
+  /** Marks a shard as having permanently lost the end of its log, so records seen so far may be gone. */
   recovered(shardId: string): void {
     const shard = this.#shardOf(shardId);
     shard.recoveredAt = shard.records.length;
   }
 
   /**
-   * To be called when everything was read and nobody writes any more. `items` has the text of each item by its key. Throws
-   * InvariantViolation.
+   * Runs the final check. Call it after writes have stopped and all records have been read. `items` maps each key to
+   * the item's text. Throws InvariantViolation.
    */
   check(end: {
     readonly items: ReadonlyMap<string, string>;
@@ -163,7 +166,7 @@ function violation(shardId: string, what: string): InvariantViolation {
   return new InvariantViolation("I10", `${shardId} ${what}`);
 }
 
-/** Where the records with a greater sequence number begin. */
+/** Returns the index of the first record with a greater sequence number. */
 function firstAfter(records: readonly SeenRecord[], sequenceNumber: string): number {
   let low = 0;
   let high = records.length;

@@ -1,12 +1,13 @@
 /**
- * Is a history of transactions explained by one order that respects real time? A single-item operation is a transaction
- * with one step.
+ * Checks whether a single order of transactions explains a history and respects real time. A single-item operation
+ * counts as a transaction with one step.
  *
- * Items are lists, which only grow, or registers, which are set and deleted. The lists at the end tell which transactions
- * happened, and in which order they wrote each list. That leaves few orders, and a depth-first search tries them.
+ * Items are either append-only lists, or registers that can be set and deleted. The final lists show which transactions
+ * took effect and in which order they wrote each list. That leaves few possible orders, which a depth-first search
+ * tries.
  *
- * Source: Wing and Gong, "Testing and Verifying Concurrent Objects" (the search); Kingsbury and Alvaro, "Elle", section 4.1
- * (lists that show their own history).
+ * Sources: Wing and Gong, "Testing and Verifying Concurrent Objects" (the search); Kingsbury and Alvaro, "Elle",
+ * section 4.1 (recovering the history from lists).
  */
 import { InvariantViolation } from "./violation.js";
 
@@ -14,31 +15,36 @@ export type Step =
   /** Appends the transaction's name. */
   | { readonly kind: "append"; readonly key: string }
   | { readonly kind: "readList"; readonly key: string; readonly names: readonly string[] }
-  /** Of a register. Without a value: it is deleted, or was absent. */
+  /** Sets or reads a register. An undefined value means that the register is deleted or absent. */
   | { readonly kind: "set" | "read"; readonly key: string; readonly value: string | undefined }
-  /** What a condition found out about a register. */
+  /** A condition that observed whether a register exists. */
   | { readonly kind: "check"; readonly key: string; readonly exists: boolean };
 
 export interface Transaction {
-  /** Unique in its history. */
+  /** Unique within the history. */
   readonly name: string;
-  /** Reads and checks see the state before the writes. One that writes appends to a list, or sets only one register. */
+  /**
+   * Reads and checks see the state before the writes. A writing transaction must append to a list or set only one
+   * register.
+   */
   readonly steps: readonly Step[];
   readonly outcome: "ok" | "failed" | "unknown";
-  /** Moments on one clock. `returned` has no meaning if the outcome is unknown. */
+  /** All times come from the same clock. `returned` is meaningless if the outcome is unknown. */
   readonly called: number;
   readonly returned: number;
-  /** A strong Query: it shows all that was acknowledged before it, but has no place in the order (T7). */
+  /**
+   * True for a strong Query, which must see all previously acknowledged writes but is not part of the serial order
+   * (T7).
+   */
   readonly isReadCommitted?: boolean;
 }
 
-/** By key. */
 export type Lists = ReadonlyMap<string, readonly string[]>;
 
 /** The length of each list and the value of each register, by key. */
 type State = Readonly<Record<string, number | string | undefined>>;
 
-/** A beginning of an order. It holds the transactions before `next`, except those in `open`. */
+/** A prefix of a serial order. It contains the transactions before `next`, except those in `open`. */
 interface Prefix {
   readonly state: State;
   readonly next: number;
@@ -48,8 +54,8 @@ interface Prefix {
 const PREFIXES_MAX = 1_000_000;
 
 /**
- * All items are absent at first. `lists` were read when nothing was under way any more. Throws InvariantViolation, or Error
- * if there are too many orders to try.
+ * Checks a history in which all items start out absent. `lists` must be read when nothing is in flight. Throws
+ * InvariantViolation, or Error if there are too many orders to try.
  */
 export function checkStrictlySerializable(history: readonly Transaction[], lists: Lists): void {
   checkLists(history, lists);
@@ -74,7 +80,7 @@ function checkLists(history: readonly Transaction[], lists: Lists): void {
         throw violation(`${name} saw something in ${step.key} that is not there at the end`);
 }
 
-/** Replaces an unknown outcome by what the lists say. */
+/** Uses the final lists to resolve an unknown outcome. */
 function resolve(transaction: Transaction, lists: Lists): Transaction {
   const { name, outcome } = transaction;
   const keys = listsOf(transaction);
@@ -85,7 +91,7 @@ function resolve(transaction: Transaction, lists: Lists): Transaction {
   if (outcome !== "unknown") return transaction;
   if (keys.length > 0)
     return { ...transaction, outcome: found.length > 0 ? "ok" : "failed", returned: Infinity };
-  // Without its condition, it matters only just before a transaction that sees it.
+  // Drop the condition, so that the search only has to try this write right before a transaction that observes it.
   return { ...transaction, steps: transaction.steps.filter(isWrite), returned: Infinity };
 }
 
@@ -106,7 +112,7 @@ function checkReadCommitted(read: Transaction, history: readonly Transaction[]):
   }
 }
 
-/** `history` is in the order of the calls. */
+/** `history` must be sorted by call time. */
 function search(history: readonly Transaction[], lists: Lists): void {
   const keys = [...new Set(history.flatMap(({ steps }) => steps.map(({ key }) => key)))];
   const tried = new Set<string>();
@@ -126,7 +132,7 @@ function search(history: readonly Transaction[], lists: Lists): void {
   throw violation(`no order explains ${stuck.join("\n  or ")}\n  after ${JSON.stringify(longest.state)}`);
 }
 
-/** Opens all transactions that were called before the first open one returned: any of them may come next. */
+/** Opens every transaction that was called before the first open one returned, since any of them may come next. */
 function withConcurrent(prefix: Prefix, history: readonly Transaction[]): Prefix {
   const open = [...prefix.open];
   let firstReturn = Math.min(...open.map(({ returned }) => returned));
@@ -138,11 +144,11 @@ function withConcurrent(prefix: Prefix, history: readonly Transaction[]): Prefix
   return { state: prefix.state, next, open };
 }
 
-/** What may come next, the likeliest first. */
+/** Returns the transactions that can come next, most likely first. */
 function candidates({ state, open }: Prefix, lists: Lists): Transaction[] {
   const certain = open.filter(({ outcome }) => outcome === "ok").sort((a, b) => a.returned - b.returned);
   const possible = certain.filter(({ name, steps }) => steps.every((step) => fits(step, name, state, lists)));
-  // If any order explains the rest, so does the one that begins with this read.
+  // If any valid order exists, then there is one that starts with this read.
   const read = possible.find(({ steps }) => !steps.some(isWrite));
   if (read !== undefined) return [read];
   const needed = new Map<string, Transaction>();
@@ -152,7 +158,7 @@ function candidates({ state, open }: Prefix, lists: Lists): Transaction[] {
     const isNeeded = certain.some(({ name, steps }) =>
       steps.some((step) => !fits(step, name, state, lists) && fits(step, name, after, lists)),
     );
-    // One deletion of a register is as good as another.
+    // Deletions of the same register are interchangeable, so try only one.
     if (isNeeded) needed.set(JSON.stringify(write.steps), write);
   }
   return [...possible, ...needed.values()];

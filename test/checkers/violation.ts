@@ -1,4 +1,4 @@
-/** What a run promised and did not keep. `invariant` is the name under which it is known: I1, I3, … */
+/** Thrown when a run violates an invariant. `invariant` is its name, such as I1 or I3. */
 export class InvariantViolation extends Error {
   readonly invariant: string;
 

@@ -1,4 +1,4 @@
-/** The admin ports of some nodes, as far as commands read them. Each node has a topology of its own, which may be old. */
+/** Fakes the admin endpoints that CLI commands read. Each node has its own topology, which may be stale. */
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
@@ -9,10 +9,9 @@ interface StandInMember {
 }
 
 export interface StandInTopology {
-  /** 0: the node does not belong to a cluster. */
+  /** 0 if the node does not belong to a cluster. */
   readonly epoch: number;
   readonly members: readonly StandInMember[];
-  /** Whether a partition is moving. */
   readonly isMoving?: boolean;
 }
 
@@ -23,10 +22,10 @@ const NOT_MEMBER = {
 export class AdminStandIn {
   readonly #servers = new Map<string, Server>();
   readonly #topologies = new Map<string, StandInTopology>();
-  /** Called before a node tells its topology. */
+  /** Called before a node returns its topology. */
   onTopology: () => void = () => undefined;
 
-  /** Starts a node that there is not, and gives it this topology. */
+  /** Sets a node's topology, and starts the node if it does not exist yet. */
   async set(name: string, topology: StandInTopology): Promise<void> {
     this.#topologies.set(name, topology);
     if (this.#servers.has(name)) return;

@@ -1,4 +1,7 @@
-/** When `covey decommission` ends. What it does to a cluster is in test/end-to-end/operations/cluster-commands.test.ts. */
+/**
+ * Tests when `covey decommission` exits. Its effect on a cluster is tested in
+ * test/end-to-end/operations/cluster-commands.test.ts.
+ */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { changeMembers } from "../../cli/member-change.js";
 import type { Surroundings } from "../../cli/surroundings.js";

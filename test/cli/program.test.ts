@@ -4,7 +4,7 @@ import { createProgram } from "../../cli/program.js";
 import { flagOf, variableOf } from "../../node/config/names.js";
 import { settingGroups, settingNames } from "../../node/config/settings.js";
 
-/** What the program prints when it ends before it runs anything. */
+/** Returns the output and exit code for flags that make the program exit before it runs anything. */
 async function output(...flags: string[]): Promise<{ printed: string; exitCode: number }> {
   let printed = "";
   const program = createProgram(() => Promise.reject(new Error("no node is started here")));

@@ -4,7 +4,7 @@ import { SystemClock } from "../../core/system.js";
 import { serveSinkMetrics, SinkReport } from "../../cli/sink-report.js";
 import { createLogger } from "../../node/logging.js";
 
-/** Goes on when the test says so. */
+/** A clock that only advances when the test says so. */
 class MinuteClock extends SystemClock {
   #nowMs = 0;
   #onMinute = (): void => undefined;

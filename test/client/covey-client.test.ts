@@ -1,5 +1,5 @@
-// A cluster of three real gRPC servers, each with a fake database, and one client. What the fakes are asked for shows where
-// the client sends what.
+// One client against three real gRPC servers, each with a fake database. The requests that each fake receives show how
+// the client routes.
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import {
   ConditionalCheckFailedError,
@@ -14,7 +14,7 @@ import type { Execution } from "../node/grpc/fake-database.js";
 import { nodeView, startFixture, type Fixture } from "../node/grpc/grpc-fixture.js";
 
 const PARTITIONS = 8;
-/** Nothing is asked twice because this process had to wait for its turn. */
+/** Long timeouts, so that a busy test machine does not cause retries. */
 const PATIENT = { attemptTimeoutMs: 60_000, requestTimeoutMs: 120_000 };
 
 const DESCRIPTION = {
@@ -51,7 +51,9 @@ describe("CoveyClient", () => {
     await Promise.all(nodes.map((node) => node.stop()));
   });
 
-  /** Gives every node the same topology: all hold all partitions, `proposer` says who leads which. */
+  /**
+   * Gives every node the same topology. All nodes hold all partitions, and `proposer` picks each partition's leader.
+   */
   function tell(epoch: number, proposer: (partition: number) => number, dead: readonly number[] = []): void {
     const topologyView = {
       clusterId: "c1",

@@ -28,14 +28,14 @@ afterEach(async () => {
   await Promise.all([node.stop(), seed.stop()]);
 });
 
-/** The topology has one node, at this address. */
+/** Publishes a topology with a single node at this address. */
 function advertise(address: string): void {
   const partitions = [{ replicas: ["a"], proposer: "a" }];
   for (const { cluster } of [node, seed])
     cluster.topologyView = { clusterId: "c1", epoch: 1, nodes: [nodeView("a", address)], partitions };
 }
 
-/** Advertises the node by a name that resolves to an address where nothing responds. */
+/** Advertises the node under a host name that resolves to an unresponsive address. */
 async function advertiseStaleName(): Promise<void> {
   const port = Number(node.address.split(":")[1]);
   const sockets: Socket[] = [];
@@ -49,7 +49,7 @@ async function advertiseStaleName(): Promise<void> {
   advertise(`node.test:${port}`);
 }
 
-/** Sends requests until the node itself gets one. None may fail. */
+/** Sends requests until one reaches the node itself. All of them must succeed. */
 async function untilNodeIsUsed(): Promise<void> {
   const before = node.database.executions.length;
   while (node.database.executions.length === before) await client.listTables();

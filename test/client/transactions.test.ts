@@ -1,4 +1,4 @@
-// The client against a real database behind a real gRPC server. Faults strike between the two.
+// Tests the client against a real database behind a real gRPC server. Faults are injected between server and database.
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import {
   CoveyClient,
@@ -13,7 +13,7 @@ import { startDatabaseFixture, type DatabaseFixture } from "../node/grpc/databas
 
 const tableName = "accounts";
 const ATTEMPTS = 4;
-/** The request is carried out, but its response does not arrive. */
+/** The request is executed, but its response is lost. */
 const LOST = unknownOutcome(0, "lost");
 
 const at = (id: string) => ({ tableName, key: { id } });
@@ -43,7 +43,7 @@ describe("the client's transactions", () => {
     await node.stop();
   });
 
-  /** The next requests fail, one with each fault. */
+  /** Makes the next requests fail, one per fault. */
   function inject(...faults: CoveyError[]): void {
     node.database.answer = async (execution) => {
       const fault = faults.shift();
@@ -53,7 +53,7 @@ describe("the client's transactions", () => {
     };
   }
 
-  /** The commits that arrived; operations and tokens are named by the position of their first use. */
+  /** Returns the commits received. Operation ids and tokens are replaced by the index of their first use. */
   function sent() {
     const commits = node.database.executions.filter(({ input }) => "ClientRequestToken" in input);
     const numbered = (values: unknown[]) => values.map((value) => values.indexOf(value));

@@ -1,4 +1,4 @@
-/** The AWS SDK's document client, with the paginators and waiters that stand beside it. */
+/** Tests the AWS SDK's document client, along with its paginators and waiters. */
 import {
   CreateTableCommand,
   DeleteTableCommand,
@@ -30,7 +30,7 @@ const WAIT = { maxWaitTime: 180, minDelay: 1, maxDelay: 1 };
 describe("the SDK's document client", () => {
   const nodes = useNodes();
   let plain: DynamoDBClient;
-  /** At another node than `plain`. */
+  /** Connected to a different node than `plain`. */
   let client: DynamoDBDocumentClient;
 
   beforeAll(async () => {

@@ -1,4 +1,7 @@
-/** dynamodb-toolbox: single-table entities with computed keys, conditions, update operators, batches and a local index. */
+/**
+ * Tests dynamodb-toolbox: single-table entities with computed keys, conditions, update operators, batches and a local
+ * index.
+ */
 import { CreateTableCommand, waitUntilTableExists } from "@aws-sdk/client-dynamodb";
 import type { DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";
 import { Entity } from "dynamodb-toolbox/entity";

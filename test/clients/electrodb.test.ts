@@ -1,4 +1,4 @@
-/** ElectroDB: an entity with composite keys, its update operators, batches, a local index and pages by cursor. */
+/** Tests ElectroDB: an entity with composite keys, update operators, batches, a local index and cursor pagination. */
 import { CreateTableCommand, waitUntilTableExists, type DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { Entity } from "electrodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

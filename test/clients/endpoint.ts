@@ -1,4 +1,3 @@
-/** SDK clients for the endpoints of the nodes under test. */
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient } from "@aws-sdk/lib-dynamodb";
 
@@ -7,7 +6,7 @@ export function sdkClient(endpoint: string, options: { readonly maxAttempts?: nu
   return new DynamoDBClient({ endpoint, region: "us-east-1", credentials, ...options });
 }
 
-/** As most programs configure it. `wrapNumbers` gives numbers as text, with all their digits. */
+/** Returns a document client with typical settings. `wrapNumbers` returns numbers as text, with full precision. */
 export function documentClient(
   endpoint: string,
   unmarshallOptions: { readonly wrapNumbers?: boolean } = {},

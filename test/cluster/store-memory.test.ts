@@ -1,6 +1,6 @@
 /**
- * Goal: nodes notice an older copy of a data directory by what they remember of each other's stores, and nothing else costs
- * a store its vote. Method: stores in memory whose nodes ask each other directly, on a clock that the test moves.
+ * Goal: nodes detect a rolled-back data directory from their records of each other's stores, and never revoke a store's
+ * vote for any other reason. Method: in-memory stores whose nodes query each other directly, on a manual clock.
  */
 import { expect, test } from "vitest";
 import type { Clock } from "../../core/clock.js";
@@ -35,7 +35,7 @@ test("one that learns it only while it runs is not heard, and ends", async () =>
   await b.turn();
   putBack();
   b.isReachable = false;
-  // It goes on with the very editions and boot counts that the original had.
+  // The copy reuses the same store generations and boot counts as the original.
   await a.start(b);
   expect(a.identity.distrusted).toBeUndefined();
   expect(b.memory.isOutdated(a.identity)).toBe(true);
@@ -142,7 +142,7 @@ test("nodes ask each other at once when something was written, and hardly ever o
   await a.write();
   for (const node of [a, b]) await node.turn();
   expect(editionAtB()).toBe(a.identity.storeEdition);
-  // What a node tells may be lost.
+  // Unsolicited updates can be lost.
   a.isConnected = false;
   await a.write();
   for (let i = 0; i < 10; i++) for (const node of [a, b]) await node.turn();
@@ -152,7 +152,7 @@ test("nodes ask each other at once when something was written, and hardly ever o
 class Node {
   readonly identity: SimulatedIdentity;
   isReachable = true;
-  /** Whether others hear what it tells without being asked. */
+  /** Whether this node's unsolicited updates reach the others. */
   isConnected = true;
   hasEnded = false;
   questions = 0;
@@ -206,7 +206,7 @@ class Node {
     );
   }
 
-  /** What a node does once a second. */
+  /** Runs the node's once-a-second tick. */
   async turn(): Promise<void> {
     this.#tick();
     await new Promise((resolve) => setImmediate(resolve));
@@ -218,13 +218,13 @@ class Node {
     });
   }
 
-  /** The rest of the data directory stays, with the edition that the last start recorded there. */
+  /** Keeps the rest of the data directory, including the store generation recorded at the last start. */
   loseStore(): void {
     this.identity.storeEdition = this.identity.startEdition + 1;
     this.#store = new MemoryStore({ partitionCount: 1 });
   }
 
-  /** The returned function puts the whole data directory back. */
+  /** Snapshots the whole data directory and returns a function that restores it. */
   copy(): () => void {
     const [store, putIdentityBack] = [this.#store.copy(), this.identity.copy()];
     return () => {

@@ -26,7 +26,7 @@ const field: fc.Arbitrary<Field> = fc.oneof(
   fc.record({ kind: fc.constant("string" as const), value: fc.string({ unit: "grapheme", maxLength: 40 }) }),
 );
 
-/** The slow obvious model: arrays of bytes, and integers that cannot overflow. */
+/** Naive reference model that uses byte arrays and bigints. */
 function model({ kind, value }: Field): number[] {
   switch (kind) {
     case "byte":

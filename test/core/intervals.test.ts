@@ -3,7 +3,7 @@ import { Intervals } from "../../core/intervals.js";
 import { SimulatedClock, Skew } from "../simulator/world/clock.js";
 import { World } from "../simulator/world/world.js";
 
-/** Notes when the process is woken, and for whom. */
+/** Records when the process wakes up and which intervals fire. */
 function noted(phaseMs = 0) {
   const world = new World(1);
   const clock = new SimulatedClock(world, new Skew(world, { wallOffsetMs: 0, rate: 1 }));

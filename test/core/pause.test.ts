@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { pause } from "../../core/pause.js";
 
-/** Calls back when the test says so. */
+/** A timer that the test fires manually. */
 class Timer {
   callback: (() => void) | undefined;
 

@@ -7,7 +7,7 @@ function port(connectionsMax: number, bytesMax?: number) {
   const server = Object.assign(new EventEmitter(), { maxConnections: 0 });
   strangers.watch(server);
   const closed: string[] = [];
-  /** "a1" comes from address a, port 1. */
+  /** Opens a connection. The name "a1" means address a, port 1. */
   const open = (name: string) => {
     const ends = { remoteAddress: name[0], remotePort: Number(name[1]) };
     const socket = Object.assign(new EventEmitter(), ends, { destroy: () => closed.push(name) });

@@ -1,20 +1,20 @@
 /**
- * The same random requests to Covey and to dynalite: tables with a local and a global index, items, conditions, updates, queries in
- * pages, scans, batches, in both ways of writing them. What dynalite gets wrong is left out of what is generated, or taken
- * out of what is compared, each with its reason:
+ * Sends the same random requests to Covey and dynalite. They cover tables with a local and a global index, items,
+ * conditions, updates, paginated queries, scans and batches, with both expressions and legacy parameters. The test
+ * works around these dynalite differences:
  *
- * - It has no order of its own for Scan: answers are compared as sets, and pages only by what they add up to.
- * - It measures items in UTF-16 units, and has another formula for numbers: values are short ASCII and small numbers,
- *   and capacities are not compared.
- * - A failed condition carries no item, and tables have no ItemCollectionMetrics: neither is asked for.
- * - It finds no size in an empty string: there are none.
- * - It orders index entries with equal sort keys by a hash; the service promises no order: queries of the index have no
- *   limit, and are compared as sets.
- * - It compares maps, lists and sets by order without complaint: operands of conditions are scalars.
- * - An update that only takes away makes an item where there was none, and one of a path into nothing is an error there:
- *   such updates have a condition that the item exists. (The service makes no item.)
- * - It has the wording of before mid-2026: see test/support/dynalite.ts.
- * - UPDATED_OLD and UPDATED_NEW answer an empty `Attributes` where the service answers none.
+ * - It has no defined Scan order, so results are compared as sets, with all pages combined.
+ * - It measures items in UTF-16 units and sizes numbers differently, so values are short ASCII strings and small
+ *   numbers, and capacity is not compared.
+ * - It returns no item for a failed condition and no ItemCollectionMetrics, so neither is requested.
+ * - It cannot take the size of an empty string, so none are generated.
+ * - It orders index entries with equal sort keys by hash, while DynamoDB guarantees no order. Index queries therefore
+ *   have no limit and are compared as sets.
+ * - It allows ordering comparisons on maps, lists and sets, so condition operands are scalars.
+ * - An update that only removes data creates a missing item (DynamoDB does not), and an update of a path in a missing
+ *   item fails. Such updates require the item to exist.
+ * - It uses the error messages from before mid-2026. See test/support/dynalite.ts.
+ * - UPDATED_OLD and UPDATED_NEW return an empty `Attributes` where DynamoDB omits it.
  */
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -95,7 +95,7 @@ const legacyCondition = fc.oneof(
   fc.constant({ ComparisonOperator: "NOT_NULL" }),
 );
 
-/** Values for those of the tokens that the expressions use: unused ones are refused. */
+/** Adds only the values that the expressions use, because unused ones are rejected. */
 function withValues(
   input: Record<string, unknown>,
   values: Record<string, unknown>,
@@ -286,7 +286,7 @@ async function covey(node: SingleNode, operation: string, input: unknown): Promi
   }
 }
 
-/** An answer with sets, and the items of scans, in one order, and without what the oracle has wrong. */
+/** Normalizes a response by sorting sets and scan results and removing the parts that dynalite gets wrong. */
 function comparable(request: Readonly<Record<string, unknown>>, answer: OracleAnswer): unknown {
   if (!answer.ok) return answer;
   const body = sorted(answer.body) as Record<string, unknown>;

@@ -1,6 +1,6 @@
 /**
- * The database's commands, results and log entries fit in a message between nodes, for the valid input that makes each
- * largest. `SingleNode` throws on any that does not.
+ * Commands, results and log entries must fit in a peer message, even for the largest valid input. `SingleNode` throws
+ * if one does not.
  */
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { ITEM_BYTES_MAX } from "../../core/items/item-size.js";
@@ -20,7 +20,7 @@ const range = (length: number): number[] => Array.from({ length }, (_, i) => i);
 const keyOf = (sk: number, pk = "p") => ({ pk: { S: pk }, sk: { N: `${sk}` } });
 /** 2.4 MB of JSON. */
 const controls = (character = "\u0001") => ({ S: character.repeat(ITEM_BYTES_MAX - 100) });
-/** 3 bytes each for DynamoDB, and 135 bytes of JSON. */
+/** Each number counts as 3 bytes in DynamoDB but takes 135 bytes of JSON. */
 const numbers = (length: number) => ({ L: Array.from({ length }, () => ({ N: "1E125" })) });
 const indexes = (count: number): string[] => range(count).map((i) => `index${i} pk:S sk:N ALL`);
 
@@ -37,7 +37,7 @@ async function putAll(node: SingleNode, count: number, value: object): Promise<v
   for (const sk of range(count)) await node.run("PutItem", { TableName, Item: { ...keyOf(sk), value } });
 }
 
-/** Runs the real feed until the global indexes have these numbers of rows. */
+/** Runs the real feed until the global indexes have these row counts. */
 async function expectIndexCounts(node: SingleNode, counts: readonly number[]): Promise<void> {
   node.feedRunner.start();
   onTestFinished(() => node.feedRunner.stop());

@@ -1,6 +1,6 @@
 /**
- * Every alert fires when it should and stays silent when all is well, says promtool, which evaluates the rules on series of
- * an hour; and every alert has a page that tells what to do.
+ * Uses promtool to evaluate the rules over an hour of samples. Every alert must fire when it should, stay silent
+ * otherwise, and have a runbook page.
  */
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -14,18 +14,17 @@ const rulesFile = join(root, "deploy", "monitoring", "alerts.yaml");
 const rules = readFileSync(rulesFile, "utf8");
 const alerts = [...rules.matchAll(/- alert: (\w+)/g)].map(([, name]) => name!);
 
-/** In promtool's notation, a value for each minute. */
+/** Series in promtool's notation, with one value per minute. */
 const always = (value: number): string => `${value}+0x60`;
 const growing = (perMinute: number): string => `0+${perMinute}x60`;
 
 interface Situation {
-  /** Series that are the same in both. */
+  /** Series shared by the bad and the good case. */
   readonly given?: Readonly<Record<string, string>>;
   readonly bad: Readonly<Record<string, string>>;
   readonly good: Readonly<Record<string, string>>;
 }
 
-/** One series, in a bad and in a good state. */
 function one(series: string, bad: string, good: string): Situation {
   return { bad: { [series]: bad }, good: { [series]: good } };
 }
@@ -85,12 +84,12 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
   },
   CoveyReplicaBehind: one(`covey_hints_oldest_age_seconds{${node}}`, always(4_000), always(60)),
   CoveyReplicasIncomplete: one(`covey_partitions_incomplete{${node}}`, always(2), always(0)),
-  // While partitions move, a node that is scraped first always seems to be behind.
+  // While partitions move, the node that is scraped first always appears to be behind.
   CoveyTopologiesDiffer: {
     given: { [`covey_topology_epoch{${node}}`]: "7+1x60" },
     ...one(`covey_topology_epoch{${other}}`, always(6), "6+1x60"),
   },
-  // In a large cluster, many nodes see the same suspicion.
+  // In a large cluster, many nodes report the same suspicion.
   CoveyNodesSuspected: {
     given: Object.fromEntries(
       Array.from({ length: 9 }, (_, i) => [
@@ -112,7 +111,7 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
   ),
 };
 
-/** An hour and a bit: the longest time that an alert waits. */
+/** Evaluation time, late enough for the slowest alert to fire. */
 const LATER = "60m";
 
 describe("alert rules", () => {
@@ -135,7 +134,7 @@ describe("alert rules", () => {
         ],
       })),
     );
-    // JSON is YAML, too.
+    // JSON is valid YAML.
     const file = join(directory, "tests.yaml");
     writeFileSync(file, JSON.stringify({ rule_files: [rulesFile], evaluation_interval: "5m", tests }));
     execFileSync("promtool", ["test", "rules", file], { stdio: "pipe" });

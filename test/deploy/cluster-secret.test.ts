@@ -1,4 +1,4 @@
-/** Goal: however often an installation is repeated, its cluster secret is created once. */
+/** Goal: the cluster secret is created only once, however often the installation is repeated. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -66,7 +66,7 @@ it("compose.yaml creates a secret once, for its owner only", () => {
   const file = services.provision.environment.COVEY_CLUSTER_SECRET_FILE;
   for (const volume of ["secret", "ca"]) mkdirSync(join(directory, volume));
   const up = (): string => {
-    // `covey ca` has tests of its own, and would need a build.
+    // Stub out `covey ca`, which has its own tests and would need a build.
     execFileSync("sh", ["-ec", `covey() { :; }\n${services.provision.command[0]}`]);
     return readFileSync(file, "utf8");
   };

@@ -1,4 +1,7 @@
-/** Goal: `kubectl apply -k` is refused nothing. Method: every overlay, alone and with all components, is rendered and checked. */
+/**
+ * Goal: `kubectl apply -k` accepts every object. Method: render and validate each overlay, both alone and with all
+ * components.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -88,7 +91,7 @@ describe("the Kubernetes manifests", needs("kubectl"), () => {
     expect(anywhere).toEqual(expect.arrayContaining([53, 443, 6443]));
   });
 
-  /** The namespace demands it: a pod that does not would not be created. */
+  /** The namespace enforces this standard and would reject any pod that violates it. */
   it("pods keep to the restricted security standard", () => {
     const workloads = withComponents("production").filter(({ kind }) =>
       /^(StatefulSet|Deployment|Job)$/.test(kind),
@@ -123,7 +126,7 @@ describe("the Kubernetes manifests", needs("kubectl"), () => {
     expect(new Set(verbs)).toEqual(new Set(["create"]));
     const holders = objects.filter((object) => JSON.stringify(object).includes("covey-cluster-secret"));
     expect(holders.map(({ kind }) => kind).sort()).toEqual(["Job", "Job", "StatefulSet"]);
-    // The kubelet never updates such a mount.
+    // The kubelet never updates a subPath mount.
     expect(JSON.stringify(objects)).not.toContain("subPath");
     expect(JSON.stringify(holders)).toContain('"--protect"');
   });
@@ -184,7 +187,7 @@ it("nodes accept their settings in compose.yaml", () => {
   const { services } = parse(readFileSync(join(DEPLOY, "compose.yaml"), "utf8"), { merge: true }) as {
     services: Record<string, { environment: Record<string, string>; volumes: string[]; build?: object }>;
   };
-  // Docker Compose builds at the same time, and only the first can write an image of that name.
+  // Docker Compose builds services concurrently, and only the first build can write an image of a given name.
   expect(Object.values(services).filter(({ build }) => build !== undefined)).toHaveLength(1);
   for (const name of ["node-1", "node-2", "node-3"]) {
     const { environment, volumes } = services[name]!;

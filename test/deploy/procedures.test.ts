@@ -1,4 +1,4 @@
-/** The Kubernetes procedures in docs/operations.md must fit the manifests. */
+/** Checks that the Kubernetes procedures in docs/operations.md match the manifests. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -1,4 +1,7 @@
-/** Goal: a node learns its zone in old clusters too. Method: the init container's script asks a stand-in for the API server. */
+/**
+ * Goal: a node finds its zone on older Kubernetes versions too. Method: run the init container's script against a fake
+ * API server.
+ */
 import { execFile, execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:https";

@@ -1,4 +1,4 @@
-/** Builds the program before the tests that run it as processes, unless the build is newer than every source. */
+/** Builds the program for the tests that spawn it, unless the build is newer than all sources. */
 import { execFileSync } from "node:child_process";
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ const SOURCES =
   "core proto gossip ring storage replication cluster access database node client sinks cli test/support".split(
     " ",
   );
-/** Written last by every build. */
+/** The last file that a build writes. */
 const BUILT = join(REPOSITORY, "dist", "proto", "generated", "covey.js");
 
 export default async function setup(): Promise<void> {

@@ -1,13 +1,13 @@
 /**
- * Joins the built program into a few files. The tests start hundreds of nodes, and most of what a start costs is finding and
- * reading modules. `start.test.ts` and the Kubernetes tests run the build as it is shipped.
+ * Bundles the built program into a few files. The tests start hundreds of nodes, and most of the startup time goes to
+ * resolving and reading modules. `start.test.ts` and the Kubernetes tests use the unbundled build, as shipped.
  */
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build } from "rolldown";
 import { REPOSITORY } from "../support/local-nodes.js";
 
-/** Returns the path of the file that stands for `dist/node/main.js`. */
+/** Bundles the program and returns the path to use instead of `dist/node/main.js`. */
 export async function bundle(): Promise<string> {
   const directory = join(REPOSITORY, "dist", "bundle");
   await build({
@@ -21,7 +21,7 @@ export async function bundle(): Promise<string> {
   return join(directory, "main.js");
 }
 
-/** Modules go on finding files relative to where they were built. */
+/** Pins `import.meta` to the module's original location, so that relative paths still resolve. */
 function located(code: string, path: string): string {
   return code
     .replaceAll("import.meta.url", JSON.stringify(pathToFileURL(path).href))

@@ -1,4 +1,4 @@
-/** Three replicas, two of which propose: every order of a bounded number of steps. */
+/** Explores every ordering of a bounded number of steps with three replicas, two of which try to lead. */
 import { describe, expect, test } from "vitest";
 import { walk } from "./walk.js";
 import { explore, type ExplorerOptions } from "./explorer.js";

@@ -1,38 +1,38 @@
 /**
- * Looks at every order in which a few replicas can receive each other's messages, campaign, crash and be given writes, up
- * to a bound. A message may arrive at any later moment or never. In every world that can be reached, what was ever
- * committed anywhere must stay as it is (I12).
+ * A bounded model checker that explores every order in which a few replicas can receive messages, campaign, crash and
+ * take writes. A message may be delayed indefinitely or lost. A committed entry must never change in any reachable
+ * world (I12).
  */
 import { nextInteger, type Random } from "../../core/random.js";
 import { NodeStates, type Input, type Loss, type NodeState } from "./node-states.js";
 
 export interface ExplorerOptions {
   readonly voters: readonly string[];
-  /** How often each of these may campaign and be given a write. */
+  /** Maximum number of campaigns and writes for each node. */
   readonly proposers: Readonly<Record<string, { readonly campaigns: number; readonly writes: number }>>;
-  /** Crashes in one world, of any replica. */
+  /** Maximum number of crashes in one world, across all replicas. */
   readonly crashesMax: number;
   readonly loss?: Loss;
-  /** Steps from the beginning. */
+  /** Maximum number of steps from the initial world. */
   readonly depthMax: number;
   readonly worldsMax: number;
 }
 
 export interface Exploration {
   readonly worlds: number;
-  /** False: a bound was reached first. Beyond it nothing was looked at. */
+  /** False if the search reached a limit before it had explored every world. */
   readonly complete: boolean;
-  /** Worlds in which two ballots, or more, have committed something. */
+  /** Number of worlds in which at least two ballots have committed entries. */
   readonly worldsWithTwoBallots: number;
   readonly violation: { readonly message: string; readonly steps: readonly string[] } | undefined;
 }
 
 interface World {
   readonly nodes: readonly NodeState[];
-  /** Numbers of the messages on their way, in ascending order. */
+  /** Ids of the messages in flight, in ascending order. */
   readonly flying: readonly number[];
   readonly budgets: Readonly<Record<string, number>>;
-  /** What was committed anywhere so far. */
+  /** Entries committed so far on any replica. */
   readonly chosen: readonly string[];
   readonly depth: number;
   readonly cameFrom: { readonly world: World; readonly step: string } | undefined;
@@ -44,12 +44,12 @@ interface Flying {
   readonly input: Input;
 }
 
-/** Every world, the nearest first. */
+/** Explores all worlds breadth-first. */
 export function explore(options: ExplorerOptions): Exploration {
   return new Explorer(options).run();
 }
 
-/** Some deep worlds: `count` times a random way of up to `depthMax` steps. */
+/** Takes `count` random walks of up to `depthMax` steps, to sample deep worlds. */
 export function wander(options: ExplorerOptions, random: Random, count: number): Exploration {
   return new Explorer(options).wander(random, count);
 }
@@ -137,11 +137,11 @@ class Explorer {
     return true;
   }
 
-  /** Each step that may come next; calling it takes it. */
+  /** Yields a function for each possible next step. Calling the function takes the step. */
   *#moves(world: World): Generator<() => World> {
     let last: number | undefined;
     for (const [place, number] of world.flying.entries()) {
-      if (number === last) continue; // the same message twice
+      if (number === last) continue; // duplicate message
       last = number;
       const { to, name, input } = this.#messages[number]!;
       const flying = [...world.flying.slice(0, place), ...world.flying.slice(place + 1)];
@@ -162,7 +162,7 @@ class Explorer {
     const left = world.budgets[budget] ?? 0;
     if (left === 0) return;
     const budgets = { ...world.budgets, [budget]: left - 1 };
-    // A write is another one each time.
+    // Each write has different text, so it needs its own name.
     const unique = input.kind === "write" ? `${name} ${input.text}` : name;
     yield () => this.#step({ ...world, budgets }, world, node, unique, input);
   }
@@ -194,7 +194,7 @@ class Explorer {
   }
 }
 
-/** What is chosen when a replica has committed `committed`. Throws when that contradicts what was chosen before. */
+/** Merges a replica's committed entries into the chosen ones. Throws if they conflict. */
 function agreed(chosen: readonly string[], committed: readonly string[]): readonly string[] {
   for (let i = 0; i < Math.min(chosen.length, committed.length); i++) {
     if (chosen[i] !== committed[i])

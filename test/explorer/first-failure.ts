@@ -1,4 +1,4 @@
-/** The same as test/simulator/first-failure.ts, for random ways through the explorer's worlds. */
+/** Like `test/simulator/first-failure.ts`, but for the explorer's random walks. */
 import { parseArgs } from "node:util";
 import { walk } from "./walk.js";
 

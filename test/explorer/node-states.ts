@@ -1,6 +1,6 @@
 /**
- * What one replica does with its inputs, computed once each. The core is deterministic, so its state is named by the
- * inputs it has had; a step from a state is found by giving a fresh replica all of them again.
+ * Memoizes one replica's state transitions. The consensus core is deterministic, so the inputs so far identify its
+ * state. A new step is computed by replaying all of those inputs on a fresh replica.
  */
 import { BALLOT_NONE, compareBallots, type Ballot } from "../../core/ballot.js";
 import { SeededRandom } from "../../core/random.js";
@@ -10,7 +10,7 @@ import { Replica } from "../../replication/consensus/replica.js";
 import type { Outgoing } from "../../replication/consensus/replica-output.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
 
-/** One entry in each Accept, so that they can arrive, or not, one by one. */
+/** Limits each Accept to one entry, so that entries can be delivered or lost individually. */
 const SETTINGS = { ...DEFAULT_REPLICA_SETTINGS, acceptBytesMax: 1 };
 
 export type Input =
@@ -19,14 +19,16 @@ export type Input =
   | { readonly kind: "write"; readonly text: string }
   | { readonly kind: "crash" };
 
-/** What a crash takes with it. Only `nothing` is honest: the others show that the search can fail. */
+/**
+ * The state that a crash destroys. Only `nothing` is realistic. The other values prove that the search can find bugs.
+ */
 export type Loss = "nothing" | "promise" | "log";
 
 export interface NodeState {
   readonly id: number;
   readonly isOpen: boolean;
   readonly canCampaign: boolean;
-  /** Entries that are committed here, as text, from index 1. */
+  /** This replica's committed entries as text, starting at index 1. */
   readonly committed: readonly string[];
 }
 
@@ -35,7 +37,7 @@ export interface Step {
   readonly sent: readonly Outgoing[];
 }
 
-/** The disk of a replica: every write reaches it before anything that depends on it leaves. */
+/** A replica's disk. Every write is durable before any message that depends on it is sent. */
 interface Disk {
   promised: Ballot;
   log: LogEntry[];
@@ -64,7 +66,10 @@ export class NodeStates {
     return this.#states[0]!;
   }
 
-  /** `name` must be the same for the same input. Throws what the core throws, and when a promise goes down. */
+  /**
+   * Applies an input. Equal inputs must have the same `name`. Throws if the core throws or the promised ballot
+   * decreases.
+   */
   step(state: NodeState, name: string, input: Input): Step {
     const key = `${state.id} ${name}`;
     let step = this.#steps.get(key);
@@ -79,7 +84,7 @@ export class NodeStates {
     return step;
   }
 
-  /** The state after `inputs`, and what was sent in the last of their steps. */
+  /** Replays `inputs`. Returns the final state and the messages sent in the last step. */
   #run(inputs: readonly Input[]): Step {
     const disk: Disk = { promised: BALLOT_NONE, log: [] };
     let boot = 1;
@@ -126,7 +131,7 @@ export class NodeStates {
   }
 }
 
-/** Carries out what the core asks for, until it asks for nothing more. */
+/** Processes the core's output until there is none left. Returns the messages to send. */
 function drain(consensus: Replica, disk: Disk): Outgoing[] {
   const sent: Outgoing[] = [];
   for (;;) {

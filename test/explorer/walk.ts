@@ -1,4 +1,4 @@
-/** Random ways through the worlds of three replicas that campaign again and again: deeper than every order can be looked at. */
+/** Random walks with three replicas and repeated campaigns. They reach depths that exhaustive search cannot. */
 import { SeededRandom } from "../../core/random.js";
 import { wander, type Exploration } from "./explorer.js";
 

@@ -9,7 +9,7 @@ import { Keyring } from "../../gossip/wire/keyring.js";
 import type { MemberState } from "../../gossip/wire/member.js";
 import { recordOf } from "./swim/local-member.js";
 
-/** A tenth of the defaults and less: these tests wait for real time to pass. */
+/** At most a tenth of the defaults, because these tests run in real time. */
 const FAST = {
   probeIntervalMs: 100,
   probeTimeoutMs: 40,
@@ -20,7 +20,7 @@ const FAST = {
   streamTimeoutMs: 1_000,
 };
 
-/** Waits for a seed's answer even when this process has to wait for its turn. */
+/** A long timeout, so that a busy test machine does not miss a seed's reply. */
 const PATIENT = { ...FAST, streamTimeoutMs: 60_000 };
 
 const running = new Set<GossipDriver>();
@@ -119,7 +119,7 @@ test("nodes of one keyring join, one with another key does not and is reported",
     seeds: [...seedsOf(first), ...seedsOf(second)],
   });
   await until(() => expect(third.members().length).toBeGreaterThanOrEqual(2));
-  // The second one seals with a key that only it has: it is heard by nobody.
+  // The second node seals with a key that no other node has, so all its packets are rejected.
   await until(() => {
     expect(events).toContainEqual(expect.objectContaining({ kind: "packetRefused", reason: "unknownKey" }));
   });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { advertisedHost } from "../../gossip/resolver.js";
 
-/** A name server that still knows the address from before a restart. */
+/** Simulates a DNS server that still returns the address from before a restart. */
 const resolve = (host: string) => Promise.resolve([host === "covey-0.covey" ? "10.0.0.1" : host]);
 
 it("a node that is bound to an address is there, whatever name servers say", async () => {

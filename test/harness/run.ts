@@ -1,6 +1,6 @@
 /**
- * `npm test`, after the build. Tests in real time wait much, and suffer when they must share the cores. So everything that
- * only computes runs beside them at a low priority, in the time that they leave. Its output is printed after theirs.
+ * Implements `npm test`, after the build. Real-time tests mostly wait, but are sensitive to CPU contention. So the
+ * CPU-bound checks run alongside them at low priority, using the idle time. Their output is printed last.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -9,10 +9,13 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { Guard, TemporaryDirectory } from "../support/guard.js";
 
-/** A tenth of an ordinary share. With much less, vitest could time out while it starts its workers. */
+/** Gives about a tenth of the normal CPU share. With much less, vitest can time out while starting its workers. */
 const NICENESS = 10;
 
-/** Linux may share the cores between sessions first, and every node is one: so this is a session with its own niceness. */
+/**
+ * Linux may divide CPU time between sessions first (autogroups), and each node runs in its own session. So this script
+ * gets its own session and sets that session's niceness.
+ */
 const BACKGROUND = `
 exec 2>&1
 if [ -w /proc/self/autogroup ]; then echo ${NICENESS} > /proc/self/autogroup; fi
@@ -24,7 +27,7 @@ const background = spawn("nice", ["-n", `${NICENESS}`, "sh", "-c", BACKGROUND], 
   detached: true,
   stdio: ["ignore", "pipe", "inherit"],
 });
-// Ctrl-C does not reach another session.
+// Ctrl-C does not reach other sessions, so kill this one on exit.
 const guard = new Guard('kill -TERM "-$1" 2> /dev/null', `${background.pid}`);
 const directory = new TemporaryDirectory("covey-test-");
 const skipSummaryFile = join(directory.path, "skipped");

@@ -1,4 +1,3 @@
-/** Every mutant. */
 import { ATTACHMENT_MUTANTS } from "./attachment-mutants.js";
 import { CACHE_MUTANTS } from "./cache-mutants.js";
 import { CATALOG_MUTANTS } from "./catalog-mutants.js";

@@ -1,4 +1,4 @@
-/** Broken variants of what follows the changes of a table, each without one of the rules X1 to X16. */
+/** Mutants of global indexes, streams and expiry. Each breaks one of the rules X1 to X16. */
 import type { Mutant } from "./mutant.js";
 
 const ITEM_WRITE = "database/replica/item-write.ts";

@@ -1,4 +1,4 @@
-/** The ways in which rows in memory could come to differ from the store, or be read when they must not. */
+/** Mutants that make cached rows diverge from the store, or read them when that is not allowed. */
 import type { Mutant } from "./mutant.js";
 
 const ARENA = "storage/cache/arena.ts";

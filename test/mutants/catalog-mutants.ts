@@ -1,4 +1,4 @@
-/** Broken variants of how a stale catalog is noticed, each without a part of the rules F1 to F5. */
+/** Mutants of stale catalog detection. Each breaks part of the rules F1 to F5. */
 import type { Mutant } from "./mutant.js";
 
 const ITEM_READ = "database/replica/item-read.ts";

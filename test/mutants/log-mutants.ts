@@ -1,4 +1,4 @@
-/** Broken variants of the log: promises, ballots, accepting, committing, applying. */
+/** Mutants of the replicated log, covering promises, ballots, accepting, committing and applying. */
 import type { Mutant } from "./mutant.js";
 
 const ACCEPTOR = "replication/consensus/acceptor.ts";

@@ -35,7 +35,7 @@ const { range, jobs, mutants } = orUsage(USAGE, () => {
   };
 });
 const workshop = await Workshop.open(process.cwd());
-/** What is not broken must pass this many seeds, or catching the mutants means nothing. */
+/** The unmodified code must pass this many seeds. Otherwise, catching a mutant proves nothing. */
 const CONTROL_SEEDS = 30;
 let survivors = 0;
 let unjudged = 0;

@@ -1,24 +1,27 @@
-/** A variant of the product that leaves one rule out, to show that the simulator finds what the rule prevents. */
+/**
+ * A mutant is a patched copy of the code that breaks one rule. It shows that the simulator can detect the resulting
+ * bug.
+ */
 import type { Simulation } from "../simulator/seeds/seed-run.js";
 
 export interface Patch {
-  /** From the root of the repository. */
+  /** Path relative to the repository root. */
   readonly file: string;
-  /** Occurs exactly once in the file: when it does not, the product has changed and the mutant must follow. */
+  /** Must occur exactly once in the file. If it does not, the code has changed and the mutant needs updating. */
   readonly from: string;
   readonly to: string;
 }
 
 export interface Mutant {
   readonly name: string;
-  /** The rule of docs/protocol.md that is left out. */
+  /** The rule in `docs/protocol.md` that this mutant breaks. */
   readonly rule: string;
   readonly patches: readonly Patch[];
-  /** Where it is looked for: in one of the simulations, or by the explorer. Default: `log`. */
+  /** The simulation (or the explorer) that should catch this mutant. Defaults to `log`. */
   readonly foundBy?: Simulation | "explorer";
 }
 
-/** Throws when the patch does not fit exactly once. */
+/** Applies a patch to `source`. Throws unless the patch matches exactly once. */
 export function patched(source: string, { file, from, to }: Patch): string {
   const parts = source.split(from);
   if (parts.length !== 2)

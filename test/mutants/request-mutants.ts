@@ -1,4 +1,4 @@
-/** Broken variants of what is built on the log: reads, conditions, repeated operations, catching up, trimming. */
+/** Mutants of the layers above the log: reads, conditions, retries, catch-up and trimming. */
 import type { Mutant } from "./mutant.js";
 
 const CATCH_UP = "replication/catch-up/catch-up.ts";

@@ -1,9 +1,9 @@
-/** Broken variants of how a node finds out whether its store is the one that it had. */
+/** Mutants of the checks that detect a missing, outdated or damaged store. */
 import type { Mutant } from "./mutant.js";
 
 const EDITION = "storage/directory/store-edition.ts";
 
-/** Other nodes notice most older stores too. */
+/** Disables the check by peers, which would also detect most outdated stores. */
 const NOBODY_REMEMBERS = {
   file: EDITION,
   from: "return remembered.edition > start.startEdition;",

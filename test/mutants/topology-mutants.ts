@@ -1,4 +1,4 @@
-/** Broken variants of how the membership, and with it the configurations of partitions, change. */
+/** Mutants of membership changes and the resulting partition reconfigurations. */
 import type { Mutant } from "./mutant.js";
 
 const CHANGE = "cluster/changes/partition-change.ts";

@@ -1,4 +1,4 @@
-/** Broken variants of transactions, each without one of the rules T1 to T17. */
+/** Mutants of transactions. Each breaks one of the rules T1 to T17. */
 import type { Mutant } from "./mutant.js";
 
 const MACHINE = "database/machine.ts";

@@ -1,11 +1,12 @@
-/** Broken variants of transfers, and of how a node tells its starts apart. Nearly all were once the product. */
+/** Mutants of transfers and of the ids that must differ across restarts. Nearly all of them reproduce past bugs. */
 import type { Mutant, Patch } from "./mutant.js";
 
 const CATCH_UP = "replication/catch-up/catch-up.ts";
 
 /**
- * The checks of each chunk's applied index and first key also keep two overlapping transfers apart, and so hide the mutants
- * that let them overlap. This confines both to the chunks of one transfer, which is harmless by itself.
+ * The checks on each chunk's applied index and first key also separate overlapping transfers, which would mask the
+ * mutants that allow an overlap. These patches limit both checks to the chunks of a single transfer, which is harmless
+ * on its own.
  */
 const CHECKS_PER_TRANSFER: readonly Patch[] = [
   {

@@ -1,4 +1,4 @@
-/** That the machinery of `npm run sim:mutants` can catch a mutant. */
+/** Tests that the harness behind `npm run sim:mutants` can catch a mutant. */
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { ALL_MUTANTS as all } from "./all-mutants.js";
@@ -15,8 +15,9 @@ describe("mutants", () => {
 
   test.each([
     { name: "one replica is a quorum for commits", from: 1, within: 20, by: /I12|I3|I1|I5/ },
-    // It takes a power cut between a promise and the next sync, while a proposer leads that knows nothing of it. That is
-    // rare, and new faults change the seeds: `npm run sim:mutants -- --only "promises are not synced"` finds one.
+    // Catching this mutant requires a power cut between a promise and the next sync, while the leader is unaware of the
+    // promise. That is rare, and adding faults changes which seeds trigger it. To find a new seed, run `npm run
+    // sim:mutants -- --only "promises are not synced"`.
     { name: "promises are not synced", from: 411, within: 20, by: /I12|I1|assertion/ },
   ])("are caught within $within seeds: $name", async ({ name, from, within, by }) => {
     const mutant = all.find((one) => one.name === name)!;

@@ -1,6 +1,6 @@
 /**
- * Makes broken variants of the product: its sources are compiled into a directory of their own, without type checks, and
- * the patches of a mutant are applied on the way. The product itself knows nothing of this.
+ * Builds mutants by transpiling the sources into a temporary directory, without type checks, and applying each mutant's
+ * patches. The production code needs no hooks for this.
  */
 import { spawn } from "node:child_process";
 import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
@@ -11,7 +11,7 @@ import { HEAP_FLAGS } from "../simulator/seeds/heap-flags.js";
 import type { SeedFailure, SeedOutcome } from "../simulator/seeds/seed-run.js";
 import { patched, type Mutant } from "./mutant.js";
 
-/** What a simulated cluster is made of. */
+/** The folders needed to run a simulated cluster. */
 const FOLDERS = [
   "core",
   "ring",
@@ -25,10 +25,10 @@ const FOLDERS = [
   "test/simulator",
   "test/explorer",
 ];
-/** A mutant that goes round in circles is ended after so long; the rare ones need minutes on a busy machine. */
+/** Timeout for mutants that loop forever. Hard-to-catch mutants can take minutes on a busy machine. */
 const RUN_MS_MAX = 900_000;
 
-/** Texts by their path in the repository. */
+/** File contents, keyed by repository path. */
 type Sources = ReadonlyMap<string, string>;
 
 interface SeedRange {
@@ -36,14 +36,17 @@ interface SeedRange {
   readonly seeds: number;
 }
 
-/** `productFails`: the seed fails without the mutation too. `failure` is then the product's, and the mutant is unjudged. */
+/**
+ * `productFails` means that the unmodified code fails the seed too. In that case `failure` comes from the unmodified
+ * code, and the result is inconclusive.
+ */
 type Verdict =
   | { readonly kind: "survived" }
   | { readonly kind: "caught" | "productFails"; readonly seed: number; readonly failure: SeedFailure };
 
 export class Workshop {
   readonly #directory: string;
-  /** By path: every mutant is made of what there was when the workshop was opened. */
+  /** Snapshot of the sources taken by `open`. All mutants are built from it. */
   readonly #sources: Sources;
 
   private constructor(directory: string, sources: Sources) {
@@ -51,7 +54,7 @@ export class Workshop {
     this.#directory = directory;
   }
 
-  /** Compiles the product once. `root` is the repository. */
+  /** Compiles the unmodified code once. `root` is the repository root. */
   static async open(root: string): Promise<Workshop> {
     const workshop = new Workshop(await mkdtemp(join(tmpdir(), "covey-mutants-")), await readSources(root));
     await writeFile(join(workshop.#directory, "package.json"), '{"type":"module"}');
@@ -60,7 +63,7 @@ export class Workshop {
     return workshop;
   }
 
-  /** The directory of the product as it is. */
+  /** Directory of the unmodified build. */
   get original(): string {
     return join(this.#directory, "original");
   }
@@ -69,7 +72,10 @@ export class Workshop {
     await rm(this.#directory, { recursive: true, force: true });
   }
 
-  /** A mutant is caught only if the first seed that it fails passes on the product. Throws when a patch does not fit. */
+  /**
+   * Runs a mutant. It counts as caught only if the unmodified code passes the first seed that the mutant fails. Throws
+   * if a patch does not apply.
+   */
   async judge(mutant: Mutant, range: SeedRange): Promise<Verdict> {
     const outcome = await this.firstFailure(await this.#make(mutant), range, mutant.foundBy);
     if (outcome?.failure === undefined) return { kind: "survived" };
@@ -79,7 +85,7 @@ export class Workshop {
     return { kind: "productFails", seed, failure: control.failure };
   }
 
-  /** Makes the mutant; throws when a patch does not fit. Returns its directory. */
+  /** Builds the mutant and returns its directory. Throws if a patch does not apply. */
   async #make(mutant: Mutant): Promise<string> {
     const sources = patchedSources(this.#sources, mutant);
     const directory = await mkdtemp(join(this.#directory, `${mutant.name.replace(/\W+/g, "-")}-`));
@@ -88,7 +94,7 @@ export class Workshop {
     return directory;
   }
 
-  /** The first seed that fails in a process of its own; undefined when none of them does. */
+  /** Runs the seeds in a child process. Returns the first one that fails, or undefined if all pass. */
   async firstFailure(
     directory: string,
     range: SeedRange,
@@ -102,7 +108,7 @@ export class Workshop {
   }
 }
 
-/** All that a mutant may change. `root` is the repository. */
+/** Reads every source file that a mutant may patch. `root` is the repository root. */
 export async function readSources(root: string): Promise<Sources> {
   const sources = new Map<string, string>();
   for (const folder of FOLDERS) {
@@ -117,7 +123,7 @@ export async function readSources(root: string): Promise<Sources> {
   return sources;
 }
 
-/** By path: what the mutant changes. Throws when a patch does not fit. */
+/** Returns the patched files, keyed by path. Throws if a patch does not apply. */
 export function patchedSources(original: Sources, { patches }: Mutant): Map<string, string> {
   const sources = new Map<string, string>();
   for (const patch of patches) {
@@ -129,7 +135,7 @@ export function patchedSources(original: Sources, { patches }: Mutant): Map<stri
   return sources;
 }
 
-/** Into `directory`, under the same path as in the repository. */
+/** Transpiles `source` into `directory`, keeping its repository path. */
 export async function compile(directory: string, path: string, source: string): Promise<void> {
   const { outputText } = ts.transpileModule(source, {
     compilerOptions: {
@@ -143,7 +149,7 @@ export async function compile(directory: string, path: string, source: string): 
   await writeFile(compiled, outputText);
 }
 
-/** What a script prints. Rejects when it fails or takes too long. */
+/** Runs a script and returns its stdout. Rejects if the script fails or times out. */
 function run(script: string, args: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [...HEAP_FLAGS, script, ...args], {

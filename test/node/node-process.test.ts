@@ -13,7 +13,7 @@ import { StartError } from "../../core/start-error.js";
 import { StoreFailedError } from "../../storage/errors.js";
 import { FailedAssertion } from "../../replication/consensus/assertion.js";
 
-/** A process that only remembers how it ended. */
+/** A fake process that records its errors and exit codes. */
 class FakeHost extends EventEmitter implements ProcessHost {
   readonly stdin = Object.assign(new EventEmitter(), { resume: () => this.stdin }) as never;
   readonly errors: string[] = [];
@@ -33,7 +33,7 @@ class FakeHost extends EventEmitter implements ProcessHost {
   }
 }
 
-/** Time stands still unless told to pass. */
+/** A clock that only advances when the test says so. */
 class StoppedClock implements Clock {
   nowMs = 0;
   readonly #timers = new Set<{ readonly atMs: number; readonly callback: () => void }>();

@@ -1,4 +1,7 @@
-/** The servers act on the traits that operations declare, and the remaining lists of names agree with them. */
+/**
+ * Checks that the servers follow each operation's declared traits, and that the remaining lists of operation names
+ * match them.
+ */
 import { readFileSync } from "node:fs";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { traitsOf } from "../../client/request-route.js";

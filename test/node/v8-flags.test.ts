@@ -7,6 +7,6 @@ it("is what the program asks for itself, when its file is run as a command", () 
   const [firstLine] = readFileSync(new URL("../../node/main.ts", import.meta.url), "utf8").split("\n", 1);
   const variables = Object.entries(MALLOC_ENVIRONMENT).map(([name, value]) => `${name}=${value}`);
   expect(firstLine).toBe(`#!/usr/bin/env -S ${variables.join(" ")} node ${V8_FLAGS.join(" ")}`);
-  // Linux reads no more of it.
+  // Linux truncates longer shebang lines.
   expect(firstLine!.length).toBeLessThan(256);
 });

@@ -1,6 +1,6 @@
 /**
- * Every message that replication makes of the largest payloads fits in a frame of the real transport. Larger payloads fail
- * their own request at once, and nothing else.
+ * Every replication message must fit in a real transport frame, even with the largest payload. A larger payload fails
+ * its own request immediately and affects nothing else.
  */
 import { describe, expect, test, vi } from "vitest";
 import { encodeRecoveryMessage } from "../../cluster/topology/recovery-message.js";
@@ -18,11 +18,11 @@ import type { SimulatedNode } from "../simulator/node.js";
 import { World } from "../simulator/world/world.js";
 import { replaceRow } from "./scrub/flip-bit.js";
 
-/** Leaves room for the rest of its entry. */
+/** Leaves room for the rest of the log entry. */
 const VALUE_BYTES_MAX = PAYLOAD_BYTES_MAX - 100;
 const keyOf = (row: number): Uint8Array => Uint8Array.of(1, row);
 
-/** The sizes that the machine is to make. Without `valueBytes`, it writes nothing. */
+/** Sizes of the data that the state machine should produce. Without `valueBytes`, it writes nothing. */
 interface Sizes {
   readonly row?: number;
   readonly valueBytes?: number;
@@ -50,7 +50,7 @@ const MACHINE: PartitionMachine = {
   read: (command) => Promise.resolve(Buffer.alloc(numberAt(command, 2))),
 };
 
-/** With less memory than one message takes, as on a node with a low `memoryBytesMax`. */
+/** The outbox has less memory than one message needs, as on a node with a low `memoryBytesMax`. */
 const newOutbox = (): Outbox => new Outbox(DEFAULT_PEER_LIMITS, new MemoryShare("test", MEBIBYTE));
 
 function fits(message: PeerMessage): boolean {
@@ -68,7 +68,7 @@ async function start(settings: Partial<ReplicationSettings> = {}, nodeCount = 3)
     settings: { scrubIntervalMs: 0, ...settings },
     layer: () => ({ machine: MACHINE, onCommandBug, start: () => Promise.resolve() }),
   });
-  /** The kinds of messages that were sent with more than half of the largest payload. */
+  /** Kinds of the messages sent that exceeded half the maximum payload size. */
   const large = new Set<string>();
   cluster.network.intercept = ({ message }) => {
     const outbox = newOutbox();
@@ -149,7 +149,7 @@ test.each([
 ])("a transfer carries remembered results that exceed one message and are %s", async (_, settings) => {
   const { world, a, b, write } = await start(settings);
   const sizes = (i: number): Sizes => ({ valueBytes: 1, resultBytes: 3 * MEBIBYTE + i });
-  // All at once, so that they are trimmed together.
+  // Write concurrently, so that the entries are trimmed together.
   const writes = Array.from({ length: 12 }, (_, i) =>
     a.driver.write(0, commandOf(sizes(i)), { operationId: `op${i}` }),
   );
@@ -191,7 +191,7 @@ describe("an oversized payload fails at once, is counted and logged, and the par
 test("the largest topology fits in the messages about it, and so does a digest of all its partitions", () => {
   const { members, partitions, replicationFactor, fenced, text } = TOPOLOGY_LIMITS;
   const big = Number.MAX_SAFE_INTEGER;
-  // Nodes generate their ids; operators choose names and zones.
+  // Ids are generated, but operators choose names and zones, which can contain any character.
   const ids = (length: number): string[] => Array.from({ length }, (_, i) => `${i}`.padEnd(text, "x"));
   const name = "\u0001".repeat(text);
   const nodes = ids(members);

@@ -1,6 +1,7 @@
 /**
- * Goal: nothing that belongs to one start of a node passes for another start's (R38). Method: the node starts again with the
- * same boot count, as it does from an older copy of its data directory, and is handed messages from the start before.
+ * Goal: a node never mistakes messages or ids from an earlier start for its current start's (R38). Method: restart the
+ * node with the same boot count, as after restoring an older data directory, and replay messages from the previous
+ * start.
  */
 import { beforeEach, expect, test } from "vitest";
 import type { PeerMessage } from "../../replication/messages.js";
@@ -58,7 +59,7 @@ test("a replica that lost its memory does not get its vote from answers to an ea
   await restart(n3, { distrusted: true });
   await pass(10_000);
   const answers = sent.filter(({ to, message }) => to === "n3" && message.kind === "promised");
-  // Only n1 and n3 get this write. Then n1 is away, and n3 loses it.
+  // Only n1 and n3 get this write. Then n1 goes down and n3 loses it.
   n2.crash({ powerCut: false });
   const older = n3.disk.copy();
   await put(n1, "x", 2);
@@ -107,7 +108,7 @@ test("the last chunk of an earlier start's transfer does not finish a new one", 
 test("a scrub takes the place of one that an earlier start left open", async () => {
   await put(n1, "x", 1);
   await pass(1_000);
-  // Often enough for the ids to go down as well as up.
+  // Restart often enough that the random ids go both up and down.
   for (let start = 0; start < 6; start++) {
     const report = await world.within(1_000, n3.driver.scrub(0));
     expect(report?.replicas).toHaveLength(3);

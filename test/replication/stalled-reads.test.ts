@@ -1,6 +1,6 @@
 /**
- * Goal: a replica whose data are replaced or deleted during a read does not report the rows as absent (R18, R30). Method: one
- * node's disk stalls while a transfer begins there or the replica is closed.
+ * Goal: a replica whose data is replaced or deleted during a read does not report the rows as absent (R18, R30).
+ * Method: stall one node's disk while a transfer to it starts or its replica is closed.
  */
 import { beforeEach, expect, test } from "vitest";
 import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
@@ -17,7 +17,7 @@ import { World } from "../simulator/world/world.js";
 import { replaceRow, rowsOf } from "./scrub/flip-bit.js";
 
 const SYSTEM = 1;
-/** A short absence needs a transfer, which brings one row at a time. */
+/** With these settings, even a short outage requires a transfer, at one row per chunk. */
 const SETTINGS = {
   scrubIntervalMs: 0,
   quorumReadAfterMs: 0,
@@ -32,7 +32,7 @@ let world: World;
 let cluster: SimulatedCluster;
 let n1: SimulatedNode, n2: SimulatedNode, n3: SimulatedNode;
 let groups: Map<SimulatedNode, SystemGroupFollower>;
-/** Reads of n1's store look at the rows, and its writes resolve, only after these. */
+/** n1's store waits for these before it reads any rows or resolves a write. */
 let stalls: { reads?: Promise<void>; writes?: Promise<void> };
 
 beforeEach(async () => {
@@ -80,7 +80,7 @@ function makeStallable({ disk }: SimulatedNode): void {
   };
 }
 
-/** Returns what ends the stall. */
+/** Returns a function that ends the stall. */
 function stall(what: keyof typeof stalls): () => void {
   let end!: () => void;
   stalls[what] = new Promise((resolve) => (end = resolve));
@@ -92,7 +92,7 @@ async function until(isTrue: () => boolean): Promise<void> {
   expect(isTrue()).toBe(true);
 }
 
-/** Until a transfer has deleted n1's rows, and brought just the first one back. */
+/** Waits until a transfer has cleared n1's rows and restored only the first one. */
 const untilCleared = (partition: number) =>
   until(() => n1.driver.replicaOf(partition)!.catchUp.transferredBytes > 0);
 

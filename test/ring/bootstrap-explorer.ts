@@ -1,9 +1,9 @@
 /**
- * Explores every order in which a few nodes can exchange messages, crash, restart and lose their disks while they try to
- * form a cluster. Messages are never used up: each may be delivered never, late, or again and again.
+ * Explores every interleaving of messages, crashes, restarts and disk wipes among a few bootstrapping nodes. Messages
+ * are never consumed, so each can be delivered late, repeatedly, or never.
  *
- * What one node does depends on its own state and one input alone, so each such step is computed once; the search over
- * whole worlds then only puts numbers of states and messages together.
+ * A node's step depends only on its own state and one input, so steps are memoized. The global search then only
+ * combines state and message ids.
  */
 import {
   Bootstrap,
@@ -17,21 +17,24 @@ import type { Candidate } from "../../cluster/founding/readiness.js";
 
 export interface World {
   readonly expect: number;
-  /** Every identity that may ever live. Those of one name are lives of one node, in order, a wiped disk between them. */
+  /**
+   * Every identity that can ever exist. Identities with the same name are successive incarnations of one node,
+   * separated by disk wipes.
+   */
   readonly identities: readonly { readonly nodeId: string; readonly name: string }[];
-  /** No node begins a round above this one. */
+  /** The highest round that a node may start. */
   readonly roundMax: number;
-  /** Crashes and wipes in one run, together. */
+  /** Maximum number of crashes plus wipes per run. */
   readonly faultsMax: number;
 }
 
-/** A deliberate fault of the core, to show that the explorer finds what the rule left out would prevent. */
+/** A bug injected into the state machine, to show that the explorer catches the violation of a rule. */
 export interface Mutation {
   beforeStep?(state: BootstrapState, message: BootstrapMessage | undefined): BootstrapState;
   afterRestart?(record: BootstrapRecord): BootstrapRecord;
-  /** Acts on messages of rounds that are over, so they must not be dropped from the search. */
+  /** The mutant acts on messages from past rounds, so the search must not prune them. */
   readonly heedsOldMessages?: boolean;
-  /** Sends what should have waited for the disk. */
+  /** The mutant sends messages before its write is durable. */
   readonly sendsEarly?: boolean;
 }
 
@@ -39,7 +42,7 @@ export interface Exploration {
   readonly states: number;
   /** States in which some node has formed a cluster. */
   readonly formed: number;
-  /** Two living nodes in two clusters: how it came about, one action a line. */
+  /** The actions that led to two live nodes being in different clusters, one per line. */
   readonly violation?: readonly string[] | undefined;
 }
 
@@ -49,7 +52,7 @@ interface Flight {
   readonly message: BootstrapMessage;
 }
 
-/** A world: the number of each identity's state, and the numbers of all messages sent, ascending. */
+/** A global state: each identity's state id, and the sorted ids of all messages sent. */
 interface Snapshot {
   readonly nodes: readonly number[];
   readonly sent: readonly number[];
@@ -68,10 +71,10 @@ interface Trace {
   readonly before: Trace | undefined;
 }
 
-/** The state of an identity that does not live: not yet, or no more. */
+/** State of an identity that has not started yet or has been wiped. */
 const ABSENT = -1;
 
-/** Gives equal values the same number. */
+/** Interns values, so that equal values get the same id. */
 class Numbering<T> {
   readonly values: T[] = [];
   readonly #numbers = new Map<string, number>();
@@ -85,7 +88,10 @@ class Numbering<T> {
   }
 }
 
-/** Throws when there are more than `statesMax` states: a search that ends early proves nothing. */
+/**
+ * Searches all reachable states. Throws if there are more than `statesMax`, because an incomplete search proves
+ * nothing.
+ */
 export function explore(
   world: World,
   { statesMax, mutation = {} }: { statesMax: number; mutation?: Mutation },
@@ -94,7 +100,7 @@ export function explore(
   const states = new Numbering<BootstrapState>();
   const flights = new Numbering<Flight>();
   const steps = new Map<string, Step>();
-  /** By the number of the message, then by that of its receiver's state. */
+  /** Memoized deliveries, keyed by message id and then by the receiver's state id. */
   const deliveries: Map<number, Delivery[]>[] = [];
   const blank = states.of(normal(fresh(BOOTSTRAP_RECORD_NONE)));
   const views = identities.map((_, node) => viewsOf(world, node));
@@ -113,7 +119,7 @@ export function explore(
   const frontier: { snapshot: Snapshot; trace: Trace | undefined }[] = [
     { snapshot: start, trace: undefined },
   ];
-  // Depth first: faults show up soonest in long runs.
+  // Search depth first, because violations are found soonest in long runs.
   for (let entry = frontier.pop(); entry !== undefined; entry = frontier.pop()) {
     for (const [action, successor] of successorsOf(entry.snapshot)) {
       const snapshot = withoutDeadMessages(successor);
@@ -151,7 +157,7 @@ export function explore(
       const number = snapshot.nodes[to]!;
       if (number === ABSENT) continue;
       for (const [action, step] of deliveriesOf(flight, number)) {
-        // Most messages have been delivered before and change nothing.
+        // Most messages were already delivered and change nothing.
         if (step.state === number && step.sends.every((sent) => snapshot.sent.includes(sent))) continue;
         yield [action, moved(snapshot, to, step)];
       }
@@ -163,7 +169,7 @@ export function explore(
     const known = byState.get(number);
     if (known !== undefined) return known;
     const { from, to, message } = flights.values[flight]!;
-    // Only a prepare is judged by who can be reached.
+    // Only the handling of a prepare depends on which nodes are reachable.
     const found = (message.kind === "prepare" ? views[to]! : [[]]).map((view, i): Delivery => {
       const act = (core: Bootstrap): BootstrapEffect[] => core.receive(identities[from]!.nodeId, message, 0);
       const step = stepOf(to, number, `${flight} ${i}`, act, { view, message });
@@ -218,9 +224,9 @@ export function explore(
     }
   }
 
-  /** Drops messages that can never again have an effect: worlds that differ only in those have the same future. */
+  /** Drops messages that can no longer have any effect, so that equivalent states are merged. */
   function withoutDeadMessages(snapshot: Snapshot): Snapshot {
-    // What such a core makes of old messages is not for this function to say.
+    // We cannot predict how this mutant reacts to old messages.
     if (mutation.heedsOldMessages === true) return snapshot;
     const stateOf = (node: number): BootstrapState | undefined => states.values[snapshot.nodes[node]!];
     const isPast = (state: BootstrapState | undefined, ballot: Ballot): boolean =>
@@ -230,7 +236,7 @@ export function explore(
     const sent = snapshot.sent.filter((flight) => {
       const { from, to, message } = flights.values[flight]!;
       const state = stateOf(to);
-      // A wiped life is over; one that has not begun may still be told what was sent to it.
+      // A wiped identity never returns, but one that has not started yet can still receive its messages.
       if (state === undefined) return !snapshot.nodes.some((later, i) => later !== ABSENT && follows(i, to));
       switch (message.kind) {
         case "formed":
@@ -263,7 +269,7 @@ export function explore(
     const effects = act(core);
     const early = mutation.sendsEarly === true ? (core.state.writing?.then ?? []) : [];
     const sends = [...effects, ...early].flatMap((effect) => {
-      // A refusal only ends its round, as a restart does.
+      // Skip refusals. They only end a round, which restarts already cover.
       if (effect.kind !== "send" || effect.message.kind === "refuse") return [];
       const to = identities.findIndex(({ nodeId }) => nodeId === effect.to);
       return [flights.of({ from: node, to, message: effect.message })];
@@ -293,7 +299,7 @@ function coreOf({ identities, expect }: World, node: number, state: BootstrapSta
     settings: { clusterName: "test", expect, partitionCount: 1, replicationFactor: 1 },
     retryMs: 0,
     takeOverMs: 0,
-    // One identity per ballot, the same in every order of events that leads there.
+    // Derive the id from the ballot, so that it is the same in every interleaving.
     newId: () => `${nodeId}.${state.round?.ballot.round ?? state.writing?.record.promised.round ?? 0}`,
   };
   return Bootstrap.from(options, state);
@@ -304,7 +310,7 @@ function fresh(record: BootstrapRecord): BootstrapState {
   return { record, sequence: 0, candidates: [], seeds: [], roundSeen: 0, announced };
 }
 
-/** Without what does not matter for what can happen next. */
+/** Strips the parts of a state that cannot affect future steps. */
 function normal({ record, writing, round }: BootstrapState): BootstrapState {
   const running = round !== undefined && record.formed === undefined;
   return {
@@ -320,7 +326,7 @@ function candidateOf({ identities, expect }: World, node: number): Candidate {
   return { nodeId, name, clusterName: "test", expect };
 }
 
-/** Every set of others, of different names, with which a node can be as many as expected. */
+/** Returns every set of other nodes, with distinct names, that brings this node up to the expected count. */
 function viewsOf(world: World, self: number): Candidate[][] {
   const others = world.identities
     .map((_, node) => candidateOf(world, node))

@@ -1,6 +1,6 @@
 /**
- * The figures of docs/adr/0004-placement.md: for sizes of cluster, zones, partitions and replicas, how even a placement
- * is and what it moves when one node joins or leaves.
+ * Computes the statistics in docs/adr/0004-placement.md: how even a placement is and how much moves when a node joins
+ * or leaves, for various numbers of nodes, zones, partitions and replicas.
  */
 import { fairShares, roundedUp } from "../../ring/fair-share.js";
 import { place, type PlacementMember } from "../../ring/placement.js";
@@ -13,18 +13,18 @@ export interface Shape {
 }
 
 export interface Figures {
-  /** The worst load over its bound, max(1.05 * share, share rounded up): at most 1. */
+  /** Highest ratio of a node's load to its bound, max(1.05 * share, share rounded up). Must be at most 1. */
   readonly loadOverBound: number;
-  /** Replicas that came to a node which did not have the partition, over the ideal. */
+  /** Replicas moved to a node that did not hold the partition, divided by the ideal number. */
   readonly joinMoves: number;
   readonly leaveMoves: number;
-  /** Most first positions of a node over partitionCount / nodes rounded up. */
+  /** Most partitions for which one node is first, divided by partitionCount / nodes rounded up. */
   readonly firstsOverShare: number;
-  /** First positions changed by the join over the new node's share, rounded up. */
+  /** First positions changed by the join, divided by the new node's share rounded up. */
   readonly firstsMoved: number;
 }
 
-/** Node names that are spread over the ring as real ones are. Node i stands in zone i modulo `zones`. */
+/** Returns members whose names spread over the ring like real ones. Node i is in zone i modulo `zones`. */
 export function membersOf({ nodes, zones }: Pick<Shape, "nodes" | "zones">): PlacementMember[] {
   return Array.from({ length: nodes }, (_, i) => ({
     nodeId: `node-${String(i).padStart(3, "0")}`,
@@ -39,7 +39,7 @@ export function countHolders(placement: readonly (readonly string[])[]): Map<str
   return loads;
 }
 
-/** Replicas in `after` on nodes that did not hold the partition in `before`. */
+/** Counts the replicas in `after` on nodes that did not hold the partition in `before`. */
 export function replicasMoved(
   before: readonly (readonly string[])[],
   after: readonly (readonly string[])[],
@@ -51,7 +51,9 @@ export function replicasMoved(
   );
 }
 
-/** What nodes gain in share: no way from one fair placement to another moves less, but for rounding. */
+/**
+ * Returns the sum of all increases in share. Apart from rounding, this is the fewest moves between two fair placements.
+ */
 export function idealMoves(
   before: readonly PlacementMember[],
   after: readonly PlacementMember[],
@@ -106,12 +108,12 @@ export function figuresOf(shape: Shape): Figures {
   };
 }
 
-/** Nothing moved where nothing had to is as good as it gets. */
+/** Returns moved / ideal, treating 0 / 0 as 0. */
 function over(moved: number, ideal: number): number {
   return moved === 0 ? 0 : moved / ideal;
 }
 
-/** The table of the ADR, in Markdown: per size of cluster, the worst of every other dimension. */
+/** Renders the ADR's table in Markdown, with the worst case over the other dimensions for each cluster size. */
 export function figuresTable(): string {
   const rows = [3, 4, 5, 6, 10, 30, 50, 100].flatMap((nodes) =>
     [64, 256, 1024].map((partitionCount) => {

@@ -33,7 +33,7 @@ const anyMembers: fc.Arbitrary<PlacementMember[]> = fc
   )
   .map((members) => members.map((member, i) => ({ ...member, nodeId: `n${i}` })));
 
-/** What holds of every placement, whatever the members. */
+/** Asserts the invariants that every placement must satisfy. */
 function expectSound(
   placement: readonly (readonly string[])[],
   members: readonly PlacementMember[],

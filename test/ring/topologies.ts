@@ -1,4 +1,4 @@
-/** Small topologies for tests, and what all of them must satisfy. */
+/** Builds small topologies for tests and checks their invariants. */
 import { expect } from "vitest";
 import type { MembershipChange } from "../../cluster/changes/membership-change.js";
 import { commitmentOf, planMoves } from "../../cluster/changes/move-plan.js";
@@ -19,7 +19,7 @@ export function topologyOf(nodeIds: readonly string[], options: { partitionCount
   });
 }
 
-/** The next document; fails when a change is refused. */
+/** Applies the changes and returns the next document. Throws if one is rejected. */
 export function changed(topology: Topology, ...changes: readonly TopologyChange[]): Topology {
   const outcome = applyChanges(topology, changes);
   if (outcome.kind === "refused") throw new Error(`${outcome.code}: ${outcome.reason}`);
@@ -29,14 +29,14 @@ export function changed(topology: Topology, ...changes: readonly TopologyChange[
   return outcome.topology;
 }
 
-/** The next document, with the changes and their plan committed; nothing has moved yet. */
+/** Returns the next document with the changes and their plan committed, before anything has moved. */
 export function planned(topology: Topology, ...changes: readonly MembershipChange[]): Topology {
   const plan = planMoves(topology, changes, () => 1);
   if (plan.kind === "refused") throw new Error(`${plan.code}: ${plan.reason}`);
   return changed(topology, ...commitmentOf(plan));
 }
 
-/** The code with which a change is refused, or "changed". */
+/** Returns the rejection code, or "changed" on success. */
 export function codeOf(topology: Topology, ...changes: readonly TopologyChange[]): string {
   const outcome = applyChanges(topology, changes);
   return outcome.kind === "refused" ? outcome.code : outcome.kind;

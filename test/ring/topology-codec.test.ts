@@ -22,7 +22,7 @@ describe("an encoded topology", () => {
     for (const topology of [base, busy]) {
       const decoded = decodeTopology(encodeTopology(topology));
       expect(decoded).toEqual(topology);
-      // Nodes print it, and what they print is compared.
+      // Key order matters, because the JSON from different nodes is compared as text.
       expect(JSON.stringify(decoded.partitions)).toBe(JSON.stringify(topology.partitions));
     }
   });

@@ -1,4 +1,4 @@
-/** Compares, while nodes run, every entry that they apply with what others applied at the same index (I12). */
+/** Checks during a run that all nodes apply the same entry at each index (I12). */
 import type { Applier, LogAgreement } from "../checkers/log-agreement.js";
 import { compareBytes } from "../../core/bytes.js";
 import type { LogIndex } from "../../core/ids.js";
@@ -10,10 +10,10 @@ export class AppliedWatch<Node extends Applier> {
   readonly #agreement: LogAgreement;
   readonly #families: readonly Family[];
   readonly #onTransfer: (node: Node, disk: SimulatedDisk, family: Family) => void;
-  /** How far each node's disk shows each family as applied; undefined while a transfer replaces it. */
+  /** The applied index on disk, per node and family. Undefined while a transfer is replacing the family. */
   readonly #applied = new Map<Node, Map<Family, LogIndex | undefined>>();
 
-  /** `onTransfer` is called when a transfer to the node is complete. */
+  /** `onTransfer` is called when a node has received a complete transfer. */
   constructor(options: {
     readonly agreement: LogAgreement;
     readonly families: readonly Family[];
@@ -24,12 +24,12 @@ export class AppliedWatch<Node extends Applier> {
     this.#onTransfer = options.onTransfer;
   }
 
-  /** A life of the node begins: its disk is read. */
+  /** Reads the applied indexes from the node's disk when it starts. */
   started(node: Node, disk: SimulatedDisk): void {
     this.#applied.set(node, new Map(this.#families.map((family) => [family, appliedOn(disk, family) ?? 0])));
   }
 
-  /** Throws InvariantViolation. */
+  /** Checks the entries that a disk write applied. Throws InvariantViolation. */
   written(node: Node, disk: SimulatedDisk, mutations: readonly Mutation[]): void {
     for (const { family, key, end } of mutations) {
       if (!this.#families.includes(family)) continue;
@@ -56,7 +56,9 @@ export class AppliedWatch<Node extends Applier> {
   }
 }
 
-/** Undefined: nothing was applied yet, or a transfer has cleared the family. */
+/**
+ * Returns the applied index on disk, or undefined if nothing has been applied yet or a transfer has cleared the family.
+ */
 export function appliedOn(disk: SimulatedDisk, family: Family): LogIndex | undefined {
   const range = { gte: APPLIED_KEY, lt: Uint8Array.of(...APPLIED_KEY, 0), limit: 1 };
   const [row] = disk.rowsNow(family, range);

@@ -1,6 +1,7 @@
 /**
- * One seeded run in two phases: clients work while faults harm the cluster; then everything is healed, and the cluster
- * must converge and the history must hold. The seed decides everything; faults can be left out one by one.
+ * One seeded run in two phases. First, clients send requests while faults are injected. Then all faults heal, the
+ * cluster must converge, and the history is checked. The seed determines everything, and individual faults can be
+ * skipped.
  */
 import { LogAgreement } from "../checkers/log-agreement.js";
 import { MonotonicReads } from "../checkers/monotonic-reads.js";
@@ -23,9 +24,9 @@ export interface ChaosOptions {
   readonly chaosMs?: number;
   readonly clientCount?: number;
   readonly machine?: () => PartitionMachine;
-  /** Numbers of faults that do not happen. */
+  /** Numbers of the faults to skip. */
   readonly without?: ReadonlySet<number>;
-  /** Prints what happens. */
+  /** Receives a log of the run's events. */
   readonly log?: (line: string) => void;
 }
 
@@ -33,7 +34,7 @@ const CHAOS_MS = 12_000;
 const CALM_MS = 1_500;
 const CLIENTS = 6;
 
-/** Throws InvariantViolation, or the assertion of the product that failed. */
+/** Runs one seed. Throws InvariantViolation, or the error from a failed assertion in Covey itself. */
 export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
   const world = new World(options.seed);
   const log = options.log ?? ((): void => undefined);
@@ -63,7 +64,7 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
   await world.run(world.nowMs + (options.chaosMs ?? CHAOS_MS));
   nemesis.heal();
   log(`${world.nowMs.toFixed(0)} ms: healed`);
-  // Clients go on for a while: what the faults left behind must not show now.
+  // Keep the clients running for a while, to expose any damage that the faults left behind.
   await world.run(world.nowMs + CALM_MS);
   workload.stop();
   await new Recovery(cluster, workload).complete();
@@ -79,7 +80,7 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
   };
 }
 
-/** What a run did, for its report. */
+/** Collects the counts for a run's report. */
 export function countsOf(
   { network, nodesUp, integrity }: SimulatedCluster,
   history: History,
@@ -111,7 +112,7 @@ export function countsOf(
   };
 }
 
-/** The faults of a run, without those that are left out. */
+/** Returns a run's faults, minus the skipped ones. */
 export function faultsOf({ seed, chaosMs = CHAOS_MS, without }: ChaosOptions): Fault[] {
   const world = new World(seed);
   const { nodeCount, corruptible } = drawShape(world.stream("shape"));

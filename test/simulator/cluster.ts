@@ -1,4 +1,4 @@
-/** A simulated cluster: real replication drivers over disks in memory, a simulated network and virtual time. */
+/** A simulated cluster of real replication drivers, with in-memory disks, a simulated network and virtual time. */
 import { nextBetween } from "../../core/random.js";
 import type { NodeId } from "../../core/ids.js";
 import type { Corruption } from "../../replication/context/integrity.js";
@@ -18,28 +18,27 @@ import { Network } from "./world/network.js";
 import { SimulatedNode } from "./node.js";
 import type { World } from "./world/world.js";
 
-/** Sees what nodes do while they run. */
+/** Callbacks for observing nodes during a run. */
 export interface ClusterObserver {
-  /** A life of a node begins; its disk can be read. */
+  /** The node's process has started, and its disk can be read. */
   started(node: SimulatedNode): void;
-  /** It has read its disk, and has not yet done anything. */
+  /** The node has loaded its disk but has not done anything else yet. */
   ready(node: SimulatedNode): void;
-  /** The node has written to its disk. */
   written(node: SimulatedNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void;
   /** The node has handled a message. */
   turned(node: SimulatedNode): void;
-  /** The node ended itself, because its store failed. */
+  /** The node exited because its store failed. */
   stopped(node: SimulatedNode): void;
-  /** The node has found that it, or a replica that it compared with its own, holds something wrong. */
+  /** The node found corruption in its own replica or in one that it compared with. */
   corrupted(node: SimulatedNode, found: Corruption): void;
 }
 
-/** What one life of a node runs above replication. */
+/** The layer that a node runs on top of replication. Each restart creates a new one. */
 export interface NodeLayer extends Pick<
   ReplicationOptions,
   "machine" | "onSystemApplied" | "onOutbox" | "onCommandBug"
 > {
-  /** Replication has read the disk, and has not yet heard of anybody. */
+  /** Called after replication has loaded the disk and before it receives any messages. */
   start(replication: ReplicationDriver, cache: RowCache): Promise<void>;
 }
 
@@ -48,23 +47,23 @@ export interface ClusterOptions {
   readonly partitionCount: number;
   readonly replicationFactor: number;
   readonly settings?: Partial<ReplicationSettings>;
-  /** Of each node's row cache. Default: roomy, tiny or none, by the seed. */
+  /** Size of each node's row cache. By default, the seed selects a large cache, a tiny one or none. */
   readonly cacheBytes?: number;
   readonly machine?: () => PartitionMachine;
-  /** What runs above replication, instead of `machine`. */
+  /** Creates the layer above replication. Replaces `machine`. */
   readonly layer?: (node: SimulatedNode, life: { clock: SimulatedClock; transport: Transport }) => NodeLayer;
-  /** Whether the nodes take one of them to be about to stop. Default: none. */
+  /** Whether peers consider a node to be shutting down. Defaults to false for all nodes. */
   readonly isLeaving?: (nodeId: NodeId) => boolean;
-  /** Rows in which bits flip. Default: those of the registers. */
+  /** Key ranges in which bits may flip. Defaults to the ranges of the register workload. */
   readonly flipPlaces?: (partition: number) => readonly FlipPlace[];
-  /** Bounds of the time that a durable write takes, in milliseconds. Default 0.2 to 2. */
+  /** Minimum and maximum latency of a durable write, in milliseconds. Defaults to 0.2 and 2. */
   readonly syncMs?: readonly [number, number];
-  /** Small random delays at the store and at the ends of turns. Default false. */
+  /** Adds small random delays in the store and at the end of each turn. Defaults to false. */
   readonly buggify?: boolean;
   readonly observer?: ClusterObserver;
 }
 
-/** The replicas of one partition that are up. */
+/** The running replicas of one partition. */
 export interface PartitionReplicas {
   readonly partition: number;
   readonly replicas: readonly { readonly node: SimulatedNode; readonly replica: PartitionReplica }[];
@@ -74,10 +73,10 @@ export class SimulatedCluster {
   readonly world: World;
   readonly network: Network;
   readonly flips = new FlippedBits();
-  /** What lives that are over have found. */
+  /** Integrity counters accumulated from processes that have exited. */
   readonly integrity = new IntegrityTotal();
   readonly options: ClusterOptions;
-  /** By partition; the last one is the system group's. */
+  /** Indexed by partition. The last entry is for the system group. */
   configurations: readonly Configuration[];
   readonly nodes: readonly SimulatedNode[];
 
@@ -111,7 +110,7 @@ export class SimulatedCluster {
     }));
   }
 
-  /** The nodes in ring order from a partition's point on: its replicas come first. */
+  /** Returns the nodes in ring order, starting with the partition's replicas. */
   ringOf(partition: number): string[] {
     return this.nodes.map((_, i) => this.nodes[(partition + i) % this.nodes.length]!.nodeId);
   }
@@ -128,7 +127,7 @@ export class SimulatedCluster {
     await this.world.within(5_000, Promise.all(this.nodes.map((node) => node.start())));
   }
 
-  /** Starts a node while the world runs. */
+  /** Starts a node and advances the simulation until it is up. */
   startNode(node: SimulatedNode): Promise<void> {
     return this.world.within(5_000, node.start());
   }

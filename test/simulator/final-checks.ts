@@ -1,4 +1,4 @@
-/** Everything that is checked when a run is over and its cluster has converged. */
+/** The checks that run at the end, after the cluster has converged. */
 import { checkAcknowledgedWrites } from "../checkers/acknowledged-writes.js";
 import { checkCounters, checkLoggedOnce, type CounterTotal } from "../checkers/exactly-once.js";
 import { checkFailedWrites } from "../checkers/failed-writes.js";
@@ -14,17 +14,17 @@ import type { SimulatedCluster } from "./cluster.js";
 import { printHistory, type History } from "./history.js";
 import { replay, stateOn } from "./replayed-state.js";
 
-/** Below so many operations that succeeded, a run has shown nothing. */
+/** A run with fewer successful operations than this proves nothing. */
 const USEFUL_OPERATIONS = 10;
 
 export interface Findings {
-  /** Keys whose history was too hard for the bounded search. */
+  /** Number of keys whose history exceeded the linearizability search limit. */
   readonly undecided: number;
-  /** Entries that were applied, in all partitions together. */
+  /** Total number of applied entries across all partitions. */
   readonly entries: number;
 }
 
-/** Throws InvariantViolation. */
+/** Runs all final checks. Throws InvariantViolation. */
 export function checkRun(cluster: SimulatedCluster, history: History, agreement: LogAgreement): Findings {
   if (history.counts.ok < USEFUL_OPERATIONS)
     throw new InvariantViolation("usefulness", `only ${history.counts.ok} operations succeeded`);
@@ -46,7 +46,9 @@ export function checkRun(cluster: SimulatedCluster, history: History, agreement:
   return { undecided: checkHistories(history, logged), entries: logged.length };
 }
 
-/** The agreed logs only tell the search where to look first. */
+/**
+ * Checks each key for linearizability and returns the number of undecided keys. The agreed logs are only a search hint.
+ */
 function checkHistories(history: History, logged: readonly LoggedOperation[]): number {
   const positions = new Map(logged.map(({ operationId, index }) => [operationId, index]));
   let undecided = 0;

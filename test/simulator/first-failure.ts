@@ -1,6 +1,6 @@
 /**
- * Runs seeds until one fails, and prints that outcome as one line of JSON; `null` when none does. What runs is whatever
- * lies beside this file, which may be a broken variant of it (see test/mutants).
+ * Runs seeds until one fails, and prints the outcome as one line of JSON, or `null` if all pass. It runs the build that
+ * contains this file, which may be a mutant (see `test/mutants`).
  */
 import { parseArgs } from "node:util";
 import { runSeed, type SeedOutcome, type Simulation } from "./seeds/seed-run.js";

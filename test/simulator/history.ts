@@ -1,11 +1,11 @@
-/** What the clients of one run saw: the input of the checkers. */
+/** The operations that clients observed in one run, which are the input to the checkers. */
 import type { HistoryEntry } from "../checkers/linearizability.js";
 import type { FinishedWrite } from "../checkers/operations.js";
 
 export interface Recorded extends HistoryEntry {
   readonly key: string;
   readonly node: string;
-  /** Of a write. */
+  /** Set only for writes. */
   readonly operationId?: string;
 }
 
@@ -39,7 +39,7 @@ export class History {
     this.counts[write.end]++;
   }
 
-  /** An increment of a counter has ended. */
+  /** Records the outcome of a counter increment. */
   incremented(key: string, end: FinishedWrite["end"]): void {
     let counter = this.counters.get(key);
     if (counter === undefined) this.counters.set(key, (counter = { acknowledged: 0, possible: 0 }));
@@ -48,7 +48,7 @@ export class History {
   }
 }
 
-/** One line for each entry in order of the calls; those not in `explained` are marked. */
+/** Formats one line per entry, sorted by call time. Entries that are not in `explained` are marked with `!`. */
 export function printHistory(entries: readonly Recorded[], explained: readonly number[]): string {
   const known = new Set(explained);
   return [...entries.entries()]

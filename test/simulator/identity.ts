@@ -1,8 +1,10 @@
-/** What a simulated node remembers beside its store, as a real one does in covey.json: each change is durable at once. */
+/** The state that a node keeps outside its store, simulating `covey.json`. Every change is durable immediately. */
 import type { NodeId } from "../../core/ids.js";
 import type { StoreKeeper } from "../../storage/directory/store-keeper.js";
 
-/** The id of a node's nth start. The boot ids are unique, go down as well as up, and are short enough to read. */
+/**
+ * Returns the id of a node's nth start. The ids are unique and short enough to read, but deliberately not monotonic.
+ */
 export function startIdOf(start: number): string {
   return (start ^ 0b101).toString(16).padStart(8, "0");
 }
@@ -16,7 +18,7 @@ export class SimulatedIdentity implements StoreKeeper {
   hasDamagedTail = false;
   isLossAccepted = false;
   #isNextLossAccepted = false;
-  /** Over all copies. */
+  /** Not rolled back when a copy is restored. */
   #starts = 0;
 
   constructor(nodeId: NodeId) {
@@ -27,7 +29,7 @@ export class SimulatedIdentity implements StoreKeeper {
     return startIdOf(this.#starts);
   }
 
-  /** A life of the node begins. */
+  /** Called each time the node starts. */
   begin(): void {
     this.#starts++;
     this.bootCount++;
@@ -36,7 +38,7 @@ export class SimulatedIdentity implements StoreKeeper {
     this.#isNextLossAccepted = false;
   }
 
-  /** What an operator does while the node is stopped. */
+  /** Simulates an operator running `covey accept-loss` while the node is stopped. */
   acceptLoss(): void {
     this.distrusted = undefined;
     this.hasDamagedTail = false;
@@ -60,7 +62,7 @@ export class SimulatedIdentity implements StoreKeeper {
     this.bootCount = Math.max(this.bootCount, bootCount + 1);
   }
 
-  /** The returned function puts back what is on disk now. */
+  /** Snapshots the persistent fields. Returns a function that restores them. */
   copy(): () => void {
     const { storeEdition, bootCount, distrusted, hasDamagedTail } = this;
     return () => void Object.assign(this, { storeEdition, bootCount, distrusted, hasDamagedTail });

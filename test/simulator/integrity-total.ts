@@ -1,4 +1,4 @@
-/** What scrubs did, in all lives of all nodes. */
+/** Scrub counters, summed over all nodes and restarts. */
 import type { IntegrityCounters } from "../../replication/context/integrity.js";
 
 export class IntegrityTotal {

@@ -1,4 +1,7 @@
-/** One simulated node: a real replication driver over a disk that outlives it, started and killed again and again. */
+/**
+ * A simulated node that can be crashed and restarted. It runs a real replication driver on a disk that survives
+ * restarts.
+ */
 import type { NodeId } from "../../core/ids.js";
 import { nextInteger, SeededRandom, type Random } from "../../core/random.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
@@ -18,11 +21,11 @@ import type { JournalDamage } from "./world/journal-damage.js";
 import { RegisterMachine } from "./world/register-machine.js";
 import { editionOn, openStores, storePeersOf } from "./store-questions.js";
 
-/** How often a node looks whether a store without a vote was rebuilt, and how many copies are kept. */
+/** Poll interval for checking whether a store without a vote has been rebuilt. */
 const TRUST_MS = 1_000;
 const COPIES_MAX = 3;
 
-/** A data directory as it was when a life began. */
+/** A snapshot of the data directory, taken when the node started. */
 export interface DirectoryCopy {
   readonly edition: number;
   readonly disk: MemoryStore;
@@ -34,7 +37,7 @@ export class SimulatedNode {
   readonly skew: Skew;
   readonly disk: SimulatedDisk;
   readonly identity: SimulatedIdentity;
-  /** Its data directory as some of its lives found it, the latest last. */
+  /** Snapshots of the data directory from the most recent starts, oldest first. */
   readonly copies: DirectoryCopy[] = [];
   readonly #cluster: SimulatedCluster;
   readonly #random: Random;
@@ -62,12 +65,12 @@ export class SimulatedNode {
     return this.#driver !== undefined;
   }
 
-  /** It is up or on its way. */
+  /** True if the node is up or starting. */
   get isRunning(): boolean {
     return this.#clock !== undefined;
   }
 
-  /** Its next lives know that their disk may have forgotten something; false again when it has been rebuilt. */
+  /** True if the disk may have lost data. Persists across restarts until the store has been rebuilt. */
   get distrusted(): boolean {
     return this.identity.distrusted !== undefined;
   }
@@ -76,13 +79,13 @@ export class SimulatedNode {
     this.identity.distrusted = distrusted ? "as the test says" : undefined;
   }
 
-  /** What it remembers of other stores. Throws when the node is down. */
+  /** The node's record of its peers' stores. Throws if the node is down. */
   get stores(): StoreMemory {
     if (this.#stores === undefined) throw new Error(`${this.nodeId} is down`);
     return this.#stores;
   }
 
-  /** Numbers the lives of its process, from 1. */
+  /** Number of times the process has started. */
   get life(): number {
     return this.#life;
   }
@@ -95,7 +98,7 @@ export class SimulatedNode {
     return this.#settings.requestTimeoutMs;
   }
 
-  /** How long after its first attempt a client may repeat an operation. */
+  /** How long after the first attempt a client may retry an operation. */
   get operationWindowMs(): number {
     return this.#settings.operationWindowMs;
   }
@@ -112,7 +115,10 @@ export class SimulatedNode {
     return this.#clock;
   }
 
-  /** Does nothing when it is up or on its way. Resolves when it is up; never when it dies before. */
+  /**
+   * Starts the node and resolves when it is up. Never resolves if it crashes first. Does nothing if the node is already
+   * up or starting.
+   */
   async start(): Promise<void> {
     if (this.#clock !== undefined) return;
     const { world, network, options, configurations } = this.#cluster;
@@ -134,7 +140,7 @@ export class SimulatedNode {
     this.#stores = stores;
     const transport = network.attach(this.nodeId, clock, {
       onMessage: (from, message) => {
-        // A real node closes the stream.
+        // Ignore peers with an outdated store. A real node would close the stream.
         if (!stores.isOutdated(this.#cluster.nodeOf(from).identity)) this.#driver?.onMessage(from, message);
       },
       onLink: (peer, up) => {
@@ -192,7 +198,7 @@ export class SimulatedNode {
     world.trace(`${this.nodeId} started, life ${this.#life}`);
   }
 
-  /** The process dies; with `powerCut`, what it had not synced is lost with it. Does nothing when it is down. */
+  /** Kills the process. With `powerCut`, unsynced writes are lost. Does nothing if the node is down. */
   crash(options: { readonly powerCut: boolean; readonly damage?: JournalDamage | undefined }): void {
     if (this.#clock === undefined) return;
     this.#cluster.world.trace(`${this.nodeId} crashed${options.powerCut ? ", power cut" : ""}`);
@@ -219,7 +225,10 @@ export class SimulatedNode {
     if (this.copies.length > COPIES_MAX) this.copies.shift();
   }
 
-  /** A failed store ends the process (R15), and the kernel may have dropped what it could not write; anything else is a bug. */
+  /**
+   * A storage failure stops the process (R15). It counts as a power cut because the kernel may have dropped unwritten
+   * pages. Any other error is a bug.
+   */
   #failed(clock: SimulatedClock, error: unknown): void {
     if (clock.stopped) return;
     if (!(error instanceof StorageError)) return this.#cluster.world.fail(error);

@@ -1,4 +1,7 @@
-/** The second phase of a run: with everything healed, the cluster must serve, agree and drain within a deadline. */
+/**
+ * The second phase of a run. After all faults heal, the cluster must serve requests, converge and drain its hints
+ * within deadlines.
+ */
 import { checkHintsDrained, type KeptHints } from "../checkers/hints.js";
 import { checkProgress, type Probe } from "../checkers/progress.js";
 import { InvariantViolation } from "../checkers/violation.js";
@@ -8,28 +11,32 @@ import type { SimulatedNode } from "./node.js";
 import { flippedOn } from "./replayed-state.js";
 import type { World } from "./world/world.js";
 
-/** Nodes that are paused, disks that are slow and links that are down get so long to be themselves again. */
+/** Time for paused nodes, slow disks and broken links to recover. */
 const SETTLE_MS = 10_000;
 const CLIENTS_MS = 20_000;
-/** For so long after a freeze, a node refuses requests that may have waited in a socket. */
+/** For this long after a freeze, a node rejects requests that may have waited in a socket. */
 const THAWED_MS = 500;
 const CONVERGE_MS = 30_000;
-/** For scrubs of every partition: one runs after the other, and each again after what it healed. */
+/**
+ * Time allowed for scrubbing all partitions. Scrubs run sequentially, and a partition is scrubbed again after a repair.
+ */
 const SCRUBBED_MS = 60_000;
-/** So many writes for replicas that cannot vote yet, and so long after each. */
+/**
+ * Maximum number of extra writes to help replicas regain their vote. Each is followed by a wait of up to `NUDGE_MS`.
+ */
 const NUDGES_MAX = 8;
 const NUDGE_MS = 4_000;
-/** From a request to its answer, once healed. */
+/** Deadline for a request once the cluster has healed. */
 const PROBE_MS = 10_000;
 
-/** The clients of a run, as far as its second phase needs them. */
+/** The client operations that the second phase needs. */
 export interface Clients {
-  /** Those that still wait for something. */
+  /** Number of clients that have not finished yet. */
   readonly active: number;
-  /** A write and a strong read of a partition. Both resolve to whether they succeeded. */
+  /** These send a write or a strong read to a partition, and resolve to true if it succeeded. */
   probeWrite(random: Random, node: SimulatedNode, partition: number): Promise<boolean>;
   probeRead(node: SimulatedNode, partition: number): Promise<boolean>;
-  /** Reads what is there in the end. */
+  /** Reads the partition's final state. */
   readEverything(node: SimulatedNode, partition: number): Promise<unknown>;
 }
 
@@ -44,7 +51,7 @@ export class Recovery {
     this.#clients = clients;
   }
 
-  /** To be called when every fault has ended. Throws InvariantViolation. */
+  /** Runs the second phase. Call it after all faults have ended. Throws InvariantViolation. */
   async complete(): Promise<void> {
     const thawedMs = Math.max(...this.#cluster.nodesUp.map(({ clock }) => clock.pausedUntilMs));
     await this.#world.run(Math.max(this.#world.nowMs, thawedMs + THAWED_MS));
@@ -52,12 +59,13 @@ export class Recovery {
     if (this.#clients.active > 0)
       throw new InvariantViolation("I14", `${this.#clients.active} clients still wait after healing`);
     await this.#world.run(this.#world.nowMs + SETTLE_MS, () => hasConverged(this.#cluster));
-    // One that cannot read the end of its log waits until the others are past it, which takes writes (R16).
+    // A replica that cannot read the end of its log has no vote until the others move past it, which requires writes
+    // (R16).
     for (let i = 0; i < NUDGES_MAX && this.#lacksVotes; i++) {
       await this.#probe();
       await this.#world.run(this.#world.nowMs + NUDGE_MS, () => hasConverged(this.#cluster));
     }
-    // What a replica logged and nobody committed may lie there until the next write decides over it.
+    // Uncommitted entries may stay in a replica's log until the next write commits or replaces them.
     await this.#converge(() => hasAgreed(this.#cluster));
     await this.#probe();
     await this.#converge(() => hasConverged(this.#cluster));
@@ -65,7 +73,7 @@ export class Recovery {
     await this.#readEverything();
   }
 
-  /** With nobody writing, replicas reach the same state, and nobody keeps anything for anybody (I6, I7). */
+  /** Checks that, once writes stop, replicas converge and all hints drain (I6, I7). */
   async #converge(isDone: () => boolean): Promise<void> {
     const reached = async (done: () => boolean): Promise<boolean> => {
       const deadlineMs = this.#world.nowMs + CONVERGE_MS;
@@ -78,7 +86,7 @@ export class Recovery {
       checkHintsDrained(this.#hints);
   }
 
-  /** Scrubs find what is wrong on the disks, and put it right (I6). */
+  /** Checks that scrubs find and repair all corrupted rows (I6). */
   async #heal(): Promise<void> {
     const { partitions } = this.#cluster;
     const wrong = (): number =>
@@ -131,7 +139,7 @@ export class Recovery {
       .join("; ");
   }
 
-  /** A write and a strong read of every partition are served soon, through any node (I14). */
+  /** Checks that every partition promptly serves a write and a strong read through a random node (I14). */
   async #probe(): Promise<void> {
     const random = this.#world.stream("probe");
     const probes: Probe[] = [];
@@ -149,14 +157,14 @@ export class Recovery {
     checkProgress(probes, PROBE_MS);
   }
 
-  /** So that the histories end with what is there. */
+  /** Ends every history with a read of the final state. */
   async #readEverything(): Promise<void> {
     const node = this.#cluster.nodes[0]!;
     for (const { partition } of this.#cluster.partitions)
       await this.#wait(this.#clients.readEverything(node, partition));
   }
 
-  /** Undefined: it took too long. */
+  /** Runs the simulation until `work` settles. Returns undefined on timeout. */
   async #wait<T>(work: Promise<T>): Promise<T | undefined> {
     let done = false;
     const finish = (): void => {
@@ -168,7 +176,7 @@ export class Recovery {
   }
 }
 
-/** Every replica has committed and applied the same. */
+/** Returns true if all replicas of each partition have committed and applied the same entries. */
 function hasAgreed({ partitions, options }: SimulatedCluster): boolean {
   return partitions.every(({ replicas }) => {
     const commitIndex = replicas[0]?.replica.consensus.commitIndex;
@@ -185,7 +193,7 @@ function hasAgreed({ partitions, options }: SimulatedCluster): boolean {
   });
 }
 
-/** The same, and nothing is left that is not committed. */
+/** Returns true if `hasAgreed` holds and no replica has uncommitted entries. */
 export function hasConverged(cluster: SimulatedCluster): boolean {
   const replicas = cluster.partitions.flatMap((partition) => partition.replicas);
   return (

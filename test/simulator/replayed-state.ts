@@ -1,4 +1,4 @@
-/** What a partition's agreed log leaves behind, and what a disk holds of the same: both as text. */
+/** Renders a partition's state as text for comparison, either by replaying the agreed log or by reading a disk. */
 import type { Replayed, State } from "../checkers/replica-states.js";
 import { decodeEntry } from "../../replication/consensus/entry.js";
 import { decodeLogEntry, logKey, SCRUBBED_RANGES, withVersion } from "../../replication/log/records.js";
@@ -6,10 +6,10 @@ import type { Row } from "../../storage/store.js";
 import type { SimulatedDisk } from "./world/disk.js";
 
 const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
-/** In the order of the keys. */
+/** Latin-1 preserves the byte order of keys. */
 const nameOf = (key: Uint8Array): string => Buffer.from(key).toString("latin1");
 
-/** `log` holds the stored entries from index 1 on. */
+/** Returns the state that results from applying `log`, which holds the stored entries starting at index 1. */
 export function replay(log: readonly Uint8Array[]): Replayed {
   const state = new Map<string, string>();
   const deleted = new Set<string>();
@@ -42,12 +42,12 @@ export function stateOn(disk: SimulatedDisk, partition: number): State {
   return asText(RANGES.flatMap((range) => disk.rowsNow(partition, range)));
 }
 
-/** The same, as it was before bits flipped. */
+/** Like `stateOn`, but ignores bit flips. */
 export function stateWrittenOn(disk: SimulatedDisk, partition: number): State {
   return asText(RANGES.flatMap((range) => disk.rowsWritten(partition, range)));
 }
 
-/** Rows of that state in which a bit has flipped. */
+/** Counts the rows of the partition's state that have a flipped bit. */
 export function flippedOn(disk: SimulatedDisk, partition: number): number {
   return RANGES.flatMap((range) => disk.flippedRows(partition, range)).length;
 }

@@ -1,6 +1,6 @@
 /**
- * One request of a client to one node. A node that dies, or does not answer in time, leaves the outcome unknown; the client
- * waits a little longer than the node should.
+ * Sends one client request to one node. The outcome is unknown if the node crashes or does not respond in time. The
+ * client waits slightly longer than the node's own timeout.
  */
 import { CoveyError } from "../../core/errors.js";
 import type { CachedPartitions } from "../../replication/local-partitions.js";
@@ -12,9 +12,9 @@ const PATIENCE_MS = 500;
 
 export type Ending =
   | { readonly kind: "ok"; readonly result: Uint8Array }
-  /** It had no effect and will have none. */
+  /** The request had no effect and never will. */
   | { readonly kind: "failed" }
-  /** The operation id was used before, with another command. It had no effect. */
+  /** The operation id was already used for a different command. The request had no effect. */
   | { readonly kind: "mismatch" }
   | { readonly kind: "unknown" };
 

@@ -10,7 +10,7 @@ const SEEDS = 120;
 describe("the simulator", () => {
   test(`finds no violation in ${SEEDS} seeds`, async () => {
     const tally = await runTestSeeds("log", SEEDS);
-    // A run in which nothing happened would have shown nothing.
+    // Make sure that the runs did enough work to prove something.
     expect(tally.sum("operations")).toBeGreaterThan(100 * SEEDS);
     const others = ["scrubs", "rows healed", "quarantines", "quorum reads", "stand-ins asked"];
     const happened = ["transfers", "catch-ups", "logs fetched", "hand-overs", "repeated", "unknown"];

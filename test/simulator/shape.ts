@@ -1,4 +1,7 @@
-/** What kind of cluster a seed gets. Bounds are small, so that trimming, transfers and full windows happen within seconds. */
+/**
+ * The cluster configuration generated from a seed. Limits are small, so that trimming, transfers and full windows occur
+ * within seconds.
+ */
 import { nextInteger, type Random } from "../../core/random.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../replication/consensus/replica-settings.js";
 import type { ClusterOptions } from "./cluster.js";
@@ -7,16 +10,19 @@ export interface Shape extends Pick<
   ClusterOptions,
   "nodeCount" | "partitionCount" | "replicationFactor" | "settings" | "buggify"
 > {
-  /** Nodes by number on whose disks bits flip: a minority of the replicas of every partition, and the same all along. */
+  /**
+   * Numbers of the nodes whose disks may be corrupted. The set is fixed for the run and is a minority of every
+   * partition's replicas.
+   */
   readonly corruptible: readonly number[];
 }
 
 /**
- * Windows so short that freezes outlast them. `arrivalMs` covers the freezes of up to a second that two nodes on the way do
- * not notice.
+ * Windows short enough for a freeze to outlast them. `arrivalMs` allows for an undetected freeze of up to a second on
+ * each of two nodes along the request's path.
  */
 const SHORT_WINDOWS = { requestTimeoutMs: 1_000, operationWindowMs: 6_000, arrivalMs: 2_200 };
-/** Of all partitions of a node, in some seconds: with more, operations are forgotten before their time. */
+/** Per-node limit on remembered operations. It fills within seconds, which forces early eviction. */
 const FEW_OPERATIONS = 200;
 
 const SCRUB_MS = 1_500;
@@ -49,7 +55,8 @@ export function drawShape(random: Random): Shape {
         tailBytesMax: chance(0.5) ? 600 : DEFAULT_REPLICA_SETTINGS.tailBytesMax,
       },
       logBytesKept: chance(0.5) ? 4_000 : 800,
-      // A replica that lacks its log, beside one whose disk is wrong, would be one more than a majority can spare.
+      // With bit flips, keep all hints. A replica that lacks its log, plus one with a corrupt disk, would leave no
+      // majority.
       hintBytesMax: flipsBits ? 64_000_000 : chance(0.6) ? 2_000 : chance(0.5) ? 12_000 : 64_000_000,
       chunkBytesMax: chance(0.5) ? 500 : 512 * 1024,
       scrubIntervalMs: SCRUB_MS,

@@ -1,4 +1,4 @@
-/** How a simulated node finds out whether its store is the one that it had: as a real node does, but for the network. */
+/** Runs a real node's check for a missing or outdated store, with a simplified network. */
 import { StoreMemory, type AskStore, type StorePeer } from "../../cluster/store-memory.js";
 import { admitStore } from "../../storage/directory/store-keeper.js";
 import { decodeEdition, EDITION_KEY } from "../../storage/directory/store-edition.js";
@@ -10,7 +10,9 @@ import type { SimulatedNode } from "./node.js";
 const CONSULT_MS = 2_000;
 const ANSWER_MS = 2;
 
-/** Resolves when the node knows whether its replicas may vote. */
+/**
+ * Opens the node's `StoreMemory` and consults its peers. Resolves once the node knows whether its replicas may vote.
+ */
 export async function openStores(
   cluster: SimulatedCluster,
   node: SimulatedNode,
@@ -40,7 +42,7 @@ export function storePeersOf(cluster: SimulatedCluster, self: SimulatedNode): St
   return others.map(({ nodeId, identity }) => ({ nodeId, storeId: identity.storeId, address: nodeId }));
 }
 
-/** The edition of the store on a disk; 0 when there is none. */
+/** Returns the generation of the store on a disk, or 0 if there is no store. */
 export function editionOn(disk: SimulatedDisk): number {
   const range = { gte: EDITION_KEY, lt: Uint8Array.of(...EDITION_KEY, 0), limit: 1 };
   const [row] = disk.rowsNow(disk.nodeFamily, range);

@@ -1,4 +1,4 @@
-/** Compares, while a cluster runs, everything that its replicas write and commit with what others did. */
+/** Checks during a run that replicas agree on everything they write and commit. */
 import type { LogAgreement } from "../checkers/log-agreement.js";
 import { checkReplicaStates } from "../checkers/replica-states.js";
 import { InvariantViolation } from "../checkers/violation.js";
@@ -23,7 +23,7 @@ export class Watch implements ClusterObserver {
   readonly #onTransferBegun: ((node: SimulatedNode) => void) | undefined;
   readonly #corruptible: ReadonlySet<NodeId>;
   readonly #applied: AppliedWatch<SimulatedNode>;
-  /** Transfers that were completed. */
+  /** Number of completed transfers. */
   transfers = 0;
 
   constructor(options: {
@@ -32,7 +32,7 @@ export class Watch implements ClusterObserver {
     readonly partitionCount: number;
     readonly onStopped: (node: SimulatedNode) => void;
     readonly onTransferBegun?: (node: SimulatedNode) => void;
-    /** The nodes on whose disks bits may flip. */
+    /** The nodes whose disks may be corrupted. */
     readonly corruptible: readonly NodeId[];
   }) {
     this.#world = options.world;
@@ -46,7 +46,8 @@ export class Watch implements ClusterObserver {
       families: [...Array(options.partitionCount).keys()],
       onTransfer: (node, disk, family) => {
         this.transfers++;
-        // A wrong row that was copied before a scrub saw it has a majority, perhaps: no vote can find that out.
+        // Undo flips that a transfer copied before a scrub found them. The corrupt row could otherwise win the scrub's
+        // majority vote.
         if (!this.#corruptible.has(node.nodeId)) disk.unflip(family);
       },
     });
@@ -56,14 +57,14 @@ export class Watch implements ClusterObserver {
     this.#applied.started(node, node.disk);
   }
 
-  /** A replica that has a vote begins with exactly what the log leaves behind up to its applied index. */
+  /** Checks that each voting replica starts with exactly the state that the log produces up to its applied index. */
   ready(node: SimulatedNode): void {
     this.guard(() => {
       for (const { partition, consensus, appliedIndex } of node.driver.replicas()) {
         if (!consensus.canVote || partition >= this.#partitionCount) continue;
         const log = this.#agreement.entries(partition).slice(0, appliedIndex);
         const { nodeId } = node;
-        // A replica that a transfer has only emptied would pass the check below.
+        // The state check below would miss a replica that an interrupted transfer left empty.
         if (node.disk.rowsWritten(partition, UNFINISHED_TRANSFER).length > 0)
           throw new InvariantViolation(
             "R16",
@@ -78,7 +79,7 @@ export class Watch implements ClusterObserver {
     this.guard(() => this.#applied.written(node, disk, mutations));
     for (const { family, key, value } of mutations) {
       if (key === INSTALLING_KEY && value !== undefined) this.#onTransferBegun?.(node);
-      // The family of the node itself comes after those of the partitions.
+      // The node's own family comes right after the partitions' families.
       if (family !== this.#partitionCount || value === undefined || key[0] !== HINTS_START[0]) continue;
       const { partition, index } = hintOf(key);
       this.guard(() => this.#agreement.kept(node, partition, index, value));
@@ -97,11 +98,11 @@ export class Watch implements ClusterObserver {
     this.#onStopped(node);
   }
 
-  /** Only what was harmed may be found wrong: a scrub must give no false alarm (I6). */
+  /** Checks that corruption is reported only on corruptible disks, so scrubs raise no false alarms (I6). */
   corrupted({ nodeId }: SimulatedNode, found: Corruption): void {
     const accused = found.kind === "quarantined" ? [nodeId] : found.wrong;
     this.guard(() => {
-      // With replicas away there may be no majority to say who is wrong.
+      // Check this case separately, because a report may name no node if too few replicas are up to form a majority.
       if (this.#corruptible.size === 0)
         throw new InvariantViolation("I6", `${nodeId} reports ${JSON.stringify(found)}; every disk is sound`);
       for (const one of accused) {
@@ -111,7 +112,7 @@ export class Watch implements ClusterObserver {
     });
   }
 
-  /** A driver must not see the checkers' errors. */
+  /** Fails the run directly, so that checker errors do not propagate into the driver. */
   protected guard(check: () => void): void {
     try {
       check();

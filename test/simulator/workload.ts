@@ -1,7 +1,7 @@
 /**
- * Clients that work on a few keys of every partition, through any node, and write down what they see. They behave as
- * real ones: an answer that does not come is asked for again with the same operation id, sometimes at another node, and
- * sometimes they ask again although they had the answer.
+ * Clients that operate on a few keys per partition through random nodes and record the results. Like real clients, they
+ * retry with the same operation id when they get no response, sometimes on another node. They also occasionally repeat
+ * an operation that has already succeeded.
  */
 import { checkAtomicRead } from "../checkers/atomic-batches.js";
 import { checkRepetition } from "../checkers/exactly-once.js";
@@ -26,24 +26,25 @@ import type { World } from "./world/world.js";
 
 const REGISTERS = 3;
 const BATCH_KEYS = 3;
-/** Increments of one counter that a client sends at once. */
+/** Number of concurrent increments that a client sends in one burst. */
 const BURST = 16;
 /**
- * A replica that lacks what its node has acknowledged waits for it, and then passes an eventual read on to another one, which
- * may be behind the one that answered the read before (R37). It waits for longer than this, whatever its clock does.
+ * Lower bound, regardless of clock skew, on how long a replica waits before it forwards an eventual read (R37). It
+ * forwards if it still lacks a write that its node acknowledged. A forwarded read may reach a replica that is behind
+ * the one that served the previous read.
  */
 export const PASSED_ON_MS = 10;
-/** How late a client may repeat an operation that has succeeded. */
+/** Maximum delay before a client repeats a successful operation. */
 const LATE_MS = 6_000;
-/** How often a client asks again for an outcome that it does not know. */
+/** Maximum number of retries after an unknown outcome. */
 const RETRIES_MAX = 2;
 
 export const registerKeys = (partition: number): string[] =>
   Array.from({ length: REGISTERS }, (_, i) => `p${partition}k${i}`);
 export const counterKey = (partition: number): string => `p${partition}c`;
-/** What is written under it is never read by a client. No other key of the partition is greater. */
+/** Prefix for keys that clients write but never read. They sort after the partition's other keys. */
 export const unreadKeyPrefix = (partition: number): string => `p${partition}s`;
-/** Always written together. */
+/** Keys that are always written together. */
 export const batchKeys = (partition: number): string[] =>
   Array.from({ length: BATCH_KEYS }, (_, i) => `p${partition}b${i}`);
 
@@ -69,7 +70,7 @@ export class Workload implements Clients {
     this.#monotonic = options.monotonic;
   }
 
-  /** Clients that still wait for something. */
+  /** Number of clients that have not finished yet. */
   get active(): number {
     return this.#active;
   }
@@ -81,7 +82,7 @@ export class Workload implements Clients {
     }
   }
 
-  /** Nothing new is begun. */
+  /** Stops starting new operations. */
   stop(): void {
     this.#running = false;
   }
@@ -95,7 +96,7 @@ export class Workload implements Clients {
     return await this.#succeeds(() => this.#readStrong(node, partition, counterKey(partition)));
   }
 
-  /** So that the histories end with what is there. */
+  /** Ends every history with a read of the final state. */
   async readEverything(node: SimulatedNode, partition: number): Promise<void> {
     const keys = [...registerKeys(partition), counterKey(partition)];
     const reads = keys.map((key) => this.#readStrong(node, partition, key));
@@ -181,7 +182,7 @@ export class Workload implements Clients {
       const other = this.#anyNode(random);
       if (other === undefined) break;
       const again = await send(other, command);
-      // A definite refusal is one of all attempts (R11).
+      // A definite refusal applies to all attempts (R11).
       if (again.kind !== "unknown") end = again;
     }
     if (end.kind === "mismatch") throw new Error(`${operationId} was refused as another operation`);
@@ -206,7 +207,7 @@ export class Workload implements Clients {
     }
   }
 
-  /** Sends an operation again that has succeeded, with the same command or with another one. */
+  /** Resends a successful operation's id, with either the same command or a different one. */
   async #repeat(
     random: Random,
     operationId: string,
@@ -246,7 +247,10 @@ export class Workload implements Clients {
     });
   }
 
-  /** One replica answers from one view, so that even an eventual read sees no half of a batch. */
+  /**
+   * Checks that a batch is read atomically. This holds for eventual reads too, because one replica serves the read from
+   * a single view.
+   */
   async #readBatch(
     node: SimulatedNode,
     partition: number,
@@ -258,7 +262,8 @@ export class Workload implements Clients {
   }
 
   async #readEventual(node: SimulatedNode, partition: number, key: string): Promise<void> {
-    // Without its data a replica passes the question on, to a different one each time, as does a node that is no voter.
+    // A non-voter, or a replica without its data, forwards each read to a different replica, so its reads need not be
+    // monotonic.
     const answersItself = (): boolean =>
       node.isUp &&
       isVoter(node.driver.configurationOf(partition), node.nodeId) &&

@@ -79,7 +79,7 @@ describe("JSON lines in a bucket", () => {
   });
 });
 
-/** AWS Signature Version 4, written down as the S3 documentation describes it. */
+/** An independent implementation of AWS Signature Version 4, following the S3 documentation. */
 function signatureOf({ method, path, headers }: Received, secret: string): string {
   const [, scope, names] = /Credential=[^/]+\/([^,]+), SignedHeaders=([^,]+)/.exec(headers.authorization!)!;
   const signed = names!.split(";").map((name) => `${name}:${String(headers[name])}\n`);

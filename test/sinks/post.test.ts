@@ -57,7 +57,7 @@ it("keeps secrets out of errors when the receiver quotes the request", async () 
 });
 
 it.each([
-  // The handshake gets as far as the certificate, which nobody trusts.
+  // The handshake gets as far as rejecting the untrusted certificate.
   ["ECDHE+AESGCM", /certificate/],
   ["ALL:!AESGCM:!CHACHA20", /handshake failure/],
 ])("offers no CBC suites; the receiver has %s", async (ciphers, reason) => {

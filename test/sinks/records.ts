@@ -1,10 +1,9 @@
-/** Stream records as a sink gets them. */
 import type { StreamRecord } from "../../client/index.js";
 
 export const STREAM_ARN =
   "arn:aws:dynamodb:us-east-1:000000000000:table/Things/stream/2026-11-22T00:00:00.000";
 
-/** The change that put `n` into item `pk`, as entry `index` of its partition's log. */
+/** Returns the record for log entry `index`, which sets `n` to `index` in item `pk`. */
 export function recordOf(
   pk: string,
   index: number,

@@ -1,4 +1,3 @@
-/** A worker between a table's stream and a sink. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { CoveyClient, StreamRecord } from "../../client/index.js";
@@ -80,7 +79,7 @@ describe("a sink's worker", () => {
     expect(items!.map(({ reason }) => reason)).toEqual(["no", "no", "no"]);
     const event = JSON.parse(items![0]!["event"] as string) as { dynamodb: { NewImage: object } };
     expect(event.dynamodb.NewImage).toMatchObject({ n: { N: "0" }, text: { S: "x" } });
-    // Its operator has dealt with them.
+    // Simulate an operator clearing the dead letters.
     await cluster.node.run("DeleteTable", { TableName: "sink-dead-letters" });
     await cluster.write(3, 1, 2);
     await expect.poll(() => worker.figures().refused, PATIENT).toBe(6);
@@ -123,7 +122,7 @@ describe("a sink's worker", () => {
     const deliver: Sink["deliver"] = (records, signal) =>
       records.some(isBad) ? Promise.reject(new Error("status 500")) : made.deliver(records, signal);
     const worker = await start({ ...made, deliver });
-    // The items of the bad record's own shard wait with it.
+    // Other items in the bad record's shard are blocked behind it.
     await expect.poll(() => seen.byItem.size, PATIENT).toBeGreaterThan(5);
     expect(worker.figures().delivered).toBeLessThan(20);
   }, 60_000);

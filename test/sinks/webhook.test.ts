@@ -8,7 +8,7 @@ import { Webhook, type WebhookOptions } from "../../sinks/webhook.js";
 import { Receiver, type Received } from "../support/receiver.js";
 import { NEVER, recordOf, STREAM_ARN } from "./records.js";
 
-/** Pauses take no time, and are remembered. */
+/** A clock that records pauses instead of waiting. */
 class ImpatientClock extends SystemClock implements Clock {
   readonly pausesMs: number[] = [];
   minutes = 0;
@@ -141,7 +141,7 @@ describe("a webhook", () => {
         return { status: 200 };
       };
     });
-    /** Tries for some minutes; resolves to the refusals, or undefined when all failed. */
+    /** Retries for `minutes`. Resolves to the rejected records, or undefined if every attempt failed. */
     const tryFor = async (hook: Webhook, minutes: number, meanwhile: () => Promise<unknown>) => {
       for (const end = clock.minutes + minutes; clock.minutes < end; clock.minutes += 0.5) {
         const refusals = await hook.deliver(records, NEVER).catch(() => undefined);
@@ -156,7 +156,7 @@ describe("a webhook", () => {
       let others = 0;
       const sendOther = () => hook.deliver([recordOf("b", others++)], NEVER);
       expect(await tryFor(hook, 5, sendOther)).toBeUndefined();
-      // Those behind it wait, and those before it are not repeated.
+      // Later records are held back, and earlier ones are not redelivered.
       expect(accepted.filter((id) => id.startsWith("a"))).toEqual(["a-0", "a-1", "a-2"]);
       const reason = `gave up: ${receiver.url} returned status 500: oops`;
       expect(await tryFor(hook, 3, sendOther)).toEqual([{ record: records[3], reason }]);

@@ -1,6 +1,6 @@
 /**
- * Runs a TypeScript file of this folder in a process of its own, which a test may kill. Node 20 runs no TypeScript, and
- * what the build made may be older than the source, so what the process needs is compiled for it, without type checks.
+ * Runs a TypeScript file from this folder in a separate process that a test can kill. Node 20 cannot run TypeScript and
+ * the build may be stale, so the required sources are transpiled without type checking.
  */
 import { fork, type ChildProcess } from "node:child_process";
 import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";

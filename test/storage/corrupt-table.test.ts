@@ -1,4 +1,7 @@
-/** What reads say when a byte of a table file has changed: replication must be able to tell it from other failures. */
+/**
+ * Tests read errors after a byte of an SST file changes. Replication must be able to distinguish them from other
+ * failures.
+ */
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -21,7 +24,7 @@ it("a read, a scan and a scan of a snapshot fail with what is recognised as corr
     }));
     await store.write(rows, { sync: "always" });
     await store.close();
-    // Recovery moves what the write-ahead log holds into tables.
+    // Recovery flushes the write-ahead log to SST files.
     store = await openStore(directory);
     await store.close();
     const tables = await largestTable(directory);

@@ -21,7 +21,7 @@ describe("a process that was killed", () => {
   it("kept others out of its directory while it lived, and left every write that it had acknowledged", async () => {
     const path = join(directory, "data");
     const child = await runCompiled(join(directory, "program"), "write-until-killed", [path]);
-    /** For each writer the newest write that was acknowledged. */
+    /** Each writer's latest acknowledged write. */
     const acknowledged = new Array<number>(WRITERS).fill(-1);
     await new Promise<void>((resolve, reject) => {
       let count = 0;

@@ -1,4 +1,4 @@
-/** Stores on disk for tests: each in a directory of its own that is removed afterwards. */
+/** On-disk stores for tests, each in its own temporary directory. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,7 +8,7 @@ import { openRocksStore, type RocksStoreOptions } from "../../storage/rocks/open
 import type { RocksStore } from "../../storage/rocks/rocks-store.js";
 import { PARTITION_COUNT, type StoreUnderTest } from "./store-contract.js";
 
-/** A clock whose timers never fire: a store with it does no background work by itself. */
+/** A clock whose timers never fire, so that a store does no background work. */
 export const stillClock: Clock = {
   wallMs: () => 0,
   monotonicMs: () => 0,

@@ -1,6 +1,4 @@
-/**
- * What every store promises, as one suite that runs against each implementation.
- */
+/** The `Store` contract, as one suite that runs against every implementation. */
 import fc from "fast-check";
 import { randomBytes } from "node:crypto";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -8,9 +6,9 @@ import type { Mutation, Range, Row, Store } from "../../storage/store.js";
 
 export interface StoreUnderTest {
   readonly store: Store;
-  /** Closes the store and opens it again on what it kept. */
+  /** Closes the store and reopens it on the same data. */
   reopen(): Promise<StoreUnderTest>;
-  /** Closes the store and removes what it kept. */
+  /** Closes the store and deletes its data. */
   dispose(): Promise<void>;
 }
 
@@ -269,7 +267,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
         }));
         await store.write(rows, { sync: "none" });
       }
-      // In memory RocksDB estimates by chance; of tables, to which a start moves everything, it knows.
+      // RocksDB's estimates are random for memtables but reliable for SST files, so reopen to flush everything.
       subject = await subject.reopen();
       const sizeOf = (range: typeof all): Promise<number> => subject.store.approximateBytes(0, range);
       expect(await sizeOf({ gte: bytes("5"), lt: bytes("5") })).toBe(0);
@@ -341,7 +339,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
   });
 }
 
-/** Slow and obvious: every scan sorts everything. */
+/** Naive reference model that sorts all rows on every scan. */
 class Model {
   readonly #rows = new Map<string, { family: number; key: Uint8Array; value: Uint8Array }>();
 

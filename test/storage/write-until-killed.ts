@@ -1,4 +1,4 @@
-/** A process that writes to the data directory it is given and tells of every write that was acknowledged. */
+/** A process that writes to the given data directory and reports every acknowledged write to its parent. */
 import { SystemClock, newId } from "../../core/system.js";
 import { DataDirectory } from "../../storage/directory/data-directory.js";
 import { openRocksStore } from "../../storage/rocks/open-rocks-store.js";
@@ -9,7 +9,7 @@ const store = await openRocksStore({
   partitionCount: 4,
   clock: new SystemClock(),
   ballastBytes: 0,
-  // Low, so that flushes and new log files happen between the writes.
+  // A low limit, so that flushes and log rotations happen between writes.
   walBytesMax: 64 * 1024,
 });
 

@@ -1,9 +1,9 @@
-/** Longer than any page takes: it is for a node that cannot answer at all. */
+/** Longer than any page should take. It only catches nodes that do not respond at all. */
 const TIMEOUT_MS = 60_000;
 
 /**
- * A page of a node's admin port, over a connection of its own: one that lay idle may be closed by the node just as the next
- * request is sent on it.
+ * Fetches a page from a node's admin port on a new connection. The node could close an idle keep-alive connection just
+ * as the request is sent.
  */
 export function adminPage(url: string, init: RequestInit = {}): Promise<Response> {
   return fetch(url, {

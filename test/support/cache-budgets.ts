@@ -1,10 +1,10 @@
-/** Sizes of the row cache for tests, in bytes. */
+/** Row cache sizes for tests. */
 
-/** Holds all that a test writes. */
+/** Large enough for everything a test writes. */
 export const ROOMY_CACHE_BYTES = 2 * 1024 * 1024;
-/** Holds a dozen small items, so entries are evicted all the time. */
+/** Fits about a dozen small items, so entries are evicted constantly. */
 export const TINY_CACHE_BYTES = 3 * 1024;
-/** The same for the simulator's registers, which are few and smaller. */
+/** Forces constant eviction in the simulator, whose registers are fewer and smaller. */
 const TINIEST_CACHE_BYTES = 640;
 
 const BUDGETS = [ROOMY_CACHE_BYTES, TINY_CACHE_BYTES, ROOMY_CACHE_BYTES, TINIEST_CACHE_BYTES, 0];

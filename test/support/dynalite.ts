@@ -1,4 +1,4 @@
-/** dynalite, an independent implementation of DynamoDB, as an oracle in this process. */
+/** Runs dynalite, an independent DynamoDB implementation, in this process as a test oracle. */
 import { createRequire } from "node:module";
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -6,12 +6,11 @@ import type { AddressInfo } from "node:net";
 const dynalite = createRequire(import.meta.url)("dynalite") as (options: object) => Server;
 
 /**
- * dynalite has the service's wording of before mid-2026. Since then, the service counts whatever is wrong with a write's
- * request, not only what its shape forbids, as a violation: `currentWording` turns the old words into the new. Sets,
- * which the service has sorted, are compared as sets.
+ * dynalite uses DynamoDB's error wording from before mid-2026. DynamoDB now reports any problem with a write request as
+ * a validation error, not only shape violations. `currentWording` converts the old messages to the new form.
  */
 const WRITES: readonly string[] = ["PutItem", "UpdateItem", "DeleteItem"];
-/** What a write finds wrong only when it has its table, or its item. */
+/** Matches the errors that a write detects only after it has loaded its table or item. */
 const WITH_TABLE =
   /^\d+ validation error|part of the key|does not match the schema|update expression|in the item$|Number \w+flow|Type mismatch/;
 
@@ -21,7 +20,7 @@ export function currentWording(operation: string, answer: OracleAnswer): OracleA
   return { ...answer, message: `1 validation error detected: ${answer.message}` };
 }
 
-/** Its answer to a request: a body, or an error's name and message. */
+/** dynalite's response: either a body, or an error code and message. */
 export type OracleAnswer =
   | { readonly ok: true; readonly body: unknown }
   | { readonly ok: false; readonly code: string; readonly message: string };

@@ -1,20 +1,22 @@
-/** Finds ports for the clusters of tests and benchmarks. */
+/** Finds free ports for test and benchmark clusters. */
 import { readFileSync } from "node:fs";
 import { StartError } from "../../core/start-error.js";
 import { requireFreePorts } from "../../cli/local-cluster/free-ports.js";
 import { planNodes, PORTS, type Placement } from "../../cli/local-cluster/plan.js";
 
-/** Below where the system takes ports of outgoing connections from, so that those of a killed node stay free for its return. */
+/** Stay below the ephemeral port range, so that a killed node's ports are still free when it restarts. */
 const PORT_MIN = 10_000;
 const PORT_MAX = Math.max(PORT_MIN + 2_000, Math.min(32_000, outgoingPortMin()));
-/** Room for the ports of one purpose, unless there are more nodes. */
+/** Minimum size of the block reserved for each kind of port. */
 const PORTS_EACH = 16;
 export const PORT_ATTEMPTS_MAX = 20;
 
-/** Never given out again by this process: their nodes may not be listening yet. */
+/**
+ * Ports that this process has already handed out. They are never reused, because their nodes may not be listening yet.
+ */
 const reserved = new Set<number>();
 
-/** Ports for so many nodes, every one of which was free a moment ago. Rejects if it finds none. */
+/** Returns ports for `count` nodes, all of which were free a moment ago. Rejects if it cannot find any. */
 export async function freePlacement(data: string, count: number): Promise<Placement> {
   const room = Math.max(PORTS_EACH, count);
   let cause: StartError | undefined;
@@ -42,7 +44,7 @@ export async function freePlacement(data: string, count: number): Promise<Placem
   throw new Error(`found no free ports for ${count} nodes`, { cause });
 }
 
-/** As Linux has it by default where it cannot be asked. */
+/** Returns the start of the ephemeral port range, or Linux's default if it cannot be read. */
 function outgoingPortMin(): number {
   try {
     return parseInt(readFileSync("/proc/sys/net/ipv4/ip_local_port_range", "utf8"), 10);

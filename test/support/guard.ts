@@ -1,6 +1,4 @@
-/**
- * Cleans up after a process, however it ends: a shell script in a process of its own, which waits for that and then runs.
- */
+/** Cleans up after this process, no matter how it exits. A detached shell waits for the exit and then runs a script. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,19 +8,19 @@ export class Guard {
   readonly #process: ChildProcess;
   readonly #ended: Promise<void>;
 
-  /** The script finds its arguments in $1, $2 and so on. */
+  /** `args` are available to the script as $1, $2 and so on. */
   constructor(script: string, ...args: readonly string[]) {
     this.#process = spawn("sh", ["-c", `cat > /dev/null\n${script}`, "guard", ...args], {
       detached: true,
       stdio: ["pipe", "ignore", "inherit"],
     });
     this.#process.stdin!.on("error", () => undefined);
-    // It must not keep this process from ending.
+    // The guard must not keep this process alive.
     this.#process.unref();
     this.#ended = new Promise((resolve) => this.#process.once("exit", () => resolve()));
   }
 
-  /** Runs the script now; resolves when it is done. */
+  /** Runs the script now and resolves when it finishes. */
   async run(): Promise<void> {
     this.#process.ref();
     this.#process.stdin!.end();
@@ -30,10 +28,10 @@ export class Guard {
   }
 }
 
-/** What still runs may add a file meanwhile, but not for long. */
+/** Retry, because a process that is still exiting may create more files. */
 const REMOVE = `for try in 1 2 3 4 5; do rm -rf "$1" && break; sleep 1; done`;
 
-/** A directory that goes with this process at the latest. */
+/** A temporary directory that is deleted by `remove` or when this process exits. */
 export class TemporaryDirectory {
   readonly path: string;
   readonly #guard: Guard;

@@ -1,13 +1,13 @@
 /**
- * A stand-in for a Kubernetes API server with one StatefulSet, Leases, Secrets and ConfigMaps: the paths, versions and refusals
- * that clients of the real one meet. Whoever writes an old version gets 409.
+ * A fake Kubernetes API server with one StatefulSet, plus Leases, Secrets and ConfigMaps. It uses the same paths,
+ * resource versions and errors as the real one. Writing a stale version returns 409.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { json } from "node:stream/consumers";
 import type { AddressInfo } from "node:net";
 import type { IPolicyRule } from "kubernetes-models/rbac.authorization.k8s.io/v1/PolicyRule";
 
-/** A Secret or a ConfigMap, as it was sent. */
+/** A Secret or ConfigMap, stored as the client sent it. */
 export interface Stored {
   readonly metadata: { readonly name: string; readonly finalizers?: readonly string[] };
   readonly stringData?: Readonly<Record<string, string>>;
@@ -41,20 +41,20 @@ class Refusal extends Error {
 
 export class KubernetesApi {
   replicas: number;
-  /** Of the newest pods; another one than "1" while a rollout is under way. */
+  /** Revision of the newest pods. Any value other than "1" means that a rollout is in progress. */
   revision = "1";
-  /** Writes that were refused because their version was old. */
+  /** Number of writes rejected for a stale version. */
   conflicts = 0;
-  /** Called after each change of the number of replicas. */
+  /** Called after the replica count changes. */
   onScale: (replicas: number) => void = () => undefined;
   readonly #set: StatefulSetOptions;
   readonly #leases = new Map<string, Written>();
   #setVersion = 1;
   #version = 1;
   readonly #server: Server;
-  /** By "secrets/NAME" or "configmaps/NAME". */
+  /** Keyed by "secrets/NAME" or "configmaps/NAME". */
   readonly stored = new Map<string, Stored>();
-  /** Of the Role that requests are checked against. Absent: all are allowed. */
+  /** The Role rules used to authorize requests. If undefined, all requests are allowed. */
   rules: readonly IPolicyRule[] | undefined;
 
   private constructor(set: StatefulSetOptions) {
@@ -78,7 +78,7 @@ export class KubernetesApi {
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
-  /** What `kubectl scale` does. */
+  /** Simulates `kubectl scale`. */
   scale(replicas: number): void {
     this.#setVersion = ++this.#version;
     this.replicas = replicas;

@@ -1,7 +1,7 @@
 /**
- * A cluster of real node processes on this machine, for tests that kill, stop and restart them. Nodes run what `npm run
- * build` made, get ports that were free a moment ago, and directories that go with the fixture. Nothing outlives the test
- * process, however it ends: nodes stop when their standard input closes, and directories go at the process's exit.
+ * A cluster of real node processes on this machine, for tests that kill, stop and restart nodes. The nodes run the
+ * output of `npm run build`, on free ports and in temporary directories. Nothing outlives the test process. Nodes stop
+ * when their stdin closes, and the directories are removed on exit.
  */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { Agent } from "node:https";
@@ -20,46 +20,51 @@ import { LOCAL_HOST, planNodes, type NodePlan } from "../../cli/local-cluster/pl
 import { ensureSecretFile, SECRET_FILE_NAME } from "../../node/security/secret-file.js";
 import { freePlacement, PORT_ATTEMPTS_MAX } from "./free-placement.js";
 
-/** Longer than either takes where everything is slow: they matter only when something is wrong. */
+/** These timeouts are generous even for a slow machine, so they expire only if something is wrong. */
 const READY_TIMEOUT_MS = 180_000;
 const STOP_TIMEOUT_MS = 120_000;
 const INTERRUPTIONS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 const LOG_TAIL_LINES = 20;
 
-/** Also when this runs from the build. */
+/** The repository root, even when this file runs from `dist`. */
 export const REPOSITORY = fileURLToPath(new URL("../../", import.meta.url)).replace(/\/dist\/$/, "/");
-/** The `covey` program: in end-to-end tests its bundle, which starts faster (test/end-to-end/bundle.ts). */
+/** The `covey` program. End-to-end tests use the bundle, which starts faster (see `test/end-to-end/bundle.ts`). */
 export const MAIN = process.env["BUNDLED_MAIN"] ?? join(REPOSITORY, "dist", "node", "main.js");
 
 export interface LocalNodesOptions {
-  /** Default 3. */
+  /** Number of nodes. Defaults to 3. */
   readonly count?: number;
-  /** How many of them found the cluster and are started at once; the others join it when they are. Default: all. */
+  /** Number of bootstrap nodes, which start immediately. The rest join when they are started. Defaults to all. */
   readonly founders?: number;
-  /** `none`: no cluster secret. `full`: also TLS and verified signatures. Default: a secret only, like `npm start`. */
+  /**
+   * By default, nodes have only a cluster secret, as with `npm start`. `none` omits it, and `full` adds TLS and
+   * signature verification.
+   */
   readonly security?: "none" | "full";
-  /** `COVEY_*` settings of every node. */
+  /** `COVEY_*` settings for every node. */
   readonly environment?: Readonly<Record<string, string>>;
-  /** A program, with its arguments, that is to run node `i` as its child or become it. */
+  /** Returns a command prefix that spawns or execs node `i`. */
   readonly wrapper?: (i: number, directory: string) => readonly string[];
-  /** A directory, such as a disk of its own, in which node `i` keeps its data. Default: the fixture's. */
+  /**
+   * Returns the parent directory for node `i`'s data, such as a dedicated disk. Defaults to the fixture's directory.
+   */
   readonly disk?: (i: number) => string;
 }
 
 type Signal = "SIGTERM" | "SIGKILL";
 
 export class LocalNodes {
-  /** Of the fixture; each node has its own in it. */
+  /** The fixture's directory, which has a subdirectory for each node. */
   readonly directory: string;
   readonly #options: LocalNodesOptions;
   readonly #plans: readonly NodePlan[];
-  /** Those that were started and have not been seen to end. */
+  /** Nodes that were started and whose exit has not been observed yet. */
   readonly #children = new Map<number, Child>();
   readonly #removeAtExit = () => this.#removeNow();
-  /** A signal ends the process without its exit being announced. */
+  /** Exit explicitly, because dying from a signal does not emit the `exit` event. */
   readonly #exitOnSignal = () => process.exit(1);
 
-  /** Resolves when every node is ready. Rejects with what kept a node from it, and the ends of the logs. */
+  /** Starts a cluster and resolves when every node is ready. Rejects with the not-ready reason and the log tails. */
   static async start(options: LocalNodesOptions = {}): Promise<LocalNodes> {
     for (let attempt = 1; ; attempt++) {
       const nodes = await LocalNodes.prepare(options);
@@ -75,7 +80,7 @@ export class LocalNodes {
     }
   }
 
-  /** Nodes of which none was started. */
+  /** Sets up the nodes without starting them. */
   static async prepare(options: LocalNodesOptions): Promise<LocalNodes> {
     const directory = mkdtempSync(join(tmpdir(), "covey-nodes-"));
     try {
@@ -114,7 +119,7 @@ export class LocalNodes {
     return this.#plans.map(({ httpPort }) => this.#url(httpPort));
   }
 
-  /** Addresses for a CoveyClient. */
+  /** Addresses for a `CoveyClient`. */
   get grpc(): readonly string[] {
     return this.#plans.map(({ grpcPort }) => `${LOCAL_HOST}:${grpcPort}`);
   }
@@ -128,17 +133,17 @@ export class LocalNodes {
     return join(this.directory, SECRET_FILE_NAME);
   }
 
-  /** What clients must trust, as PEM, by what the secret file holds now. */
+  /** The CA certificates that clients must trust, as PEM, derived from the current secret file. */
   get ca(): string {
     return authorityCertificates(this.#secrets());
   }
 
-  /** The administrator's, by what the secret file holds now. */
+  /** The administrator's credentials, derived from the current secret file. */
   get credentials(): Credentials {
     return administratorKey(this.#secrets()[0]!);
   }
 
-  /** For any client of the AWS SDK that is to speak to node `i` as administrator. */
+  /** Returns AWS SDK client settings for connecting to node `i` as the administrator. */
   sdkConfig(i: number) {
     return {
       endpoint: this.http[i]!,
@@ -148,18 +153,18 @@ export class LocalNodes {
     };
   }
 
-  /** The caller destroys it. */
+  /** Creates an SDK client for node `i`. The caller must destroy it. */
   sdk(i: number, config: DynamoDBClientConfig = {}): DynamoDBClient {
     return new DynamoDBClient({ ...this.sdkConfig(i), ...config });
   }
 
-  /** For a CoveyClient that speaks as administrator, and follows the secret file. */
+  /** Returns options for a `CoveyClient` that connects as the administrator and picks up changes to the secret file. */
   clientOptions(): CoveyClientOptions {
     if (this.#options.security !== "full") return { endpoints: this.grpc };
     return { endpoints: this.grpc, tls: { ca: () => this.ca }, credentials: () => this.credentials };
   }
 
-  /** Status and body of a page of node `i`, asked for as administrator. */
+  /** Fetches an admin page from node `i` as the administrator. The response has only the status and body. */
   async adminPage(
     i: number,
     path: string,
@@ -197,19 +202,21 @@ export class LocalNodes {
     return pid;
   }
 
-  /** Starts node `i`, which does not run; resolves when it is ready. */
+  /** Starts node `i`, which must be stopped, and resolves when it is ready. */
   async restart(i: number): Promise<void> {
     this.launch(i);
     await this.untilReady(i);
   }
 
-  /** Starts node `i`, which does not run. */
+  /** Starts node `i` without waiting for it. Throws if it is already running. */
   launch(i: number): void {
     if (this.#children.has(i)) throw new Error(`node ${i} is running`);
     this.#children.set(i, new Child(this.#command(i), this.#plans[i]!, this.#plans));
   }
 
-  /** Resolves when node `i`, which was started, is ready. Rejects with what keeps it from it. */
+  /**
+   * Waits for node `i`, which must have been started, to be ready. Rejects with the reason if it exits or times out.
+   */
   async untilReady(i: number): Promise<void> {
     const child = this.#children.get(i)!;
     const waitingFor = await child.untilReady(AbortSignal.timeout(READY_TIMEOUT_MS));
@@ -217,14 +224,14 @@ export class LocalNodes {
     if (waitingFor !== "") throw new Error(`node ${i} is not ready: ${waitingFor}`);
   }
 
-  /** Starts all founders, none of which runs; resolves when all are ready. */
+  /** Starts all bootstrap nodes, which must be stopped, and resolves when they are ready. */
   async startAll(): Promise<void> {
     const founders = this.#plans.flatMap(({ expect }, i) => (expect > 0 ? [i] : []));
     for (const i of founders) this.launch(i);
     await Promise.all(founders.map((i) => this.untilReady(i)));
   }
 
-  /** Resolves, when the node has ended, to how: "exit code 0", "signal SIGKILL". */
+  /** Signals node `i` and waits for it to exit. Resolves to a description such as "exit code 0" or "signal SIGKILL". */
   async kill(i: number, signal: Signal = "SIGKILL"): Promise<string> {
     const child = this.#children.get(i);
     if (child === undefined) throw new Error(`node ${i} is not running`);
@@ -237,7 +244,7 @@ export class LocalNodes {
     return how;
   }
 
-  /** Resolves, when node `i` has ended by itself, to how. */
+  /** Waits for node `i` to exit on its own. Resolves to its exit code or signal, as `kill` does. */
   async ended(i: number): Promise<string> {
     const child = this.#children.get(i);
     if (child === undefined) throw new Error(`node ${i} is not running`);
@@ -247,19 +254,19 @@ export class LocalNodes {
     return how;
   }
 
-  /** Stops the nodes' clocks, so to speak, until the returned function is called. */
+  /** Pauses the nodes with SIGSTOP. Returns a function that resumes them. */
   freeze(indexes: readonly number[]): () => void {
     const pids = indexes.map((i) => this.pid(i));
     for (const pid of pids) process.kill(pid, "SIGSTOP");
     return () => pids.forEach((pid) => process.kill(pid, "SIGCONT"));
   }
 
-  /** All at once; resolves to how each of those that ran has ended. */
+  /** Stops all running nodes concurrently. Resolves to their exit codes or signals. */
   stopAll(signal: Signal = "SIGTERM"): Promise<string[]> {
     return Promise.all([...this.#children.keys()].map((i) => this.kill(i, signal)));
   }
 
-  /** Ends every node at once and removes what they stored. */
+  /** Kills all nodes and deletes their data. */
   async remove(): Promise<void> {
     await this.stopAll("SIGKILL");
     process.off("exit", this.#removeAtExit);
@@ -267,17 +274,15 @@ export class LocalNodes {
     this.#removeNow();
   }
 
-  /** What `admin` serves of node `i`, as JSON. */
+  /** Fetches and parses node `i`'s `/status` page. */
   async status(i: number): Promise<unknown> {
     return (await this.adminPage(i, "/status")).json();
   }
 
-  /** All that node `i` has said. */
   log(i: number): string {
     return readFileSync(this.#plans[i]!.logFile, "utf8");
   }
 
-  /** The last lines of every node's log. */
   logTails(): string {
     return this.#plans.map(({ name, logFile }) => `--- ${name}\n${tail(logFile)}`).join("\n");
   }
@@ -293,7 +298,7 @@ export class LocalNodes {
   #command(i: number): NodeCommand {
     const { environment = {}, wrapper } = this.#options;
     const settings = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
-    // Node.js would parse this machine's extra authorities at every start.
+    // Unset NODE_EXTRA_CA_CERTS, or Node.js would parse those certificates on every start.
     return [
       "env",
       "-u",

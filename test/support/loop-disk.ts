@@ -35,13 +35,13 @@ rm -rf --one-file-system "$1"
 export type FileSystem = "ext4" | "xfs";
 
 export class LoopDisk {
-  /** Where it is mounted. */
+  /** The mount point. */
   readonly path: string;
   readonly #image: string;
   readonly #filler: string;
   readonly #guard: Guard;
 
-  /** Makes and mounts it. The file takes room only for what is written. xfs needs 300 MiB. */
+  /** Creates and mounts the disk, using a sparse image file. xfs needs at least 300 MiB. */
   constructor(options: { readonly bytes: number; readonly fileSystem?: FileSystem }) {
     const { bytes, fileSystem = "ext4" } = options;
     const directory = mkdtempSync(join(tmpdir(), "covey-disk-"));
@@ -50,7 +50,7 @@ export class LoopDisk {
     this.#filler = join(this.path, "filler");
     this.#guard = new Guard(CLEAN_UP, directory);
     try {
-      // Processes with mounts of their own, such as those of a host on a network, see it come and go.
+      // A shared mount propagates to other mount namespaces, such as those of test network hosts.
       run("mount", "--bind", directory, directory);
       run("mount", "--make-shared", directory);
       mkdirSync(this.path);
@@ -64,16 +64,19 @@ export class LoopDisk {
     }
   }
 
-  /** From now on nothing reaches the disk, and what was not synced never did. Every call on its files fails. */
+  /** Simulates a power cut. Unsynced data is lost, and all further file operations fail. */
   cutPower(): void {
     run("xfs_io", "-x", "-c", "shutdown", this.path);
   }
 
-  /** Gives the power back. Nobody may use it any more; the system may take a moment to close what an ended process had open. */
+  /**
+   * Remounts the disk after a power cut. No process may still be using it, but the kernel can take a moment to close an
+   * exited process's files.
+   */
   async restorePower(): Promise<void> {
     await patiently(() => run("umount", this.path));
-    // Another process that is just starting or ending may still have the mount in a namespace of its own. As long as one has,
-    // mounting would give the old file system again, whose every call fails.
+    // A process that is starting or exiting may still hold the mount in its own namespace. Until it lets go, mounting
+    // would return the old file system, on which every call fails.
     await patiently(() => {
       const user = execFileSync("losetup", ["--associated", this.#image], { encoding: "utf8" });
       if (user !== "") throw new Error(`${this.path} is still busy: ${user}`);
@@ -81,7 +84,7 @@ export class LoopDisk {
     this.#mount();
   }
 
-  /** Every write waits until `thaw`. */
+  /** Blocks all writes until `thaw` is called. */
   freeze(): void {
     run("fsfreeze", "-f", this.path);
   }
@@ -90,10 +93,11 @@ export class LoopDisk {
     run("fsfreeze", "-u", this.path);
   }
 
-  /** Takes all the room that is left. */
+  /** Fills all remaining space. */
   fill(): void {
     const { bfree, bsize } = statfsSync(this.path);
-    // Most of it at once; it may be less by now, or not be had in one piece.
+    // Allocate most of the space in one call. Requesting all of it could fail if free space has shrunk or is
+    // fragmented.
     spawnSync("fallocate", ["-l", String(Math.floor(bfree * bsize * 0.95)), this.#filler], {
       stdio: "ignore",
     });
@@ -105,12 +109,12 @@ export class LoopDisk {
     }
   }
 
-  /** Gives the room back. */
+  /** Frees the space taken by `fill`. */
   empty(): void {
     rmSync(this.#filler, { force: true });
   }
 
-  /** Resolves when nothing is left of it. */
+  /** Unmounts and deletes the disk. */
   async remove(): Promise<void> {
     await this.#guard.run();
     if (readFileSync("/proc/mounts", "utf8").includes(this.path))
@@ -122,7 +126,7 @@ export class LoopDisk {
   }
 }
 
-/** Again while something is busy. */
+/** Retries `task` while it fails with a "busy" error. */
 async function patiently(task: () => void): Promise<void> {
   for (let tries = 1; ; tries++) {
     try {

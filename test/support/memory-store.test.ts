@@ -30,7 +30,7 @@ async function textAt(store: MemoryStore, key: string): Promise<string | undefin
   return value === undefined ? undefined : Buffer.from(value).toString("latin1");
 }
 
-/** A promise that is settled from outside. */
+/** Returns a promise along with functions that settle it. */
 function gate(): { promise: Promise<void>; open: () => void; fail: (error: Error) => void } {
   let open!: () => void;
   let fail!: (error: Error) => void;

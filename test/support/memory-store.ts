@@ -1,10 +1,10 @@
 /**
- * A store in memory, for tests and the simulator, with the one thing about a disk that matters to a protocol: what was
- * not synced may be gone after a crash.
+ * An in-memory store for tests and the simulator. It models the one disk property that matters to a protocol, which is
+ * that a crash can lose unsynced writes.
  *
- * A write is applied at its call. Until a later sync covers it the store remembers how to undo it; `crash()` undoes
- * what is left, from the newest back, and hands the rest to a new store. Time stands outside: a simulator delays or
- * fails writes and reads through `onWrite` and `onRead`.
+ * Writes are applied immediately, and the store keeps undo records until a sync covers them. `crash()` undoes the
+ * unsynced writes, newest first, and returns a new store with the remaining data. The store has no notion of time. A
+ * simulator can delay or fail operations through `onWrite` and `onRead`.
  */
 import { createRequire } from "node:module";
 import type sortedBtree from "sorted-btree";
@@ -24,16 +24,17 @@ import {
 
 export interface MemoryStoreOptions {
   readonly partitionCount: number;
-  /** What a `group` write waits for. Default `fsync`. */
+  /** Durability of `group` writes. Defaults to `fsync`. */
   readonly durability?: Durability;
   /**
-   * Called once for every write, in order. The write's promise resolves no earlier than the returned one, and with
-   * `durable` the write and all before it survive a crash from then on. A rejection fails the store for ever. Default: at once.
+   * Called for every write, in order. The write does not resolve until the returned promise does. If `durable` is set,
+   * that write and all earlier ones then survive a crash. A rejection fails the store permanently. By default there is
+   * no delay.
    */
   readonly onWrite?: (write: { readonly durable: boolean; readonly bytes: number }) => Promise<void>;
-  /** Called once for every read; the value is looked up when the returned promise resolves. Default: at once. */
+  /** Called for every read. The value is looked up when the returned promise resolves. By default there is no delay. */
   readonly onRead?: () => Promise<void>;
-  /** Called once, with the cause, when the store has failed. */
+  /** Called once if the store fails. */
   readonly onFailure?: (cause: unknown) => void;
 }
 
@@ -45,7 +46,7 @@ const LOSABLE_SYNCS_MAX = 4;
 /** The rows of one family. `clone()` is copy-on-write, so snapshots are cheap. */
 type Rows = sortedBtree.default<Uint8Array, Uint8Array>;
 
-/** What a write replaced, so that it can be taken back. */
+/** The value that a write replaced, kept so that the write can be undone. */
 interface Undo {
   readonly family: Family;
   readonly key: Uint8Array;
@@ -59,13 +60,13 @@ export class MemoryStore implements Store {
 
   readonly #options: MemoryStoreOptions;
   readonly #families: Rows[];
-  /** One list for each write that no sync covers yet, oldest first. */
+  /** Undo records for each unsynced write, oldest first. */
   #unsynced: Undo[][] = [];
-  /** The same for the writes of the last few syncs, one list for each sync. */
+  /** Undo records for the writes of the last few syncs, grouped by sync. */
   readonly #lastSyncs: Undo[][][] = [];
-  /** How many writes syncs cover. Invariant: `#unsynced[0]` undoes write number `#syncedCount`. */
+  /** Number of synced writes. Invariant: `#unsynced[0]` undoes write number `#syncedCount`. */
   #syncedCount = 0;
-  /** The newest write that waits only to be visible, and the newest that waits to be durable: both kinds resolve in order. */
+  /** The latest non-durable write and the latest durable write. Writes of each kind resolve in order. */
   #lastVisible: Promise<void> = Promise.resolve();
   #lastDurable: Promise<void> = Promise.resolve();
   #writeCount = 0;
@@ -84,7 +85,7 @@ export class MemoryStore implements Store {
     return this.#writeCount;
   }
 
-  /** Writes that a crash may still lose. */
+  /** Number of writes that a crash could still lose. */
   get unsyncedWrites(): number {
     return this.#unsynced.length;
   }
@@ -94,7 +95,7 @@ export class MemoryStore implements Store {
     return this.#lastSyncs.length;
   }
 
-  /** Makes the writes of the latest syncs unsynced again, so that a crash loses them: a fault of the disk. */
+  /** Simulates a disk fault by marking the writes of the last `count` syncs as unsynced, so that a crash loses them. */
   loseSyncs(count: number): void {
     const writes = this.#lastSyncs.splice(this.#lastSyncs.length - count).flat();
     this.#unsynced.unshift(...writes);
@@ -128,23 +129,23 @@ export class MemoryStore implements Store {
     const hook = this.#options.onWrite?.({ durable, bytes });
     const earlier = durable ? [this.#lastVisible, this.#lastDurable] : [this.#lastVisible];
     const settled = this.#settle(hook, earlier, durable ? writeNumber : undefined);
-    const handled = settled.catch(() => undefined); // the caller has the rejection; this one only keeps the order
+    const handled = settled.catch(() => undefined); // only used for ordering; the caller gets the rejection
     if (durable) this.#lastDurable = handled;
     else this.#lastVisible = handled;
     return settled;
   }
 
-  /** What a range holds at this moment, for checkers: not a read of the store's user, and never delayed. */
+  /** Returns a range's current rows synchronously, bypassing `onRead`. Meant for checkers. */
   rowsNow(family: Family, range: Range): Row[] {
     return copyRows(rowsIn(this.#families[family]!, range));
   }
 
-  /** A row stands there with another value, as if it had been stored so: a fault of the disk. */
+  /** Simulates disk corruption by overwriting a row directly. */
   replaceStored(family: Family, { key, value }: Row): void {
     this.#families[family]!.set(copyOf(key), copyOf(value));
   }
 
-  /** The family holds these rows and no others, as if they had been stored so. */
+  /** Replaces all rows of a family directly, bypassing the write path. */
   replaceFamily(family: Family, rows: readonly Row[]): void {
     this.#families[family] = emptyRows();
     for (const row of rows) this.replaceStored(family, row);
@@ -169,13 +170,13 @@ export class MemoryStore implements Store {
     if (this.#failure === undefined) this.#forgetUndo(this.#syncedCount + this.#unsynced.length);
   }
 
-  /** After `close`: the same data, as the next process finds it. */
+  /** Returns a new store with the same data, as after a restart. This store must be closed. */
   reopen(options: MemoryStoreOptions = this.#options): MemoryStore {
     if (this.#state !== "closed") throw new Error("only a closed store can be reopened");
     return new MemoryStore(options, this.#families);
   }
 
-  /** Another store with all that this one holds now. */
+  /** Returns an independent copy of the store. */
   copy(options: MemoryStoreOptions = this.#options): MemoryStore {
     return new MemoryStore(
       options,
@@ -184,9 +185,9 @@ export class MemoryStore implements Store {
   }
 
   /**
-   * The power goes: a new store with what had been synced and, of the writes that had not, the first `survivors` (a
-   * disk may have written some of them; never a later one without an earlier one). This store is that of a process
-   * which is gone: its open promises and every later call never settle.
+   * Simulates a power cut. Returns a new store with the synced writes plus the first `survivors` unsynced ones, since a
+   * disk may persist some writes but never out of order. The old store acts like a dead process, so its pending and
+   * future calls never settle.
    */
   crash(survivors = 0, options: MemoryStoreOptions = this.#options): MemoryStore {
     this.#state = "crashed";
@@ -221,7 +222,7 @@ export class MemoryStore implements Store {
     return undo;
   }
 
-  /** `durableNumber`: the number of the write when it is to be durable. */
+  /** `durableNumber` is the write's number if it must be durable, and undefined otherwise. */
   async #settle(
     hook: Promise<void> | undefined,
     earlier: readonly Promise<void>[],
@@ -285,7 +286,10 @@ class MemorySnapshot implements Snapshot {
   async close(): Promise<void> {}
 }
 
-/** What a process that is gone answers. A new promise each time: one that is shared would keep all who wait for it. */
+/**
+ * Returns a promise that never settles. Each call creates a new one, because a shared promise would keep all its
+ * waiters in memory.
+ */
 function never(): Promise<never> {
   return new Promise(() => undefined);
 }
@@ -313,7 +317,7 @@ function copyValue(value: Uint8Array | undefined): Uint8Array | undefined {
   return value === undefined ? undefined : copyOf(value);
 }
 
-/** Not `slice`: a Buffer's shares its memory. */
+/** Avoids `slice`, which shares memory when called on a Buffer. */
 function copyOf(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }

@@ -1,4 +1,4 @@
-/** Makes a database without replication fail on whatever replication could not send. */
+/** Enforces replication's size limits in tests that run the database without replication. */
 import { encodeWriteEntry } from "../../replication/consensus/entry.js";
 import type { Evaluation } from "../../replication/machine.js";
 import { PAYLOAD_BYTES_MAX } from "../../replication/message-limits.js";

@@ -1,4 +1,4 @@
-/** Policies and their callers in one line. */
+/** Shorthand for building policies and callers in tests. */
 import { refusalOf } from "../../access/policies/authorizer.js";
 import type { Caller, Principal } from "../../access/principal.js";
 import { CoveyError } from "../../core/errors.js";
@@ -11,7 +11,10 @@ export function policy(...Statement: object[]): string {
   return JSON.stringify({ Version: "2012-10-17", Statement });
 }
 
-/** `actions` are DynamoDB's, separated by spaces. `resource` is what follows `table/`. */
+/**
+ * Builds an Allow statement. `actions` is a space-separated list of DynamoDB actions. `resource` is the part of the ARN
+ * after `table/`.
+ */
 export function allow(actions: string, resource = "*", Condition?: object): object {
   const Action = actions.split(" ").map((name) => `dynamodb:${name}`);
   return { Effect: "Allow", Action, Resource: TABLES + resource, Condition };

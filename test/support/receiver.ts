@@ -1,4 +1,4 @@
-/** A small HTTP server that remembers what it got, and answers what a test says. */
+/** A small HTTP server that records requests and returns responses chosen by the test. */
 import { createServer, type IncomingHttpHeaders } from "node:http";
 import type { AddressInfo } from "node:net";
 

@@ -1,4 +1,4 @@
-/** A cluster of one node, in memory, behind a DynamoDB endpoint: the AWS SDK speaks to it. */
+/** An in-memory single-node cluster behind a DynamoDB endpoint, for tests that use the AWS SDK. */
 import {
   BatchExecuteStatementCommand,
   ExecuteTransactionCommand,
@@ -46,7 +46,7 @@ const COMMANDS = {
 type Operation = keyof typeof COMMANDS;
 type Command = Parameters<DynamoDBClient["send"]>[0];
 
-/** As much as DynamoDB takes. */
+/** DynamoDB's request size limit. */
 const REQUEST_BYTES_MAX = 16 * 1024 * 1024;
 
 export class SdkNode {
@@ -70,14 +70,14 @@ export class SdkNode {
     await this.#endpoint.stop();
   }
 
-  /** Sends a command of the SDK and answers its output. The input may be one that the SDK's types forbid. */
+  /** Sends an SDK command and returns its output. The input does not have to satisfy the SDK's types. */
   async run(operation: Operation, input: object): ReturnType<SingleNode["run"]> {
     const Command = COMMANDS[operation] as unknown as new (input: object) => Command;
     const output = Object.entries(await this.client.send(new Command(input)));
     return Object.fromEntries(output.filter(([member]) => member !== "$metadata"));
   }
 
-  /** The error of a command that must fail, as the SDK throws it. */
+  /** Runs a command that is expected to fail, and returns the name and message of the SDK's error. */
   async error(operation: Operation, input: object): Promise<{ name: string; message: string }> {
     try {
       await this.run(operation, input);
@@ -88,7 +88,7 @@ export class SdkNode {
     throw new Error(`${operation} was expected to fail`);
   }
 
-  /** Changes a global index as its keeper does while the index comes to life or ends. */
+  /** Changes a global index's definition, as the background task that builds and deletes indexes would. */
   async changeIndex(tableName: string, indexName: string, change: object): Promise<void> {
     await this.node.tables.change(tableName, ({ table }) => {
       const attachments = attachmentsOf(table);

@@ -1,9 +1,12 @@
-/** Stands in for Elasticsearch or OpenSearch: `_bulk` with external versions, and a `_search` that finds everything. */
+/**
+ * A fake Elasticsearch or OpenSearch server. It supports `_bulk` with external versions, and a `_search` that returns
+ * all documents.
+ */
 import { Receiver, type Answer } from "./receiver.js";
 
 interface Document {
   readonly version: number;
-  /** Absent: the document was deleted, and its version is remembered. */
+  /** Absent for a deleted document, whose version is kept as a tombstone. */
   readonly source?: Readonly<Record<string, unknown>>;
 }
 
@@ -20,14 +23,14 @@ interface Target {
 }
 
 export class SearchCluster {
-  /** By index and id. */
+  /** Keyed by index and id. */
   readonly #documents = new Map<string, Document>();
   requestCount = 0;
-  /** Changes that were older than what the index had. */
+  /** Number of changes rejected for a stale version. */
   conflictCount = 0;
-  /** When set, answers requests with this status instead. */
+  /** If set, bulk requests fail with this status. */
   failsWith: number | undefined;
-  /** When set, takes requests, and answers each change in them with this. */
+  /** If set, bulk requests succeed but every change in them gets this outcome. */
   failsEachWith: Outcome | undefined;
   readonly #receiver = new Receiver();
 
@@ -48,7 +51,7 @@ export class SearchCluster {
     await this.#receiver.stop();
   }
 
-  /** The documents of an index, by id. */
+  /** Returns an index's documents, keyed by id. */
   documents(index: string): Map<string, unknown> {
     const found = new Map<string, unknown>();
     for (const [name, { source }] of this.#documents) {

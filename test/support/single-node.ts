@@ -1,6 +1,6 @@
 /**
- * A database on one node without replication: the real operations and the real machine over a memory store, each
- * partition a queue. Tests of the database run against it, and so does the differential test.
+ * A single-node database without replication, used by the database tests and the differential test. It runs the real
+ * operations and state machine over an in-memory store, with one queue per partition.
  */
 import { randomUUID } from "node:crypto";
 import { Account } from "../../access/identities/account.js";
@@ -55,7 +55,7 @@ import { checkEntry, checkPayload } from "./payloads.js";
 import type { Range, Row, Store } from "../../storage/store.js";
 import { seededKeys } from "./seeded-keys.js";
 
-/** Time that passes only when a test says so; timers never fire by themselves. */
+/** A clock that advances only when the test calls `advance`. Timers never fire on their own. */
 export class ManualClock implements Clock {
   nowMs = Date.UTC(2026, 10, 22);
   readonly #timers: { atMs: number; callback: () => void }[] = [];
@@ -99,10 +99,10 @@ export class ManualClock implements Clock {
   }
 }
 
-/** A system group of one member, all of it in memory. Like the real one, it applies changes one after another, and later. */
+/** An in-memory system group with one member. Like the real one, it applies changes sequentially and asynchronously. */
 export class LocalSystemGroup implements SystemGroup {
   version = 0;
-  /** What `versionEverywhere` answers; undefined: everything is known everywhere. */
+  /** Overrides the result of `versionEverywhere`, which defaults to the latest version. */
   knownEverywhere: number | undefined;
   readonly #machine = new SystemMachine();
   readonly #store = new MemoryStore({ partitionCount: 1 });
@@ -166,12 +166,12 @@ export class LocalSystemGroup implements SystemGroup {
   }
 }
 
-/** What a partition holds: rows without versions, which are kept beside them. */
+/** A partition's rows. Their versions are kept in a separate map. */
 class LocalView implements PartitionView {
   readonly locks = new Locks();
   readonly #store: Store;
   readonly #partition: number;
-  /** By the map key of a row. */
+  /** Keyed by `bytesToMapKey` of the row's key. */
   readonly #versions = new Map<string, number>();
 
   constructor(store: Store, partition: number) {
@@ -212,14 +212,14 @@ class LocalView implements PartitionView {
   }
 }
 
-/** Runs the machine on a store, one write at a time in each partition. */
+/** Runs the state machine on a store, with one write at a time per partition. */
 export class LocalPartitions implements Partitions, Replicas {
   readonly partitionCount: number;
-  /** Called when rows of a partition's outbox can be read. */
+  /** Called when new outbox rows of a partition become readable. */
   onOutbox: FeedDriver["notice"] | undefined;
-  /** What the only replica of every partition says of itself. */
+  /** Whether the local replicas report themselves as leaders. */
   isProposing = true;
-  /** When set, called before every write and read; it may throw to refuse it. */
+  /** If set, called before every write and read. It may throw to reject the request. */
   intercept: ((kind: "write" | "read", partition: number) => void) | undefined;
   readonly #store: CachedStore;
   readonly #machine: PartitionMachine;
@@ -228,7 +228,7 @@ export class LocalPartitions implements Partitions, Replicas {
   readonly #results = new Map<string, { command: Uint8Array; result: Uint8Array }>();
   readonly #views: readonly LocalView[];
   readonly #replicas: readonly LocalPartition[];
-  /** By partition, of the last write that can be read. */
+  /** Position of the last visible write, indexed by partition. */
   readonly #positions: Position[];
   #index = 0;
 
@@ -296,7 +296,7 @@ export class LocalPartitions implements Partitions, Replicas {
     };
   }
 
-  /** Changes a row in every partition, behind the machine's back. */
+  /** Changes a row in every partition directly, bypassing the state machine. */
   async rewrite(key: Uint8Array, change: (value: Uint8Array | undefined) => Uint8Array): Promise<void> {
     for (let family = 0; family < this.partitionCount; family++) {
       const value = change(await this.#store.get(family, key));
@@ -304,7 +304,7 @@ export class LocalPartitions implements Partitions, Replicas {
     }
   }
 
-  /** Every row of a partition, for tests that look behind the operations. */
+  /** Returns all raw rows of a partition, for tests that inspect storage. */
   async rows(partition: number): Promise<readonly { key: Uint8Array; value: Uint8Array }[]> {
     return await this.#store.scan(partition, {
       gte: Uint8Array.of(0),
@@ -349,11 +349,11 @@ export class LocalPartitions implements Partitions, Replicas {
   }
 }
 
-/** An answer, which tests look into without declaring its shape. */
+/** An untyped response, so that tests can inspect it without declaring its shape. */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 type Json = any;
 
-/** One node with everything a test may want to reach into. */
+/** A single node that exposes its internals to tests. */
 export class SingleNode {
   /** The users and roles that resource policies can name. */
   account = new Account([], DEFAULT_ARN_SCOPE);
@@ -378,7 +378,7 @@ export class SingleNode {
       readonly config?: Partial<DatabaseConfig>;
       readonly meter?: TableMeter;
       readonly cacheBytes?: number;
-      /** Default true. */
+      /** Defaults to true. */
       readonly encryptAtRest?: boolean;
     } = {},
   ) {
@@ -425,13 +425,13 @@ export class SingleNode {
     this.feedRunner = this.database.jobs.runnerOf(this.feeding);
   }
 
-  /** Runs an operation and parses its answer. The input is copied, as a request from a client would be. */
+  /** Runs an operation and parses its response. The input goes through a JSON round trip, like a real request. */
   async run(operation: string, input: unknown, context: RequestContext = {}): Promise<Json> {
     const answer = await this.database.execute(operation, JSON.parse(JSON.stringify(input)), context);
     return JSON.parse(Buffer.from(answer).toString("utf8"));
   }
 
-  /** Feeds what waits in all outboxes: from then on, global indexes show every write. */
+  /** Drains all outboxes, so that the global indexes reflect every write so far. */
   async feed(): Promise<void> {
     const { partitionCount } = this.partitions;
     for (let source = 0; source < partitionCount; source++) {
@@ -460,7 +460,7 @@ export class SingleNode {
     }
   }
 
-  /** Makes all partitions adopt the attachments that the table has now. */
+  /** Makes all partitions adopt the table's current indexes, stream and TTL setting. */
   async adoptAttachments(tableName: string): Promise<void> {
     const table = this.tables.usable(tableName);
     await this.partitions.rewrite(statisticsKey(table.id), (record) =>
@@ -468,7 +468,7 @@ export class SingleNode {
     );
   }
 
-  /** The error of an operation that must fail, as code and message. */
+  /** Runs an operation that is expected to fail, and returns its error. */
   async error(operation: string, input: unknown): Promise<{ code: string; message: string; details: Json }> {
     try {
       await this.run(operation, input);

@@ -1,7 +1,7 @@
 /**
- * Makes a process's fsync, fdatasync and O_DSYNC writes slow, or fail, while it runs: a library of a few lines of C, compiled when it is
- * needed and preloaded. Before each sync it reads a control file, "milliseconds failing", such as "120 0" or "0 1", and adds a
- * byte to another file for each sync that it delays or fails.
+ * Delays or fails a running process's fsync, fdatasync and O_DSYNC writes, using a small C library that is compiled on
+ * demand and preloaded. Before each sync, the library reads a control file with a delay in milliseconds and a failure
+ * flag, such as "120 0" or "0 1". It appends a byte to a second file for each sync that it delays or fails.
  */
 import { execFileSync } from "node:child_process";
 import { statSync, writeFileSync } from "node:fs";
@@ -67,23 +67,23 @@ export class SyncShim {
     });
   }
 
-  /** What to run process `i` with. */
+  /** Returns a command prefix that runs process `i` with the shim. */
   wrapper(i: number): string[] {
     return ["env", ...Object.entries(this.environment(i)).map(([name, value]) => `${name}=${value}`)];
   }
 
-  /** The same as variables. */
+  /** Returns the environment variables that load the shim into process `i`. */
   environment(i: number): { readonly LD_PRELOAD: string; readonly SYNC_CONTROL: string } {
     return { LD_PRELOAD: this.#library, SYNC_CONTROL: this.#control(i) };
   }
 
-  /** From now on. */
+  /** Sets the fault for process `i`'s subsequent syncs. */
   control(i: number, fault: { readonly delayMs?: number; readonly failing?: boolean }): void {
     const { delayMs = 0, failing = false } = fault;
     writeFileSync(this.#control(i), `${delayMs} ${failing ? 1 : 0}\n`);
   }
 
-  /** How many syncs of process `i` were delayed or failed. */
+  /** Returns how many of process `i`'s syncs were delayed or failed. */
   hits(i: number): number {
     return statSync(`${this.#control(i)}.hits`, { throwIfNoEntry: false })?.size ?? 0;
   }

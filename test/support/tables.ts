@@ -1,4 +1,4 @@
-/** Tables in one line. */
+/** Shorthand for defining tables in tests. */
 import type { SingleNode } from "./single-node.js";
 
 interface TableMembers {
@@ -8,9 +8,11 @@ interface TableMembers {
 }
 
 /**
- * Creates a table whose key is written as `name:type` or `name:type name:type`. `more` adds members to the request; local
- * indexes are written as `indexName name:type projection`, where the projection is ALL, KEYS_ONLY, or included names
- * joined by commas, and global ones as `indexName name:type,… name:type,… projection`, with `-` for no sort key.
+ * Creates a table from a compact description. `more.request` adds fields to the request.
+ * - `key` is `name:type` or `name:type name:type`.
+ * - A local index is `indexName name:type projection`.
+ * - A global index is `indexName name:type,… name:type,… projection`, with `-` for no sort key.
+ * - A projection is ALL, KEYS_ONLY or a comma-separated list of included attributes.
  */
 export async function createTable(
   node: SingleNode,
@@ -57,7 +59,7 @@ export function tableRequest(name: string, key: string, more: TableMembers = {})
   };
 }
 
-/** A global index as a member of CreateTable or UpdateTable, and its key attributes with their types. */
+/** Parses a global index description into its CreateTable or UpdateTable form and its typed key attributes. */
 export function globalIndex(text: string): {
   readonly index: object;
   readonly attributes: readonly (readonly [string, string])[];

@@ -1,6 +1,6 @@
 /**
- * Clients that run transactions and single-item operations on a few items, and record what they saw for the checker of strict
- * serializability. The simulator and the tests of real processes share them.
+ * Clients that run transactions and single-item operations on a few items, and record a history for the strict
+ * serializability checker. Used by both the simulator and the tests with real processes.
  */
 import { nextBetween, nextInteger, shuffle, type Random } from "../../core/random.js";
 import {
@@ -13,30 +13,30 @@ import { InvariantViolation } from "../checkers/violation.js";
 export interface Call {
   readonly operation: string;
   readonly input: object;
-  /** Of a write. */
+  /** Set only for writes. */
   readonly operationId?: string;
-  /** The same operation was sent before. */
+  /** True if this operation was sent before. */
   readonly retry?: boolean;
 }
 
 export interface Reply {
   readonly end: Transaction["outcome"];
-  /** The name of the error. */
+  /** The error code, if the call failed. */
   readonly code?: string | undefined;
-  /** The response, or the members of the error. */
+  /** The response body, or the error's details. */
   readonly body?: object | undefined;
 }
 
 export interface TransactionClientsOptions {
-  /** Its only key is the string `pk`. */
+  /** A table whose only key is the string attribute `pk`. */
   readonly table: string;
-  /** How many lists there are, and how many registers. */
+  /** Number of lists, and also the number of registers. */
   readonly itemCount: number;
   readonly pauseMsMax: number;
-  /** One attempt, through any node. */
+  /** Makes one attempt through any node. */
   readonly send: (call: Call, random: Random) => Promise<Reply>;
   readonly sleep: (ms: number) => Promise<void>;
-  /** No client will send this token again. */
+  /** Called once no client will send this token again. */
   readonly onTokenDone?: (token: string) => void;
 }
 
@@ -59,12 +59,12 @@ interface Action {
 }
 
 const RETRIES_MAX = 3;
-/** What a valid request may be refused with. */
+/** The error codes that a valid request may receive. */
 const REFUSALS =
   /^(Transaction(Canceled|Conflict|InProgress)|ConditionalCheckFailed|Throttling|ServiceUnavailable)/;
 
 export class TransactionClients {
-  /** Writes by their outcome, successful reads, and how many of both were transactions that succeeded. */
+  /** Counts writes by outcome, successful reads, and successful transactions of either kind. */
   readonly counts = { ok: 0, failed: 0, unknown: 0, reads: 0, transactions: 0 };
   active = 0;
   readonly #options: TransactionClientsOptions;
@@ -80,7 +80,7 @@ export class TransactionClients {
     this.#registers = Array.from({ length: options.itemCount }, (_, i) => `register${i}`);
   }
 
-  /** Runs one client until `stop`. Throws InvariantViolation. */
+  /** Runs one client until `stop` is called. Throws InvariantViolation. */
   async run(random: Random): Promise<void> {
     this.active++;
     while (this.#isRunning) {
@@ -96,12 +96,12 @@ export class TransactionClients {
     this.active--;
   }
 
-  /** Nothing new is begun. */
+  /** Stops starting new operations. */
   stop(): void {
     this.#isRunning = false;
   }
 
-  /** Reads all items and checks the history. Call it when all clients have ended. Throws InvariantViolation. */
+  /** Reads all items and checks the history. Call it after all clients have finished. Throws InvariantViolation. */
   async check(random: Random): Promise<void> {
     while (!(await this.#readTogether(random, [...this.#lists, ...this.#registers])))
       await this.#options.sleep(100);
@@ -109,7 +109,7 @@ export class TransactionClients {
     checkStrictlySerializable(this.#history, new Map(lists.map(({ key, names }) => [key, names])));
   }
 
-  /** Every transaction appends to a list, so that the end shows whether it happened. */
+  /** Every transaction appends to a list, so that the final state shows whether it took effect. */
   async #transact(random: Random, keys: readonly string[]): Promise<void> {
     const name = this.#newName();
     const chosen = new Set([...keys.slice(0, 2 + nextInteger(random, 2)), this.#firstList(keys)]);
@@ -121,7 +121,8 @@ export class TransactionClients {
     const end = await this.#write(random, name, call, actions);
     if (end === "ok") this.counts.transactions++;
     if (!hasToken) return;
-    // The application sends it again as a new operation: only the token says that it is the same one (T11).
+    // Resend with a new operation id, as an application-level retry would. Only the token identifies the duplicate
+    // (T11).
     if (end !== "failed" && random.next() < 0.25) {
       const { code } = await this.#send({ ...call, operationId: `${name}-again` }, random);
       if (end === "ok" && code === "TransactionCanceledException")
@@ -160,7 +161,7 @@ export class TransactionClients {
     return { kind, input, steps };
   }
 
-  /** A definite refusal of a retry holds for all attempts (R11, T12). */
+  /** Sends a write, with retries. A definite refusal of a retry applies to all attempts (R11, T12). */
   async #write(random: Random, name: string, call: Call, actions: readonly Action[]): Promise<Reply["end"]> {
     const called = ++this.#moment;
     let reply = await this.#send({ ...call, operationId: name }, random);
@@ -169,7 +170,7 @@ export class TransactionClients {
     const times = { called, returned: ++this.#moment };
     this.#history.push({ name, steps: actions.flatMap(({ steps }) => steps), outcome: reply.end, ...times });
     this.counts[reply.end]++;
-    // A condition that failed is a read of its item.
+    // A failed condition counts as a read of its item.
     const reasons = (reply.body as Body | undefined)?.CancellationReasons?.map(({ Code }) => Code) ?? [
       reply.code,
     ];
@@ -208,7 +209,7 @@ export class TransactionClients {
     await this.#read(random, [key], { operation: "Query", input });
   }
 
-  /** Whether it succeeded. */
+  /** Sends a read and records it. Returns true if it succeeded. */
   async #read(random: Random, keys: readonly string[], call: Call): Promise<boolean> {
     const called = ++this.#moment;
     const { end, body } = await this.#send(call, random);

@@ -1,4 +1,4 @@
-/** A node's identities and IAM API in process, behind the real SDK clients. Signatures are tested elsewhere. */
+/** Runs a node's identities and IAM API in process, behind the real SDK clients. Signatures are tested elsewhere. */
 import { IAM } from "@aws-sdk/client-iam";
 import { STS } from "@aws-sdk/client-sts";
 import type { ArnScope } from "../../../core/ids.js";
@@ -33,7 +33,7 @@ export function trust(who: string, more: object = {}): string {
   return allow("sts:AssumeRole", { Resource: undefined, Principal: { AWS: `${ARN}:${who}` }, ...more });
 }
 
-/** "ok", or status and error code. */
+/** Returns "ok", or the HTTP status and error code if the call fails. */
 export function outcome(call: Promise<unknown>): Promise<string> {
   return call.then(
     () => "ok",
@@ -47,9 +47,9 @@ export class IamNode {
   readonly secrets = new ClusterSecrets([SECRET]);
   readonly identities = new Identities({ secrets: this.secrets, hasAdministrator: true });
   readonly group: SystemGroup;
-  /** As the administrator. */
+  /** IAM client that acts as the administrator. */
   readonly iam = this.iamAs(undefined);
-  /** How far its clock is ahead of the majority's, if it knows. */
+  /** How far this node's clock is ahead of the majority's, or undefined if unknown. */
   leadMs: number | undefined = 0;
   readonly agreedMs = () => (this.leadMs === undefined ? undefined : this.clock.nowMs - this.leadMs);
   readonly #api = new IamApi(this);
@@ -80,7 +80,7 @@ export class IamNode {
     return this.identities.find(key.AccessKeyId!, key.SessionToken);
   }
 
-  /** Which of three operations on items the key may use. */
+  /** Returns the item operations (Get, Put, Delete) that the key is allowed to use. */
   permissions(key: Key): string[] {
     return ["Get", "Put", "Delete"].filter(
       (verb) =>

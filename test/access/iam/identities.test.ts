@@ -15,8 +15,8 @@ let node: IamNode;
 beforeEach(() => void (node = new IamNode()));
 
 /**
- * A copy that announces changes only when it is asked to catch up. Like a follower in the middle of a change, it already shows
- * newer records. `afterRefresh` runs once, when the copy has just caught up.
+ * Wraps a group so that it announces changes only when asked to catch up. Like a follower in the middle of a change, it
+ * already returns newer records. `afterRefresh` runs once, right after it has caught up.
  */
 function lagging(group: SystemGroup, afterRefresh?: () => Promise<unknown>): SystemGroup {
   const pending: string[] = [];

@@ -52,7 +52,7 @@ describe("wildcards", () => {
 
 describe("conditions", () => {
   it.each<[string, unknown, ConditionValue, ConditionValue, boolean]>([
-    // The operator, the policy's values, a value that fits, one that does not, and whether an absent one does.
+    // Operator, policy values, a matching value, a non-matching value, and whether an absent value matches.
     ["StringEquals", ["a*", "b"], "a*", "ab", false],
     ["StringNotEquals", ["a", "b"], "A", "b", true],
     ["StringEqualsIgnoreCase", "aB", "Ab", "b", false],

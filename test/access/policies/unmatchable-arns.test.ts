@@ -7,7 +7,7 @@ const TABLES = "arn:aws:dynamodb:eu-west-1:123456789012:table/";
 const IAM = "arn:aws:iam::123456789012:";
 const DENY = { Effect: "Deny", Action: "*" };
 
-/** What the refusal recommends; undefined if the policy is accepted. */
+/** Returns the fix that the error message suggests, or undefined if the policy is accepted. */
 function advice(statement: object, attachedTo?: string): string | undefined {
   const kind = "Principal" in statement || "NotPrincipal" in statement ? "resource" : "identity";
   const problem = policyProblem(policy({ ...DENY, ...statement }), kind, SCOPE, attachedTo);

@@ -9,7 +9,7 @@ const PLAIN = Buffer.from("a table key");
 
 describe("cluster secrets", () => {
   it("derive the keys that stored data depends on", () => {
-    // From another implementation of RFC 5869.
+    // The expected value comes from an independent implementation of RFC 5869.
     expect(new ClusterSecret(Buffer.alloc(32, 1)).key("wrap").toString("hex")).toBe(
       "3f7251b11f61696ba736b6f898cfa43586a727a41be9bdc39af9d9cba78056aa",
     );

@@ -3,7 +3,7 @@ import { createServer, type AddressInfo, type Socket } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { HttpConnection } from "../../../bench/load/http-connection.js";
 
-/** A server that does with each request what it is told. */
+/** Connects to a server that calls `onRequest` for each request. */
 async function connect(onRequest: (socket: Socket) => void): Promise<HttpConnection> {
   const server = createServer((socket) => {
     socket.on("error", () => undefined);

@@ -4,7 +4,7 @@ import { keyChooser, type Distribution } from "../../../bench/load/keys.js";
 const KEYS = 100;
 const DRAWS = 100_000;
 
-/** How often each key comes when the random numbers sweep evenly from 0 to 1. */
+/** Counts how often each key is chosen as the random numbers sweep evenly from 0 to 1. */
 function counts(distribution: Distribution): number[] {
   let draw = 0;
   const choose = keyChooser(distribution, KEYS, { next: () => (draw + 0.5) / DRAWS });

@@ -5,7 +5,7 @@ function session(perform: Session["perform"]): Session {
   return { perform, verify: () => Promise.resolve(0), close: () => undefined };
 }
 
-/** Lets the event loop turn, so that a run's time passes. */
+/** Yields to the event loop so that time passes during a run. */
 const answer = () => new Promise<void>((resolve) => setImmediate(resolve));
 
 test("every worker performs, and all are counted and timed", async () => {

@@ -4,7 +4,7 @@ import { runLoad } from "../../../bench/load/load.js";
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** 10 ms of load, in virtual time. */
+/** Runs 10 ms of load in virtual time. */
 async function run(pace: { workers: number; rate?: number }, answerMs: number, signal?: AbortSignal) {
   const startMs = performance.now();
   const sentMs: number[] = [];
@@ -15,7 +15,7 @@ async function run(pace: { workers: number; rate?: number }, answerMs: number, s
     return new Promise<void>((resolve) => setTimeout(resolve, answerMs));
   };
   const result = runLoad({ perform }, pace, 10, signal);
-  // Not until no timer is left: other files of this worker leave some that repeat for ever.
+  // We can't run all timers, because other test files in this worker leave intervals running.
   await vi.advanceTimersByTimeAsync(100);
   return { sentMs, workers, ...(await result) };
 }

@@ -1,4 +1,4 @@
-/** The product without one of its rules, for a run that must find what the rule prevents. */
+/** Builds Covey with one rule broken, to check that a chaos run detects the resulting bug. */
 import { cp, readFile, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { ALL_MUTANTS } from "../../mutants/all-mutants.js";
@@ -7,7 +7,7 @@ import { compile } from "../../mutants/workshop.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 
-/** Resolves to a directory like the repository's after a build, in which one of the mutants was built. */
+/** Copies the build to a temporary directory, applies the named mutant, and resolves to that directory. */
 export async function breakBuild(name: string): Promise<TemporaryDirectory> {
   const mutant = ALL_MUTANTS.find((one) => one.name === name);
   if (mutant === undefined) throw new Error(`there is no mutant "${name}" in test/mutants`);

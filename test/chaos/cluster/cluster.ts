@@ -1,6 +1,6 @@
 /**
- * The cluster under test: machines on a network of their own, some of which found the cluster and others wait to join it.
- * Everything that a fault does to a machine goes through here; nothing outlives the process.
+ * The cluster under test, made of hosts on a private network. Some bootstrap the cluster and the rest are spares that
+ * can join later. All faults are injected through this class, and everything is cleaned up when the process exits.
  */
 import { adminPage } from "../../support/admin-page.js";
 import { faketimeLibrary } from "../../support/faketime.js";
@@ -13,21 +13,21 @@ import { Host } from "./host.js";
 
 const PORTS = { http: 8000, grpc: 7000, admin: 8080, gossip: 7946 };
 const PROBE_TIMEOUT_MS = 3_000;
-/** Where clients and operators are: its links are cut only on purpose. */
+/** The host that runs clients and operator commands. Its links are only cut by faults that target it explicitly. */
 export const CLIENT_HOST = "client";
 
 export interface ClusterOptions {
   readonly founders: number;
-  /** Machines whose nodes join later, if at all. */
+  /** Number of extra hosts whose nodes may join later. */
   readonly spares: number;
   readonly partitions: number;
-  /** `COVEY_*` settings of every node. */
+  /** `COVEY_*` settings for every node. */
   readonly settings?: Readonly<Record<string, string>>;
   /** See `HostOptions`. */
   readonly build?: string | undefined;
 }
 
-/** What a node tells of itself and of the others. */
+/** A node's status report on itself and its peers. */
 export interface NodeReport {
   readonly node: { readonly nodeId: string };
   readonly members: readonly { readonly nodeId: string; readonly state: string }[];
@@ -41,7 +41,7 @@ export class Cluster {
   readonly #gateway: Gateway;
   readonly #admin = new Map<string, string>();
 
-  /** Resolves when all founders are ready. */
+  /** Starts the cluster and resolves when all bootstrap nodes are ready. */
   static async start(options: ClusterOptions): Promise<Cluster> {
     const cluster = new Cluster(options);
     try {
@@ -91,7 +91,6 @@ export class Cluster {
     return [...this.#hosts.keys()];
   }
 
-  /** Names of those whose node runs. */
   get running(): readonly string[] {
     return this.names.filter((name) => this.host(name).isRunning);
   }
@@ -100,22 +99,22 @@ export class Cluster {
     return this.#hosts.get(name)!;
   }
 
-  /** Makes the syncs of a node slow, or fail. */
+  /** Makes a node's syncs slow down or fail. */
   controlSyncs(name: string, fault: Parameters<SyncShim["control"]>[1]): void {
     this.shim.control(this.names.indexOf(name), fault);
   }
 
-  /** How many syncs of a node were slow or failed. */
+  /** Returns how many of a node's syncs were delayed or failed. */
   syncsHit(name: string): number {
     return this.shim.hits(this.names.indexOf(name));
   }
 
-  /** The admin port, as this process reaches it. */
+  /** Returns the URL at which this process can reach a node's admin port. */
   admin(name: string): string {
     return this.#admin.get(name)!;
   }
 
-  /** What clients connect to, on the cluster's network. */
+  /** Returns the nodes' client endpoints on the cluster's network. */
   endpoints(names: readonly string[]): { readonly http: string[]; readonly grpc: string[] } {
     return {
       http: names.map((name) => `http://${name}:${PORTS.http}`),
@@ -123,7 +122,7 @@ export class Cluster {
     };
   }
 
-  /** What keeps a node from being ready; empty when it is. */
+  /** Returns the reason that a node is not ready, or "" if it is ready. */
   async readiness(name: string): Promise<string> {
     if (!this.host(name).isRunning) return `ended with ${await this.host(name).ended}`;
     try {
@@ -134,7 +133,7 @@ export class Cluster {
     }
   }
 
-  /** Rejects with what keeps them from it. */
+  /** Waits for the nodes to be ready. Rejects with the not-ready reason if one exits or times out. */
   async untilReady(names: readonly string[]): Promise<void> {
     for (const name of names) {
       let reason = "";
@@ -148,7 +147,7 @@ export class Cluster {
     }
   }
 
-  /** Starts a node that does not run; resolves when it is ready. */
+  /** Starts a stopped node and resolves when it is ready. */
   async restart(name: string): Promise<void> {
     this.host(name).launch();
     await this.untilReady([name]);
@@ -158,12 +157,11 @@ export class Cluster {
     return (await (await this.#probe(name, "status")).json()) as NodeReport;
   }
 
-  /** What a node thinks the time is, to the second. */
+  /** Returns a node's wall-clock time, with one-second resolution. */
   async clockOf(name: string): Promise<number> {
     return Date.parse((await this.#probe(name, "livez")).headers.get("date")!);
   }
 
-  /** The ends of all logs. */
   logTails(lines = 15): string {
     return this.names
       .filter((name) => this.host(name).log !== "")
@@ -172,7 +170,6 @@ export class Cluster {
   }
 
   async remove(): Promise<void> {
-    // A frozen file system would keep its node from ending.
     this.#gateway.close();
     await Promise.all([...this.#hosts.values()].map((host) => host.remove()));
     await this.network.remove();

@@ -1,6 +1,6 @@
 /**
- * One machine of the cluster under test: a host on the network, a disk and a clock of its own, and the node process that
- * runs there. The disk and the clock outlive the process.
+ * One machine in the cluster under test, with its own network address, disk, clock and node process. The disk and clock
+ * survive restarts of the process.
  */
 import { spawn, type ChildProcess } from "node:child_process";
 import { closeSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -11,19 +11,19 @@ import { REPOSITORY } from "../../support/local-nodes.js";
 import { LoopDisk } from "../../support/loop-disk.js";
 import type { Network } from "../../support/network/network.js";
 
-/** Sparse: it takes the room of what is written. */
+/** The disk image is sparse, so only written data takes up space. */
 const DISK_BYTES = 768 * 1024 * 1024;
-/** How long a jump of the clock takes to be noticed, at most: the file is not read at each look at the clock. */
+/** Maximum delay before a clock jump takes effect. libfaketime caches the clock file for this long. */
 const CLOCK_CACHE_SECONDS = 1;
 
 export interface HostOptions {
   readonly name: string;
   readonly network: Network;
-  /** For logs and what controls faults. */
+  /** Directory for logs and fault control files. */
   readonly directory: string;
-  /** A built copy of the repository, whose node is run. Default: this one. */
+  /** A built copy of the repository to run the node from. Defaults to this repository. */
   readonly build?: string;
-  /** Variables that the node is run with, beside those for its disk and clock. */
+  /** Environment variables for the node, in addition to those for its disk and clock. */
   readonly environment: Readonly<Record<string, string>>;
 }
 
@@ -45,7 +45,7 @@ export class Host {
     writeFileSync(this.logFile, "");
   }
 
-  /** Starts the node, which does not run. */
+  /** Starts the node. Throws if it is already running. */
   launch(): void {
     if (this.isRunning) throw new Error(`${this.name} is running`);
     const { network, environment, build = REPOSITORY } = this.#options;
@@ -79,12 +79,12 @@ export class Host {
     return this.#process !== undefined;
   }
 
-  /** Resolves, when the node has ended, to how: "exit code 0", "signal SIGKILL". */
+  /** Resolves when the node exits, with a description such as "exit code 0" or "signal SIGKILL". */
   get ended(): Promise<string> {
     return this.#ended;
   }
 
-  /** The same; rejects when it still runs after this time. */
+  /** Like `ended`, but rejects if the node is still running after `patienceMs`. */
   async endedWithin(patienceMs: number): Promise<string> {
     const how = await Promise.race([this.#ended, delay(patienceMs, undefined, { ref: false })]);
     if (how === undefined) throw new Error(`${this.name} still runs after ${patienceMs} ms`);
@@ -96,23 +96,22 @@ export class Host {
     this.#process.kill(signal);
   }
 
-  /** As the system shows it, such as "S" or, when it is stopped, "T". */
+  /** The kernel's process state code, such as "S" (sleeping) or "T" (stopped). */
   get processState(): string {
     const stat = readFileSync(`/proc/${this.#process!.pid}/stat`, "utf8");
     return stat.slice(stat.lastIndexOf(")") + 2, stat.lastIndexOf(")") + 3);
   }
 
-  /** So many seconds from the right time, from about a second on. */
+  /** Offsets the host's clock from true time. Takes effect within about a second. */
   turnClock(seconds: number): void {
     writeFileSync(this.#clockFile, `${seconds < 0 ? "" : "+"}${seconds}s\n`);
   }
 
-  /** Takes everything that the node has stored, as a new disk would. */
+  /** Deletes all of the node's data, as if its disk had been replaced. */
   wipe(): void {
     rmSync(this.#dataDirectory, { recursive: true, force: true });
   }
 
-  /** Everything that the node has logged. */
   get log(): string {
     return readFileSync(this.logFile, "utf8");
   }

@@ -1,4 +1,7 @@
-/** Two ways to the same cluster: the DynamoDB API over HTTP, used as SDKs use it, and CoveyClient over gRPC. */
+/**
+ * Two clients for the cluster. One uses the DynamoDB HTTP API the way an SDK does, and the other uses `CoveyClient`
+ * over gRPC.
+ */
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { CoveyClient } from "../../../client/index.js";
@@ -13,23 +16,23 @@ export interface Answer {
   readonly LastEvaluatedKey?: Item;
 }
 
-/** How an operation ended, with all its attempts. */
+/** The final outcome of an operation, after all attempts. */
 export type Ending =
   | { readonly kind: "ok"; readonly answer: Answer }
-  /** The item, if there is one, does not meet the condition. */
+  /** The condition failed. `item` is the current item, if there is one. */
   | { readonly kind: "unmet"; readonly item: Item | undefined }
-  /** It had no effect and never will. */
+  /** The operation had no effect and never will. */
   | { readonly kind: "failed"; readonly why: string }
   | { readonly kind: "unknown"; readonly why: string };
 
 export interface Client {
   readonly protocol: "HTTP" | "gRPC";
-  /** The same `operationId` names the same operation, which takes effect once. */
+  /** Calls with the same `operationId` are one operation, which takes effect at most once. */
   send(operation: string, input: object, operationId?: string): Promise<Ending>;
   close(): void;
 }
 
-/** An operation is given up after this time, and an attempt after the second. */
+/** Timeout for a whole operation. `ATTEMPT_MS` limits each attempt. */
 const OPERATION_MS = 10_000;
 const ATTEMPT_MS = 2_500;
 const RETRY_MS_MAX = 400;
@@ -41,7 +44,7 @@ export class HttpClient implements Client {
   readonly #patienceMs: number;
   #next: number;
 
-  /** An operation that does not succeed is tried again for `patienceMs`. */
+  /** Failed operations are retried for up to `patienceMs`. */
   constructor(endpoints: readonly string[], first: number, patienceMs: number = OPERATION_MS) {
     this.#endpoints = endpoints;
     this.#next = first;
@@ -50,9 +53,9 @@ export class HttpClient implements Client {
 
   async send(operation: string, input: object, operationId: string = randomUUID()): Promise<Ending> {
     const deadlineMs = performance.now() + this.#patienceMs;
-    /** An earlier attempt may have taken effect. */
+    /** True if an earlier attempt may have taken effect. */
     let isUnknown = false;
-    // Each operation begins at another node: also at one that is cut off and does not know it.
+    // Rotate the starting node, so that requests also reach a node that is cut off without knowing it.
     let node = this.#next++;
     for (let number = 1; ; number++) {
       const endpoint = this.#endpoints[node++ % this.#endpoints.length]!;
@@ -70,7 +73,7 @@ export class HttpClient implements Client {
   }
 
   close(): void {
-    // Each request is by itself.
+    // Nothing to close, because requests are independent.
   }
 }
 

@@ -1,4 +1,4 @@
-/** The process of a run's clients. It runs on a host of the cluster's network, and ends with the run. */
+/** The process that runs a chaos run's clients. It runs on a host in the cluster's network and exits with the run. */
 import { GrpcClient, HttpClient } from "./clients.js";
 import type { FromLoad, LoadReport, SecondFigures, ToLoad } from "./messages.js";
 import { LoadRecord, type Second } from "./record.js";

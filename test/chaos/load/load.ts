@@ -1,4 +1,4 @@
-/** The clients of a run, in a process of their own on the cluster's network. */
+/** Controls a run's clients, which run in a separate process on the cluster's network. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { REPOSITORY } from "../../support/local-nodes.js";
@@ -16,7 +16,7 @@ export class Load {
   #succeeded = 0;
   #report: LoadReport | undefined;
 
-  /** Resolves when the table is there and clients use it. */
+  /** Resolves once the table exists and the clients are using it. */
   static async start(cluster: Cluster, nodes: readonly string[]): Promise<Load> {
     const load = new Load(cluster, nodes);
     await load.#until("clients have started", () => load.#hasStarted);
@@ -33,23 +33,22 @@ export class Load {
     this.#process.once("exit", (code, signal) => (this.#ended = `exit code ${code}, signal ${signal}`));
   }
 
-  /** How many operations have succeeded. */
   get succeeded(): number {
     return this.#succeeded;
   }
 
-  /** Resolves when so many more operations have succeeded. */
+  /** Resolves after `count` more operations have succeeded. */
   async more(count: number): Promise<void> {
     const enough = this.#succeeded + count;
     await this.#until(`${count} more operations succeed`, () => this.#succeeded >= enough);
   }
 
-  /** Stops the clients, checks what they saw and what these nodes have, and resolves to what was found. */
+  /** Stops the clients, checks their history and the data on `nodes`, and resolves to the report. */
   async finish(nodes: readonly string[]): Promise<LoadReport> {
     const message: ToLoad = { kind: "finish", http: this.#cluster.endpoints(nodes).http };
     this.#process.send(message);
     while (this.#report === undefined)
-      // Checking takes its time; what hangs is told by the checks themselves.
+      // Keep waiting after a timeout. The checks can take a long time, and they have their own timeouts.
       await this.#until("there is a report", () => this.#report !== undefined).catch((error: unknown) => {
         if (this.#ended !== undefined) throw error;
       });

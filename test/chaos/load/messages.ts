@@ -1,7 +1,7 @@
-/** Between a run and the process of its clients. */
+/** Messages between a run and its client process. */
 import type { SlowWrite } from "./record.js";
 
-/** Of one second; latencies are of the operations that succeeded. */
+/** Stats for one second. Latencies cover only successful operations. */
 export interface SecondFigures {
   readonly atMs: number;
   readonly ok: number;
@@ -15,18 +15,18 @@ export interface LoadReport {
   readonly seconds: readonly SecondFigures[];
   readonly slowWrites: readonly SlowWrite[];
   readonly byProtocol: Readonly<Record<string, number>>;
-  /** Why operations did not succeed, with how often. */
+  /** Failure reasons and their counts. */
   readonly reasons: readonly (readonly [string, number])[];
-  /** What was shown; undefined after a violation. */
+  /** Summary of the checks that passed. Undefined if there was a violation. */
   readonly verdict?: readonly string[];
   readonly violation?: string;
 }
 
-/** `finish`: stop writing and check everything, with these nodes, all of which are ready. */
+/** `finish` stops the clients and runs all checks against the given nodes, which must be ready. */
 export type ToLoad = { readonly kind: "finish"; readonly http: readonly string[] };
 
 export type FromLoad =
   | { readonly kind: "started" }
-  /** So many operations have succeeded up to now. */
+  /** Reports the number of successful operations so far. */
   | { readonly kind: "progress"; readonly succeeded: number }
   | { readonly kind: "finished"; readonly report: LoadReport };

@@ -1,8 +1,8 @@
-/** What the clients of a run saw: the input of the checkers and of the report. */
+/** Records the clients' observations, as input for the checkers and the report. */
 import type { WrittenValue } from "../../checkers/stream-chain.js";
 import { History } from "../../simulator/history.js";
 
-/** Of each second: operations by how they ended, and the latency of those that succeeded. */
+/** One second's operation counts by outcome, and the latencies of the successful operations. */
 export interface Second {
   readonly atMs: number;
   ok: number;
@@ -11,20 +11,20 @@ export interface Second {
   readonly latenciesMs: number[];
 }
 
-/** An increment that was repeated until it succeeded, and took long. Wall-clock times, as in all of a run. */
+/** A slow increment that was retried until it succeeded. Times are wall-clock, as everywhere in a chaos run. */
 export interface SlowWrite {
   readonly calledMs: number;
   readonly doneMs: number;
 }
 
-/** Faster ones say nothing of a fault. */
+/** A write that is faster than this does not indicate a fault. */
 const SLOW_MS = 250;
 
 export class LoadRecord {
   readonly history = new History();
-  /** Of items that are written once. */
+  /** Outcomes of the items that are written only once. */
   readonly written = new Map<string, "ok" | "failed" | "unknown">();
-  /** Each put a value that no other write put. */
+  /** Writes whose values are unique. */
   readonly values: WrittenValue[] = [];
   readonly slowWrites: SlowWrite[] = [];
   readonly byProtocol: Record<string, number> = {};
@@ -47,7 +47,7 @@ export class LoadRecord {
     this.byProtocol[protocol] = (this.byProtocol[protocol] ?? 0) + 1;
   }
 
-  /** An increment that was repeated until it succeeded. */
+  /** Records an increment that was retried until it succeeded, if it was slow. */
   persisted(calledMs: number): void {
     const doneMs = Date.now();
     if (doneMs - calledMs >= SLOW_MS) this.slowWrites.push({ calledMs, doneMs });

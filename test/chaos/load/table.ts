@@ -1,4 +1,4 @@
-/** The one table of a run: it has a global index and a stream, so that each write is followed by both. */
+/** The single table used by a run. It has a global index and a stream, so every write exercises both. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Item } from "../../../core/items/attribute-value.js";
 import type { ProjectedIndex } from "../../checkers/index-projection.js";
@@ -39,7 +39,7 @@ export async function createTable(client: Client): Promise<void> {
   while (!(await isActive())) await delay(POLL_MS);
 }
 
-/** Each value is written once, and changes the item's place in the index. */
+/** Builds an item. Each value is written only once, and determines the item's index key. */
 export function itemOf(id: string, value: number): Item {
   return { id: { S: id }, value: { N: String(value) }, color: { S: colorOf(value) } };
 }
@@ -49,7 +49,7 @@ export const colorOf = (value: number): string => `color-${value % COLORS}`;
 export const valueOf = (item: Item | undefined): number | null =>
   item === undefined ? null : Number(item["value"]!.N);
 
-/** Every item of the table, or every row of its index. */
+/** Returns every item in the table, or every row in its index. */
 export async function scan(
   client: Client,
   options: { readonly consistent?: boolean; readonly index?: boolean },
@@ -70,7 +70,7 @@ export async function scan(
   return items;
 }
 
-/** Of a request that changes nothing, or may be made twice: until it succeeds. */
+/** Retries a request until it succeeds or `PATIENCE_MS` has passed. The request must be read-only or idempotent. */
 export async function ask(client: Client, operation: string, input: object): Promise<Answer> {
   const deadlineMs = performance.now() + PATIENCE_MS;
   for (;;) {

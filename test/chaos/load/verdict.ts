@@ -1,4 +1,7 @@
-/** Once nobody writes and the cluster is whole: holds what clients saw, and what is there now, against what Covey guarantees. */
+/**
+ * Checks the clients' history and the final data against Covey's guarantees, once writes have stopped and the cluster
+ * has healed.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Item } from "../../../core/items/attribute-value.js";
 import { checkCounters } from "../../checkers/exactly-once.js";
@@ -15,7 +18,10 @@ import { ask, PROJECTION, scan, TABLE, valueOf } from "./table.js";
 const PATIENCE_MS = 180_000;
 const POLL_MS = 500;
 
-/** Resolves to what was found, one line for each guarantee. Rejects with the first violation. `perNode`: a client of each node. */
+/**
+ * Runs the checks and resolves to one summary line per guarantee. Rejects with the first violation. `perNode` has one
+ * client for each node.
+ */
 export async function judge(
   record: LoadRecord,
   client: Client,
@@ -83,13 +89,13 @@ async function checkIndex(client: Client, items: readonly Item[]): Promise<strin
       checkIndexProjection(PROJECTION, items, { rows });
       return `the global index equals its table of ${items.length} items`;
     } catch (error) {
-      // The last changes may be on their way.
+      // The last changes may still be in flight.
       if (performance.now() > deadlineMs) throw error;
     }
   }
 }
 
-/** Each node shows what is in its own replicas, where it has one. */
+/** Scans through every node with eventual reads, which a node serves from its own replica if it has one. */
 async function checkReplicas(clients: readonly Client[], items: readonly Item[]): Promise<string> {
   const expected = textsOf(items);
   for (const [i, client] of clients.entries()) {

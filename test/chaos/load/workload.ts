@@ -1,6 +1,6 @@
 /**
- * Clients that use the table through every node until they are stopped, and write down what they see. Registers, for
- * linearizability; counters, whose increments are repeated until they succeed; and items that are written once.
+ * Clients that use the table through every node until stopped, and record the results. They work on registers (to check
+ * linearizability), counters whose increments are retried until they succeed, and items that are written only once.
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
@@ -16,13 +16,16 @@ import { colorOf, itemOf, TABLE, valueOf } from "./table.js";
 
 const random = new SeededRandom(SEED);
 
-/** Of each kind of client, for each of the given connections. */
+/** Number of concurrent loops of each kind, per client. */
 const LANES = { registers: 2, counters: 2, onceWritten: 1 };
 const PAUSE_MS = { registers: 60, counters: 80, onceWritten: 100, witnesses: 30 };
-/** Registers in use at a time. Each is left for a new one after so many operations, which the checker can still search. */
+/**
+ * Number of registers in use at a time. Each is replaced after `OPERATIONS_EACH` operations, to keep its history small
+ * enough for the checker.
+ */
 const REGISTERS = 8;
 const OPERATIONS_EACH = 120;
-/** Enough that every partition has some. */
+/** Enough to put some counters in every partition. */
 export const COUNTERS = 64;
 
 type Command = Extract<RegisterOperation, { kind: "write" }>["command"];
@@ -31,15 +34,15 @@ export class Workload {
   readonly #record: LoadRecord;
   readonly #lanes: Promise<void>[];
   readonly #registers = Array.from({ length: REGISTERS }, (_, i) => ({ name: `r${i}-0`, uses: 0 }));
-  /** What was last seen of a register, for conditions that may hold. */
+  /** The last value seen in each register, used to build conditions that have a chance of succeeding. */
   readonly #seen = new Map<string, number | null>();
   #isStopped = false;
   #value = 0;
   #counter = 0;
 
   /**
-   * `witnesses`, each of one node only, read what the others write: most of all they catch a node that has been replaced
-   * as a proposer and does not know it.
+   * Each of the `witnesses` reads the registers through a single node. Their main purpose is to catch a deposed leader
+   * that still thinks it leads.
    */
   constructor(clients: readonly Client[], witnesses: readonly Client[], record: LoadRecord) {
     this.#record = record;
@@ -57,11 +60,11 @@ export class Workload {
       ...lanes(LANES.onceWritten, PAUSE_MS.onceWritten, (client) => this.#writeOnce(client)),
       ...witnesses.map((witness) => this.#repeat(PAUSE_MS.witnesses, () => this.#witness(witness))),
     ];
-    // Told by `stop`.
+    // `stop` reports any errors.
     for (const lane of this.#lanes) lane.catch(() => undefined);
   }
 
-  /** Resolves when nothing is in flight. Rejects with what a client could not make sense of. */
+  /** Stops the clients and resolves once nothing is in flight. Rejects if a client hit an unexpected error. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     await Promise.all(this.#lanes);
@@ -96,7 +99,7 @@ export class Workload {
     if (end.kind === "ok") this.#seen.set(key, this.#noteRead(client, key, calledMs, end));
   }
 
-  /** A node that is struck may well refuse, which is no failure of the cluster. */
+  /** Ignores failed reads, because a node that is hit by a fault may legitimately reject them. */
   async #witness(client: Client): Promise<void> {
     const key = this.#registers[nextInteger(random, REGISTERS)]!.name;
     const [calledMs, wallMs] = [performance.now(), Date.now()];
@@ -141,7 +144,7 @@ export class Workload {
     this.#record.history.record({ key, node: client.protocol, operation, calledMs, returnedMs, result });
   }
 
-  /** One operation, however often it has to be sent. */
+  /** Increments a counter, retrying with the same operation id until it succeeds or the workload stops. */
   async #increment(client: Client): Promise<void> {
     const key = `c${this.#counter++ % COUNTERS}`;
     const operationId = randomUUID();
@@ -188,7 +191,7 @@ function readOf(key: string): [operation: string, input: object] {
   return ["GetItem", { Key: { id: { S: key } }, ConsistentRead: true }];
 }
 
-/** Every write asks for the item as it was. */
+/** Builds a write request. Every write asks for the previous item. */
 function requestOf(command: Command): [operation: string, input: object] {
   const { key } = command as { key: string };
   if (command.kind === "delete") return ["DeleteItem", { Key: { id: { S: key } }, ReturnValues: "ALL_OLD" }];

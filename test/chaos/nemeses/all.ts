@@ -1,4 +1,4 @@
-/** Every fault that a run can inject, but for changes of the topology, which go on beside them. */
+/** All faults that a run can inject. Topology changes are not listed, because they run concurrently with the faults. */
 import { disks } from "./disks.js";
 import { links } from "./links.js";
 import type { Nemesis } from "./nemesis.js";

@@ -1,10 +1,10 @@
-/** Disks that are slow, full, failing, frozen, wiped, or lose their power. */
+/** Disk faults: slow, full, failing, frozen and wiped disks, and power cuts. */
 import { PATIENCE_MS } from "../../end-to-end/support/patience.js";
 import type { Cluster } from "../cluster/cluster.js";
 import { requireForce, type Nemesis } from "./nemesis.js";
 
 const SLOW_SYNC_MS = 300;
-/** With it a node ends when its disk fails. */
+/** How a node exits when its disk fails. */
 const STORE_FAILED = "exit code 74";
 
 export const disks: readonly Nemesis[] = [
@@ -99,7 +99,7 @@ export const disks: readonly Nemesis[] = [
   },
 ];
 
-/** What was not synced is gone. */
+/** Cuts the victims' power, which discards their unsynced writes, and later restarts them. */
 async function cutPower(
   cluster: Cluster,
   victims: readonly string[],
@@ -107,7 +107,7 @@ async function cutPower(
 ): Promise<string> {
   const hosts = victims.map((name) => cluster.host(name));
   for (const { disk } of hosts) disk.cutPower();
-  // A node may find that its disk has failed before it is killed.
+  // A node may notice the disk failure and exit before it is killed.
   for (const host of hosts) if (host.isRunning) host.signal("SIGKILL");
   await Promise.all(hosts.map(({ ended }) => ended));
   await hold();

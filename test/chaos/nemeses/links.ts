@@ -1,4 +1,6 @@
-/** Links between nodes that are cut, in one direction or in both, lose packets, or are slow. Clients reach every node. */
+/**
+ * Faults on links between nodes: one-way and two-way cuts, packet loss and delay. Clients can still reach every node.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Cluster } from "../cluster/cluster.js";
 import { requireForce, type Nemesis, type Strike } from "./nemesis.js";
@@ -82,7 +84,7 @@ export const links: readonly Nemesis[] = [
   },
   ...[0.05, 0.2, 0.5].map((share): Nemesis => ({
     name: `${share * 100} % loss`,
-    // With every other packet lost, connections stand still for longer than requests may take.
+    // At 50% packet loss, connections stall for longer than the request timeout.
     isSurvivable: share < 0.5,
     strike: ({ cluster, nodes, hold }) =>
       dropping(cluster, async () => {
@@ -103,7 +105,7 @@ export const links: readonly Nemesis[] = [
         const askedMs = performance.now();
         await cluster.clockOf(victim!);
         const tookMs = performance.now() - askedMs;
-        // To the node and back.
+        // The delay applies in both directions.
         requireForce(`an answer took ${tookMs} ms`, tookMs >= 2 * (DELAY.ms - DELAY.jitterMs));
         return `${DELAY.ms} ± ${DELAY.jitterMs} ms to and from ${victim}`;
       } finally {
@@ -123,7 +125,7 @@ function separate(strike: Strike, groupsOf: (strike: Strike) => string[][]): Pro
   });
 }
 
-/** Mends all links at the end, and requires that packets were lost before. */
+/** Runs `task` and then repairs all links. Throws if no packets were dropped. */
 async function dropping(cluster: Cluster, task: () => Promise<string>): Promise<string> {
   const before = cluster.network.dropped;
   try {

@@ -1,4 +1,4 @@
-/** Nodes that are killed, frozen and restarted, and clocks that jump. */
+/** Process faults: kills, pauses, restarts and clock jumps. */
 import { setTimeout as delay } from "node:timers/promises";
 import { nextInteger } from "../../../core/random.js";
 import { PATIENCE_MS, until } from "../../end-to-end/support/patience.js";
@@ -6,7 +6,7 @@ import type { Cluster } from "../cluster/cluster.js";
 import { requireForce, type Nemesis, type Strike } from "./nemesis.js";
 
 const HOUR_MS = 3_600_000;
-/** Below the time after which a node that does not answer is declared dead. */
+/** Shorter than the time it takes to declare an unresponsive node dead. */
 const SHORT_PAUSE_MS = 2_000;
 const DEAD = "dead";
 
@@ -85,7 +85,7 @@ export const processes: readonly Nemesis[] = [
   },
 ];
 
-/** In the same moment. */
+/** Kills all victims simultaneously and restarts them after the hold. */
 async function killAndRestart(
   cluster: Cluster,
   victims: readonly string[],
@@ -104,7 +104,10 @@ async function killAndRestart(
   return `SIGKILL to ${victims.join(", ")}`;
 }
 
-/** `wait` is given a way to ask what another node holds the frozen one for. */
+/**
+ * Freezes a node until `wait` resolves. `wait` receives a function that returns the frozen node's state as another node
+ * sees it.
+ */
 async function pause(
   { cluster, nodes: [victim, witness] }: Strike,
   wait: (state: () => Promise<string>) => Promise<void>,

@@ -1,17 +1,19 @@
 /**
- * Changes of the topology that go on while faults strike the other members: a node joins, another takes its place, and that
- * one hands everything over and leaves.
+ * Topology changes that run while faults hit the other members. A node joins, a second node replaces it, and the second
+ * node is then decommissioned.
  */
 import { carryOut, untilAtRest } from "../../end-to-end/support/topology-admin.js";
 import type { Cluster } from "../cluster/cluster.js";
 import { requireForce } from "./nemesis.js";
 
-/** Faults that strike meanwhile hold it up. */
+/** The timeout is long because concurrent faults delay the changes. */
 const PATIENCE_MS = 15 * 60_000;
 
 export interface TopologyChange {
   readonly name: string;
-  /** Resolves, when nothing is left to move, to what was done. `members` are those that stay. */
+  /**
+   * Makes the change, and resolves to a description once all moves have finished. `members` are the permanent nodes.
+   */
   readonly carryOut: (
     cluster: Cluster,
     members: readonly string[],
@@ -19,7 +21,7 @@ export interface TopologyChange {
   ) => Promise<string>;
 }
 
-/** To be made in this order, over and over: after the last one the cluster is as before the first. */
+/** Run these in order and repeat. The last one restores the original membership. */
 export const TOPOLOGY_CHANGES: readonly TopologyChange[] = [
   {
     name: "join",
@@ -59,7 +61,7 @@ function settle(cluster: Cluster, members: readonly string[]): Promise<void> {
   );
 }
 
-/** It may join again, as a new node. */
+/** Waits for the node to exit and wipes it, so that it can join again as a new node. */
 async function leave(cluster: Cluster, name: string): Promise<void> {
   const host = cluster.host(name);
   const how = await host.endedWithin(PATIENCE_MS);

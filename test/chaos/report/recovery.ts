@@ -1,18 +1,18 @@
-/** How long clients waited because of each fault. */
+/** Computes how long each fault made clients wait. */
 import type { RunResult, StruckFault } from "../run.js";
 
 export interface Recovery {
   readonly fault: StruckFault;
-  /** From 1, in the order of the run. */
+  /** The fault's position in the run, starting at 1. */
   readonly number: number;
   /**
-   * The longest that a write was repeated until it succeeded, in milliseconds; 0: all were quick. Where a majority was
-   * missing, it counts from the moment in which healing began.
+   * The longest time that a write spent retrying, or 0 if no write was slow. If the fault cost a majority, this counts
+   * from when healing began.
    */
   readonly waitedMs: number;
-  /** From then until every node was ready. */
+  /** Time from the start of healing until every node was ready. */
   readonly readyMs: number;
-  /** Changes of the topology that went on while it was in force. */
+  /** Topology changes that overlapped the fault. */
   readonly changes: readonly string[];
 }
 
@@ -30,7 +30,7 @@ export function recoveriesOf({
     const nextMs = faults[i + 1]?.fromMs ?? toMs;
     const waitedMs = slowWrites
       .filter(({ calledMs, doneMs }) => calledMs < nextMs && doneMs > startMs)
-      // What it waited from then on is the next fault's.
+      // Any wait after the next fault starts is attributed to that fault.
       .map(({ calledMs, doneMs }) => Math.min(doneMs, nextMs) - Math.max(calledMs, startMs));
     return {
       ...{ fault, number: i + 1 },
@@ -51,7 +51,7 @@ export interface Kind {
   readonly changes: readonly string[];
 }
 
-/** The worst of each kind of fault, in the order of their first strikes. */
+/** Returns the worst case for each kind of fault, in order of first occurrence. */
 export function kindsOf(recoveries: readonly Recovery[]): Kind[] {
   const names = [...new Set(recoveries.map(({ fault }) => fault.nemesis))];
   return names.map((name) => {

@@ -1,4 +1,4 @@
-/** A run as one web page that needs nothing else. */
+/** Renders a run as a self-contained web page. */
 import type { RunResult } from "../run.js";
 import { kindsOf, recoveriesOf, type Kind } from "./recovery.js";
 import { text, timeline } from "./timeline.js";

@@ -1,4 +1,4 @@
-/** The run from left to right: faults, changes of the topology, throughput and latency over the same time. */
+/** Draws a run's faults, topology changes, throughput and latency on a shared time axis. */
 import type { SecondFigures } from "../load/messages.js";
 import type { RunResult } from "../run.js";
 
@@ -9,7 +9,7 @@ const LANES = { faults: 16, topology: 40, height: 18 };
 const THROUGHPUT = { top: 84, height: 108 };
 const LATENCY = { top: 220, height: 108 };
 const HEIGHT = 350;
-/** Latencies are shown on a logarithmic scale between these, in milliseconds. */
+/** Range of the logarithmic latency axis. */
 const LATENCY_MS = { least: 1, most: 10_000 };
 
 export function timeline(result: RunResult): string {
@@ -43,7 +43,7 @@ ${minutes(fromMs, toMs, x)}
 </svg>`;
 }
 
-/** Of those that are whole; also those in which nothing ended. */
+/** Returns stats for every complete second of the run, with zeros for seconds in which no operation finished. */
 function everySecond(seconds: readonly SecondFigures[], fromMs: number, toMs: number): SecondFigures[] {
   const known = new Map(seconds.map((second) => [second.atMs, second]));
   const all: SecondFigures[] = [];
@@ -77,7 +77,7 @@ function latency(seconds: readonly SecondFigures[], x: (atMs: number) => number)
     return round(top + height - share * height);
   };
   const line = (name: string, of: (second: SecondFigures) => number): string => {
-    // There is a gap where nothing succeeded.
+    // Break the line wherever no operation succeeded.
     const runs: string[][] = [[]];
     for (const second of seconds) {
       if (second.ok > 0) runs.at(-1)!.push(`${x(second.atMs + 500)},${y(of(second))}`);
@@ -116,7 +116,7 @@ const label = (y: number, name: string): string =>
 
 const round = (value: number): number => Math.round(value * 10) / 10;
 
-/** As HTML. */
+/** Escapes text for HTML. */
 export function text(value: string): string {
   return value.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

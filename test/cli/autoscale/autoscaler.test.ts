@@ -1,4 +1,4 @@
-/** What the autoscaler does to a StatefulSet that others change too, and to a cluster whose nodes do not all know the same. */
+/** Tests the autoscaler when others also change the StatefulSet, and when nodes disagree about the topology. */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { AnyNode } from "../../../cli/admin/any-node.js";
 import { Autoscaler } from "../../../cli/autoscale/autoscaler.js";
@@ -29,7 +29,7 @@ afterEach(async () => {
   await api.stop();
 });
 
-/** Asks `first` first, as a service might. */
+/** Creates an autoscaler that contacts the node `first` before any other, as if a service had routed it there. */
 function autoscaler(first = "covey-0", identity = "a"): Autoscaler {
   const client = new ApiClient({ url: api.url });
   const clock = new SystemClock();
@@ -45,7 +45,7 @@ function autoscaler(first = "covey-0", identity = "a"): Autoscaler {
   });
 }
 
-/** Of the nodes covey-0 and so on; the last one may be leaving. */
+/** Builds a topology of the nodes covey-0, covey-1 and so on. The last one may be leaving. */
 function topology(epoch: number, count: number, last: "active" | "leaving" = "active"): StandInTopology {
   const members = Array.from({ length: count }, (_, ordinal) => ({
     name: `${SET}-${ordinal}`,
@@ -80,7 +80,7 @@ it("leaves pods alone that somebody has stopped", async () => {
 
 it("trusts the node with the newest topology, whichever it asks first", async () => {
   await setAll(topology(7, 4, "leaving"));
-  // It has been cut off since before covey-3 joined.
+  // covey-1 has been cut off since before covey-3 joined.
   await nodes.set("covey-1", topology(3, 3));
   const controller = autoscaler("covey-1");
   for (let look = 0; look < 3; look++) await controller.look();

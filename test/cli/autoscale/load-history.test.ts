@@ -31,7 +31,7 @@ it("knows an average when its window is full, and a peak of averages when the lo
   for (let atMs = 30; atMs < 100; atMs += 10) add(atMs, 0.3);
   expect(history.load()).toEqual({ cpu: expect.closeTo(0.3) as number, cpuPeak: undefined, disk: undefined });
   add(100, 0.3);
-  // Of 10 to 30: two high ones and a low one.
+  // The peak averages the samples from 10 to 30 ms, two high and one low.
   expect(history.load()).toMatchObject({ cpuPeak: expect.closeTo(0.7) as number, disk: 0.2 });
   for (let atMs = 110; atMs <= 160; atMs += 10) add(atMs, 0.3);
   expect(history.load().cpuPeak).toBeCloseTo(0.3);

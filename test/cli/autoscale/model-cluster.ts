@@ -1,6 +1,7 @@
 /**
- * A cluster on Kubernetes in virtual time, as far as the autoscaler's rules see it: pods start and join, nodes leave, each after a
- * while. The work is shared by the members, and a look at it gives what the real controller would see.
+ * Models a Kubernetes cluster in virtual time, in just enough detail for the autoscaler's rules. Pods start and join,
+ * and nodes leave, each after a random delay. The members share the load, and each poll yields what the real controller
+ * would see.
  */
 import type { Random } from "../../../core/random.js";
 import {
@@ -22,14 +23,14 @@ export const WINDOWS: Windows = { upAfterMs: 120_000, downAfterMs: 900_000 };
 export class ModelCluster {
   replicas: number;
   nowMs = 0;
-  /** What was done, in order. */
+  /** Decisions carried out so far, in order. */
   readonly steps: Exclude<Decision, { kind: "rest" | "wait" }>[] = [];
   readonly #random: Random;
   readonly #limits: Limits;
   readonly #members = new Map<number, { state: Member["state"]; untilMs: number }>();
-  /** By ordinal, when the node of a pod that was started will have joined. */
+  /** Time at which each started pod's node joins, keyed by ordinal. */
   readonly #joinsAtMs = new Map<number, number>();
-  /** Pods whose node has left, and that wait to be stopped. */
+  /** Pods whose node has left but that have not been stopped yet. */
   readonly #left = new Set<number>();
   #removing: number | undefined;
   #history = new LoadHistory(WINDOWS);
@@ -46,12 +47,11 @@ export class ModelCluster {
     return this.#members.size;
   }
 
-  /** The controller is started anew. */
   restartController(): void {
     this.#history = new LoadHistory(WINDOWS);
   }
 
-  /** `work` in nodes that it would keep fully busy. One look, and what follows from it. */
+  /** Polls once and carries out the decision. `work` is the load, measured in fully busy nodes. */
   look(work: number): Decision {
     this.nowMs += LOOK_MS;
     this.#goOn();

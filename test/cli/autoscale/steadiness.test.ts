@@ -1,4 +1,4 @@
-/** What holds for every load: the autoscaler keeps to its limits, does not flap, and survives its own restarts. */
+/** Property tests: under any load, the autoscaler respects its limits, does not flap, and survives its own restarts. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Limits } from "../../../cli/autoscale/rules/decision.js";
@@ -14,14 +14,14 @@ it("never takes a step back while load only wavers", () => {
     fc.property(
       seed,
       fc.integer({ min: 3, max: 9 }),
-      // Near what some number of nodes can just do, where a bad rule would waver with the load.
+      // Pick a load close to the capacity of some number of nodes, where a bad rule would flap.
       fc.integer({ min: 3, max: 9 }),
       fc.double({ min: 0.8, max: 1.1, noNaN: true }),
       (seed, nodes, busy, share) => {
         const work = busy * LIMITS.cpu * share;
         const random = new SeededRandom(seed);
         const cluster = new ModelCluster(nodes, LIMITS, random);
-        // Single looks differ by half; it is the averages that count.
+        // Individual samples vary by ±25 %. Only the averages should matter.
         for (let look = 0; look < 10 * HOUR_LOOKS; look++) cluster.look(work * (0.75 + random.next() / 2));
         const hasGrown = cluster.steps.some((step) => step.kind === "setReplicas" && step.replicas > nodes);
         const hasShrunk = cluster.steps.some(({ kind }) => kind === "decommission");

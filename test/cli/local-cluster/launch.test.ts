@@ -29,7 +29,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-/** A terminal that remembers what it was shown and can press Ctrl-C. */
+/** A fake terminal that records output and can simulate Ctrl-C. */
 class FakeHost implements LauncherHost {
   readonly lines: string[] = [];
   #stopCallbacks: (() => void)[] = [];
@@ -51,7 +51,7 @@ class FakeHost implements LauncherHost {
     for (const callback of this.#stopCallbacks) callback();
   }
 
-  /** The line that is shown, or was, and matches. */
+  /** Resolves to the first matching line, waiting for it if necessary. */
   shown(pattern: RegExp): Promise<string> {
     const line = this.lines.find((each) => pattern.test(each));
     if (line !== undefined) return Promise.resolve(line);
@@ -102,7 +102,7 @@ describe("a cluster that starts well", () => {
     );
     expect(pids(opts).map(alive)).toEqual([true, true]);
     host.pressCtrlC();
-    host.pressCtrlC(); // npm passes the same one on.
+    host.pressCtrlC(); // npm forwards the signal, so it arrives twice.
     expect(await exitCode).toBe(0);
     expect(pids(opts).map(alive)).toEqual([false, false]);
   });

@@ -2,7 +2,7 @@ import { CommanderError } from "commander";
 import { describe, expect, it } from "vitest";
 import { createLauncherProgram, type LocalClusterOptions } from "../../../cli/local-cluster/options.js";
 
-/** The options that the flags come to, or what is printed when they are wrong. */
+/** Returns the parsed options, or the error output if the flags are invalid. */
 async function parse(...flags: string[]): Promise<LocalClusterOptions | string> {
   let options: LocalClusterOptions | undefined;
   let printed = "";

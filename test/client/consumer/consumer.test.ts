@@ -1,4 +1,3 @@
-/** Workers that share the shards of a stream. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { StreamConsumer, type ConsumerOptions, type CoveyClient } from "../../../client/index.js";
@@ -59,7 +58,7 @@ describe("StreamConsumer", () => {
     await cluster.write(20, 0, 1);
     await work(cluster.connect());
     await expect.poll(() => seen.count, PATIENT).toBe(20);
-    // By then, the checkpoints are stored.
+    // Wait for the checkpoints to be stored.
     await sleep(1_000);
     const counts = { Scan: 0, PutItem: 0 };
     for (const { database } of cluster.servers) {
@@ -71,7 +70,7 @@ describe("StreamConsumer", () => {
     }
     await expect.poll(() => counts.Scan, PATIENT).toBeGreaterThan(5);
     expect(counts.PutItem).toBeGreaterThan(3);
-    // Each pass scans and then writes once; the count may have begun between the two.
+    // Each pass scans and then writes once, and counting may have started between the two.
     expect(counts.PutItem).toBeLessThanOrEqual(counts.Scan + 1);
   }, 60_000);
 
@@ -99,7 +98,7 @@ describe("StreamConsumer", () => {
     const slow = await work(cluster.connect(), { handle });
     await expect.poll(shardsOf, PATIENT).toEqual([4]);
     await work(cluster.connect());
-    // The first worker gives shards away, and has to finish them before.
+    // The first worker has to finish processing its shards before it can hand them over.
     await sleep(2_500);
     const early = seen.count;
     goOn();
@@ -115,7 +114,7 @@ describe("StreamConsumer", () => {
     const worker = await work(cluster.connect(), { leaseTimeoutMs: 10_000 });
     await expect.poll(shardsOf, PATIENT).toEqual([4]);
     await Promise.all(cluster.servers.map(({ server }) => server.stop()));
-    // By then, requests to keep the leases are under way.
+    // Wait until lease renewals are in flight.
     await sleep(3_000);
     const beginMs = performance.now();
     await worker.stop();
@@ -145,7 +144,7 @@ describe("StreamConsumer", () => {
     await cluster.write(5, 0, 2);
     const client = cluster.connect();
     const first = await work(client, { fromLatest: true });
-    // Only a shard with a checkpoint has begun.
+    // A shard only counts as started once it has a checkpoint.
     const begun = async () =>
       (await client.scan({ tableName: "leases" })).items!.filter(({ checkpoint }) => checkpoint !== "");
     await expect.poll(begun, PATIENT).toHaveLength(4);
@@ -164,7 +163,7 @@ describe("StreamConsumer", () => {
     const onEnd = () => ends.push(seen.count);
     await work(cluster.connect(), { onEnd });
     await expect.poll(() => seen.count, PATIENT).toBe(20);
-    // A few rounds in which the workers look at all leases.
+    // Give the workers a few rounds to check all leases.
     await sleep(1_000);
     expect(ends).toEqual([]);
     await cluster.write(20, 1, 2);

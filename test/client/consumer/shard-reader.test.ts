@@ -23,7 +23,7 @@ it("goes on with the oldest record that is left when those after its checkpoint 
     handle: () => undefined,
     onError: (error) => errors.push(error),
   });
-  // Until it knows a new place, it keeps the old one: "from the latest" would leave out records.
+  // The reader keeps the old checkpoint until it has a new one, because starting from the latest would skip records.
   expect(reader.checkpoint).toBe("old");
   await expect.poll(() => reader.checkpoint).toBe("new");
   await reader.stop();

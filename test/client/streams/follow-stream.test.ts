@@ -1,4 +1,3 @@
-/** Database.FollowStream, from the client to the server and back. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Sightings, StreamCluster } from "./stream-cluster.js";
 
@@ -20,7 +19,7 @@ describe("followStream", () => {
         seen.add(records);
     })();
     await expect.poll(() => seen.isComplete(10, 3)).toBe(true);
-    // Whichever of the two it is that serves the call: one of these stops breaks it.
+    // If this server is serving the call, the client has to resume on the other one.
     await cluster.servers[0]!.server.stop();
     await cluster.write(10, 3, 6);
     await expect.poll(() => seen.isComplete(10, 6), { timeout: 10_000 }).toBe(true);

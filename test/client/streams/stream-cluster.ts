@@ -1,4 +1,4 @@
-/** Two gRPC servers over one database in memory: a stream can be followed from one to the other. */
+/** Two gRPC servers that share one in-memory database, so that a stream can be resumed on either. */
 import { CoveyClient, type StreamRecord } from "../../../client/index.js";
 import { nodeView, startFixture, type Fixture } from "../../node/grpc/grpc-fixture.js";
 import { SingleNode } from "../../support/single-node.js";
@@ -40,14 +40,14 @@ export class StreamCluster {
     return client;
   }
 
-  /** Creates the table "Things" and answers the ARN of its stream. */
+  /** Creates the table "Things" and returns the ARN of its stream. */
   async createTable(): Promise<string> {
     const StreamSpecification = { StreamEnabled: true, StreamViewType: "NEW_IMAGE" };
     await createTable(this.node, "Things", "pk:S", { request: { StreamSpecification } });
     return (await this.node.run("DescribeTable", { TableName: "Things" })).Table.LatestStreamArn;
   }
 
-  /** Sets `n` of each of `items` items to each number from `first` to before `end`. */
+  /** Writes `items` items, setting `n` to each number from `first` up to but excluding `end`. */
   async write(items: number, first: number, end: number, more: object = {}): Promise<void> {
     for (let n = first; n < end; n++) {
       for (let item = 0; item < items; item++) {
@@ -58,7 +58,7 @@ export class StreamCluster {
   }
 }
 
-/** What was seen of each item, in order. */
+/** Records the values seen for each item, in order. */
 export class Sightings {
   readonly byItem = new Map<string, number[]>();
   count = 0;
@@ -72,7 +72,7 @@ export class Sightings {
     }
   }
 
-  /** Whether each item's numbers are those from 0 to before `end`, each for the first time in order. */
+  /** Whether every item went through the numbers 0 to `end` - 1 in order, ignoring duplicates. */
   isComplete(items: number, end: number): boolean {
     const expected = Array.from({ length: end }, (_, n) => n).join();
     return (

@@ -16,14 +16,14 @@ import { changed, describeMember, topologyOf } from "../../ring/topologies.js";
 
 const LIMITS: MoveLimits = { total: 4, perSource: 2, perTarget: 2 };
 
-/** A cluster as the scheduler sees it: the document, and what each store has on disk. */
+/** The scheduler's view of a cluster: the topology document and each store's persisted state. */
 class Cluster {
   topology: Topology;
   readonly persisted = new Map<string, number[]>();
   readonly matched = new Map<number, Set<string>>();
   readonly opened = new Map<number, number>();
   readonly reachable = new Set<string>();
-  /** Every configuration that each partition ever had. */
+  /** Each partition's configuration history. */
   readonly history: Configuration[][];
 
   constructor(topology: Topology) {
@@ -48,7 +48,7 @@ class Cluster {
     this.change(...commitmentOf(plan));
   }
 
-  /** A store fetches the present document and has it on disk. */
+  /** Simulates a store fetching and persisting the current document. */
   persist(nodeId: string, partitions = this.topology.partitions.map((_, id) => id)): void {
     const epochs = this.persisted.get(nodeId) ?? this.topology.partitions.map(() => 0);
     for (const id of partitions) epochs[id] = this.topology.partitions[id]!.epoch;
@@ -59,7 +59,7 @@ class Cluster {
     return scheduleMoves(this.topology, this.observation, limits);
   }
 
-  /** Everything that is running is done: copies, epochs on disk, OPEN entries. */
+  /** Completes all pending work: copies, persisted epochs and OPEN entries. */
   settle(): void {
     for (const { nodeId } of this.topology.members) if (this.reachable.has(nodeId)) this.persist(nodeId);
     for (const { partition, target } of this.schedule().transfers) this.copied(partition, target);
@@ -70,7 +70,7 @@ class Cluster {
     this.matched.set(partition, (this.matched.get(partition) ?? new Set()).add(target));
   }
 
-  /** Runs to the end; returns how many documents it took. */
+  /** Runs the scheduler to completion and returns the number of documents it took. */
   run(): number {
     for (let steps = 0; steps < 500; steps++) {
       this.settle();
@@ -88,12 +88,12 @@ class Cluster {
     });
   }
 
-  /** Two configurations of a partition that can both still gather a quorum, out of different stores. */
+  /** Looks for two configurations of a partition that can each still reach a quorum with disjoint stores. */
   splitPartition(): string | undefined {
     for (const [id, configurations] of this.history.entries()) {
       for (const [i, older] of configurations.entries()) {
         for (const newer of configurations.slice(i + 1)) {
-          // Stores refuse epochs below the one that they have on disk.
+          // A store rejects epochs below the one it has persisted.
           const obeys = (nodeId: string): boolean => (this.persisted.get(nodeId)?.[id] ?? 0) <= older.epoch;
           for (const quorum of quorumsOf(older)) {
             if (!quorum.every(obeys)) continue;
@@ -108,7 +108,7 @@ class Cluster {
   }
 }
 
-/** Every set of voters that is a quorum. */
+/** Returns every subset of voters that forms a quorum. */
 function quorumsOf(configuration: Configuration): string[][] {
   const voters = votersOf(configuration);
   return Array.from({ length: 2 ** voters.length }, (_, bits) =>
@@ -223,7 +223,7 @@ describe("a committed plan", () => {
 });
 
 describe("no partition ever has two majorities", () => {
-  /** Random plans, cancellations, and stores that learn of epochs late and in any order. */
+  /** Runs random plans and cancellations, with stores that learn of epochs late and in any order. */
   function wander(seed: number, ignoresDisks: boolean): string | undefined {
     const random = new SeededRandom(seed);
     const cluster = new Cluster(topologyOf(["a", "b", "c", "d", "e", "f"], { partitionCount: 2 }));

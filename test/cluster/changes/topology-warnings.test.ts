@@ -10,7 +10,7 @@ const factor = (replicationFactor: number): MembershipChange => ({
   replicationFactor,
 });
 
-/** One letter for each member's zone. */
+/** Assigns zones to the members, one letter each. */
 function zones({ members }: Topology, letters: string): MembershipChange {
   return { kind: "updateMembers", updates: members.map((member, i) => ({ ...member, zone: letters[i]! })) };
 }

@@ -19,7 +19,7 @@ function copy(round: number, lastIndex: number, more: Partial<CopyState> = {}): 
   return { lastBallot, lastIndex, commitIndex: lastIndex - 1, complete: true, ...more };
 }
 
-/** A survivor with an equal copy of everything that is its own in the topology, but for what is given. */
+/** Builds a survivor with an identical copy of each partition it owns, except for the overrides in `more`. */
 function survivor(
   topology: Topology,
   nodeId: string,
@@ -81,7 +81,7 @@ describe("one of three survives", () => {
 
 it("is newer than any recovery before it, although other partitions may have lower epochs", () => {
   const { partitions, ...topology } = topologyOf(["a", "b", "c"]);
-  // First only partition 0 is left without its majority, then only partition 1.
+  // First only partition 0 loses its majority, then only partition 1.
   const at = (places: readonly (readonly string[])[]): Topology => ({
     ...topology,
     partitions: partitions.map((one, id) => ({ ...one, replicas: places[id] ?? ["c"] })),

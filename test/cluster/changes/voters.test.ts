@@ -13,7 +13,7 @@ function observe(topology: Topology, more: Partial<VoterObservation> = {}): Vote
   };
 }
 
-/** Takes every step at once; the kinds and nodes of the steps. */
+/** Applies all voter changes without waiting, and returns each step's kind and node. */
 function follow(topology: Topology): string[] {
   const steps: string[] = [];
   for (let now = topology; ;) {

@@ -17,7 +17,7 @@ import type { Candidate, Seed } from "../../../cluster/founding/readiness.js";
 import { initialTopology } from "../../../ring/topology.js";
 import { explore, type Mutation, type World } from "../../ring/bootstrap-explorer.js";
 
-/** Identities whose first letter is the name: "a" and "a2" are two lives of one node. */
+/** The first letter of an id is the node's name, so "a" and "a2" are the same node before and after a wipe. */
 function identities(...nodeIds: string[]): World["identities"] {
   return nodeIds.map((nodeId) => ({ nodeId, name: nodeId[0]! }));
 }
@@ -114,7 +114,7 @@ describe("the explorer finds two clusters when", () => {
   });
 });
 
-/** Nodes in one process, messages delivered at once unless a node is cut off. */
+/** In-process nodes. Messages are delivered immediately unless a node is cut off. */
 class Nodes {
   readonly #nodes = new Map<
     string,
@@ -148,7 +148,7 @@ class Nodes {
     this.#nodes.set(nodeId, { core: new Bootstrap(options, known?.record), record: known?.record });
   }
 
-  /** Stops a node for good, as a crash does; its disk stays unless it is wiped by starting another id. */
+  /** Crashes a node. Its disk is kept, unless the test simulates a wipe by starting it under another id. */
   stop(nodeId: string): void {
     this.#nodes.delete(nodeId);
   }

@@ -5,7 +5,7 @@ import { changed, topologyOf } from "../../ring/topologies.js";
 
 const sizes = (): number => 1_000;
 
-/** Two partitions have to move; the first one's copy is being made. */
+/** Returns a topology with two planned moves, the first of which is copying. */
 function moving(): Topology {
   const before = topologyOf(["a", "b", "c", "d"], { partitionCount: 4 });
   const targets = [0, 1].map((partition) => {

@@ -12,7 +12,7 @@ test("a survivor's bound on epochs covers a document that it has applied but not
   await world.run(3_000);
   const { disk, parts, nodeId } = cluster.serving[2]!;
   disk.readMs = 10_000;
-  // The others are lost before they send it the document itself.
+  // Simulate losing the other nodes before they send the document directly.
   parts.topology.receive = () => undefined;
   cluster.add("node-4").start();
   await world.run(8_000);

@@ -46,7 +46,7 @@ describe("an operator's request", () => {
   it("is refused when partitions have lost their majority", () => {
     expect(plan({ change: "removeDead", node: "b" }, ["b", "c"])).toMatchObject({
       code: "lostMajority",
-      // A node that has just come back may be the one that is cut off.
+      // A node that just came back may itself be the one that is cut off.
       reason: expect.stringContaining("because this node cannot reach name-b, name-c:") as string,
     });
   });

@@ -10,7 +10,7 @@ import { decodeTopology, encodeTopology } from "../../../ring/topology-codec.js"
 import type { Topology } from "../../../ring/topology.js";
 import { changed, topologyOf } from "../../ring/topologies.js";
 
-/** A system group of one map, which follows at once. */
+/** A system group backed by a map, with no replication lag. */
 class FakeSystemGroup implements Pick<SystemGroup, "get" | "refresh" | "compareAndSet"> {
   readonly records = new Map<string, SystemRecord>();
   refreshes = 0;

@@ -1,4 +1,4 @@
-/** Random DynamoDB values for property tests: canonical, valid, small enough to collide often. */
+/** Random DynamoDB values for property tests. They are canonical, valid, and small enough to collide often. */
 import fc from "fast-check";
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
 import { uniteSets, type SetType } from "../../../core/items/canonical-set.js";
@@ -14,7 +14,7 @@ const anyDecimal = fc
   })
   .map(formatDecimal);
 
-/** Canonical texts of numbers over the whole range, with many small integers, near neighbours and extremes. */
+/** Canonical number strings over the whole range, including many small integers, near neighbors and extremes. */
 export const canonicalNumber: fc.Arbitrary<string> = fc.oneof(
   fc.integer({ min: -20, max: 20 }).map(String),
   fc.maxSafeInteger().map(String),
@@ -47,7 +47,7 @@ function set(type: SetType, element: fc.Arbitrary<string>): fc.Arbitrary<readonl
     .map((members) => uniteSets(type, members, []));
 }
 
-/** An item whose names may be `__proto__`, made as JSON.parse makes it: with own properties. */
+/** Builds an item from own properties, as JSON.parse does, so that `__proto__` is a valid name. */
 function itemOf(entries: readonly (readonly [string, AttributeValue])[]): Item {
   return Object.fromEntries(entries);
 }

@@ -1,4 +1,4 @@
-/** Orders and messages as recorded in DynamoDB's responses, as of mid-2026. */
+/** The expected orders and messages were recorded from DynamoDB in mid-2026. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { sortSet, uniteSets, type SetType } from "../../../core/items/canonical-set.js";

@@ -14,7 +14,7 @@ import { canonicalNumber } from "./arbitrary-values.js";
 
 const SCALE = 300;
 
-/** The slow obvious model: every number in range times 10^300 is an integer. */
+/** Naive reference model. Any number in range becomes an integer when multiplied by 10^300. */
 function model(text: string): bigint {
   const [mantissa, exponent = "0"] = text.toLowerCase().split("e") as [string, string?];
   const [integer, fraction = ""] = mantissa.replace("+", "").split(".") as [string, string?];
@@ -202,7 +202,7 @@ describe("comparing and adding", () => {
 });
 
 describe("the size of a number", () => {
-  // As measured on the real service, an item at the byte limit on either side of each.
+  // Each size was measured on DynamoDB, with items just under and just over the size limit.
   it.each([
     ["0", 1],
     ["1", 2],

@@ -4,7 +4,7 @@ import type { AttributeValue } from "../../../core/items/attribute-value.js";
 import { compareStrings, compareValues, sameValue } from "../../../core/items/value-comparison.js";
 import { attributeValue } from "./arbitrary-values.js";
 
-/** The slow obvious model of equality: one text for all values that are equal. */
+/** Naive reference model of equality. Equal values map to the same string. */
 function fingerprint(value: AttributeValue): string {
   if (value.M !== undefined) {
     const members = Object.entries(value.M).map(

@@ -1,4 +1,4 @@
-/** Commands and requests come out of their bytes as they went in. */
+/** Commands and requests must survive an encoding round trip. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Clauses } from "../../../database/commands/clauses.js";
@@ -163,7 +163,7 @@ const result: fc.Arbitrary<WriteResult> = fc.oneof(
   }),
 );
 
-/** Byte arrays as text, and no members that are undefined: what is compared is what was said. */
+/** Normalizes a value for comparison by converting byte arrays to hex and dropping undefined members. */
 function plain(value: unknown): unknown {
   if (value instanceof Uint8Array) return Buffer.from(value).toString("hex");
   if (Array.isArray(value)) return value.map(plain);

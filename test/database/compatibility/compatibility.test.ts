@@ -1,8 +1,8 @@
 /**
- * Goal: Covey never accepts an operation or a parameter and then drops it, and docs/compatibility.md says which work.
- * Method: every member of the AWS SDK's model, at any depth, must show its state in a request. It works if removing or
- * changing it in a sample changes what a client can observe. If no sample has it, adding it to one must be refused.
- * So a member that is new in the SDK fails here until it is refused, or built and given a sample.
+ * Goal: Covey never silently ignores an operation or parameter, and docs/compatibility.md lists which ones work.
+ * Method: classify every member of the AWS SDK's model, at any depth. A member works if removing or changing it in a
+ * sample has an observable effect. If no sample uses it, adding it to one must be rejected. A new SDK member therefore
+ * fails this test until it is either rejected, or implemented and given a sample.
  */
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -22,7 +22,7 @@ const SAMPLES = await samples();
 const outcomes = new Map<Sample, Outcome>();
 for (const sample of SAMPLES) outcomes.set(sample, await outcomeOf(sample));
 
-/** The cells of the rows of the table under a heading. */
+/** Returns the rows of the table under a heading, split into cells. */
 function rowsUnder(heading: string): readonly (readonly string[])[] {
   const section = page.split("\n## ").find((text) => text.startsWith(`${heading}\n`))!;
   const lines = section.split("\n").filter((line) => line.startsWith("|"));
@@ -34,7 +34,7 @@ function rowsUnder(heading: string): readonly (readonly string[])[] {
   );
 }
 
-/** What the page says of an operation's parameters. */
+/** Returns the documented status of an operation's parameters. */
 function documented(operation: string): { named: string[]; refused: string[]; withoutEffect: string[] } {
   const [, works, differs, refused] = rowsUnder("Parameters").find(([names]) =>
     names!.split(", ").includes(operation),
@@ -48,7 +48,7 @@ function documented(operation: string): { named: string[]; refused: string[]; wi
   };
 }
 
-/** The structures at `path` in a request, through any lists and maps on the way. */
+/** Returns the structures at `path` in a request, descending through lists and maps. */
 function structuresAt(value: unknown, members: Members, path: readonly string[]): readonly Json[] {
   if (typeof value !== "object" || value === null) return [];
   if (!Object.keys(value).some((name) => members.has(name)))
@@ -57,7 +57,7 @@ function structuresAt(value: unknown, members: Members, path: readonly string[])
   return name === undefined ? [value as Json] : structuresAt((value as Json)[name], members.get(name)!, rest);
 }
 
-/** A copy of the sample in which the member at `path` is replaced. */
+/** Returns a copy of the sample with the member at `path` replaced. */
 function edited(
   [operation, request]: Sample,
   path: readonly string[],
@@ -76,7 +76,7 @@ function samplesWith(operation: string, path: readonly string[]): readonly Sampl
   return SAMPLES.filter(([name, request]) => name === operation && (path.length === 0 || has(request)));
 }
 
-/** Another value of the same type. */
+/** Returns a different value of the same type. */
 function altered(value: unknown): unknown {
   if (typeof value === "string") return otherEnumValues(value)[0] ?? `${value}1`;
   if (typeof value === "number") return value + 1;
@@ -97,7 +97,7 @@ async function stateOf(operation: string, path: readonly string[]): Promise<stri
   for (const sample of using) {
     for (const edit of [() => undefined, altered]) {
       const { error, observed } = await outcomeOf(edited(sample, path, edit));
-      // A broken constraint shows only that the member is validated, not that it is used.
+      // A constraint violation only shows that the member is validated, not that it is used.
       if (error?.message.includes("to satisfy constraint")) continue;
       if (observed !== outcomes.get(sample)!.observed) return "works";
     }
@@ -105,7 +105,10 @@ async function stateOf(operation: string, path: readonly string[]): Promise<stri
   return "no effect";
 }
 
-/** The paths of all members, except those inside a structure that no sample has. Structures that samples have are left out. */
+/**
+ * Returns the paths of all members. A structure that a sample uses is expanded into its members, and any other is
+ * listed as one path.
+ */
 function pathsOf(operation: string, members: Members, parent: readonly string[] = []): readonly string[][] {
   return [...members].flatMap(([name, inner]) => {
     const path = [...parent, name];
@@ -161,7 +164,7 @@ describe.each(BUILT)("the parameters of %s", (operation) => {
 const contract = fileURLToPath(new URL("../../../proto/generated/database.json", import.meta.url));
 const service = protobuf.loadSync(contract).lookupService("covey.v1.Database");
 
-/** A message with every field set. */
+/** Builds a message with every field set. */
 function filled(type: protobuf.Type): object {
   if (type.name === "AttributeValue") return { stringValue: "x" };
   const entries = type.fieldsArray.map(({ name, resolvedType, map, repeated }) => {
@@ -171,7 +174,7 @@ function filled(type: protobuf.Type): object {
   return Object.fromEntries(entries);
 }
 
-/** The paths in `json` that `known` lacks. */
+/** Returns the paths in `json` that are missing from `known`. */
 function missingFrom(known: unknown, json: unknown, path = ""): readonly string[] {
   if (typeof json !== "object" || json === null) return json === known ? [] : [path];
   return Object.entries(json).flatMap(([name, value]) =>

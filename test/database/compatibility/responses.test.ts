@@ -1,4 +1,4 @@
-/** Small requests for which DynamoDB's response has been recorded. */
+/** Small requests checked against recorded DynamoDB responses. */
 import { beforeEach, expect, it } from "vitest";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable, globalIndex, tableRequest } from "../../support/tables.js";

@@ -1,4 +1,4 @@
-/** Valid requests that together use every parameter that works, and a way to see what a request does. */
+/** Valid requests that together cover every supported parameter, and a helper that observes a request's effects. */
 import { CoveyError } from "../../../core/errors.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable, globalIndex, tableRequest } from "../../support/tables.js";
@@ -18,7 +18,7 @@ const PROVISIONED = { ReadCapacityUnits: 5, WriteCapacityUnits: 6 };
 const ON_DEMAND = { MaxReadRequestUnits: 7, MaxWriteRequestUnits: 8 };
 const STREAM = { StreamEnabled: true, StreamViewType: "NEW_IMAGE" };
 
-/** A node with the same tables and items every time. */
+/** Returns a new node with a fixed set of tables and items. */
 async function prepared(): Promise<SingleNode> {
   const node = new SingleNode({ partitionCount: 2 });
   const request = { StreamSpecification: STREAM, Tags: [{ Key: "team", Value: "a" }] };
@@ -42,11 +42,11 @@ function provisioned(name: string): Json {
 export interface Outcome {
   readonly response: Json | undefined;
   readonly error: CoveyError | undefined;
-  /** Everything that a client can observe: responses, the permissions needed, and the tables afterwards. */
+  /** Everything a client can observe: the responses, the required permissions, and the resulting tables. */
   readonly observed: string;
 }
 
-/** Sends the request twice, to show what makes it idempotent, to a node of its own. */
+/** Runs the request on a new node. It is sent twice, so that idempotency parameters have a visible effect. */
 export async function outcomeOf([operation, request]: Sample): Promise<Outcome> {
   const node = await prepared();
   const needs: string[] = [];
@@ -95,7 +95,7 @@ const NAMES = { ExpressionAttributeNames: { "#x": "x" } };
 const VALUES = { ...NAMES, ExpressionAttributeValues: { ":v": n(2) } };
 const PROJECTION = { ProjectionExpression: "#x", ...NAMES };
 const ON_FAILURE = { ReturnValuesOnConditionCheckFailure: "ALL_OLD" };
-/** False for the item with the sort key 1. */
+/** This condition is false for the item with sort key 1. */
 const CONDITION = { ConditionExpression: "#x = :v", ...VALUES, ...ON_FAILURE };
 const equals = (value: object) => ({ ComparisonOperator: "EQ", AttributeValueList: [value] });
 

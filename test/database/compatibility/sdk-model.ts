@@ -1,22 +1,25 @@
-/** The API model that the installed AWS SDK was generated from, read from the schemas that it exports. */
+/** Reads the API model from the schemas that the installed AWS SDK exports. */
 import * as dynamodb from "@aws-sdk/client-dynamodb";
 import * as streams from "@aws-sdk/client-dynamodb-streams";
 
-/** The members of a structure. Lists and maps stand for their elements; scalars and attribute values have no members. */
+/**
+ * The members of a structure. Lists and maps are represented by their elements. Scalars and attribute values have no
+ * members.
+ */
 export type Members = ReadonlyMap<string, Members>;
 
-/** The first element of a schema. */
+/** Values of a schema's first element. */
 const KIND = { list: 1, map: 2, structure: 3, union: 4, operation: 9 };
 const EXPORTS: readonly unknown[] = [...Object.values(dynamodb), ...Object.values(streams)];
 
-/** The request of every operation, by its name. */
+/** Request members, keyed by operation name. */
 export const SDK_REQUESTS: ReadonlyMap<string, Members> = new Map(
   EXPORTS.flatMap((schema) =>
     Array.isArray(schema) && schema[0] === KIND.operation ? [[schema[2], membersOf(schema[4])] as const] : [],
   ),
 );
 
-/** The other values of the enumerations that have this one. */
+/** Returns the other values of every enum that contains `value`. */
 export function otherEnumValues(value: string): readonly string[] {
   const enumerations = EXPORTS.filter((one) => one?.constructor === Object).map((one) =>
     Object.values(one as Record<string, string>),
@@ -28,7 +31,7 @@ function membersOf(schema: unknown): Members {
   if (typeof schema === "function") return membersOf(schema());
   if (!Array.isArray(schema)) return new Map();
   const [kind, , name, , first, second] = schema;
-  // A member with traits is a pair of its schema and its traits.
+  // A member with traits is a [schema, traits] pair.
   if (schema.length === 2) return membersOf(kind);
   if (kind === KIND.list) return membersOf(first);
   if (kind === KIND.map) return membersOf(second);

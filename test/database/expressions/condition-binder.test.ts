@@ -18,7 +18,7 @@ describe("refusing a condition", () => {
     ["", "The expression can not be empty;"],
     ["  \n", "The expression can not be empty;"],
     ["é".repeat(2049), "Expression size has exceeded the maximum allowed size; expression size: 4098"],
-    // Syntax: the token between its neighbours, as they were written
+    // Syntax errors quote the token and its neighbors as written
     ["whatever", 'Syntax error; token: "<EOF>", near: "whatever"'],
     ["a-b", 'Syntax error; token: "-", near: "a-b"'],
     ["a = = :v", 'Syntax error; token: "=", near: "= = :v"'],
@@ -46,7 +46,7 @@ describe("refusing a condition", () => {
     ["a = b)", 'Syntax error; token: ")", near: "b)"'],
     ["(a = b) = c", 'Syntax error; token: "=", near: ") = c"'],
     ["and = b", 'Syntax error; token: "and", near: "and ="'],
-    // Static problems, the more important first
+    // Static errors, in order of precedence
     ["((a = b))", PARENTHESES],
     ["((a)) = b", PARENTHESES],
     ["a = ((b))", PARENTHESES],
@@ -98,7 +98,7 @@ describe("refusing a condition", () => {
       "contains(a) AND b = :v",
       "Incorrect number of operands for operator or function; operator or function: contains, number of operands: 1",
     ],
-    // Numbers of operands
+    // Operand counts
     ["attribute_exists(a, b)", `${OPERAND_COUNT}attribute_exists, number of operands: 2`],
     ["contains(a)", `${OPERAND_COUNT}contains, number of operands: 1`],
     ["begins_with(a, b, c)", `${OPERAND_COUNT}begins_with, number of operands: 3`],
@@ -143,7 +143,7 @@ describe("refusing a condition", () => {
       { values: { ":x": { B: "eg==" }, ":y": { B: "YQ==" } } },
     ],
     ["a BETWEEN :x AND b", `${OPERAND_TYPE}BETWEEN, operand type: SS`, { values: { ":x": { SS: ["a"] } } }],
-    // The first predicate in the text wins, whatever is wrong with it
+    // The first invalid predicate is reported, whatever its error
     ["contains(a) OR b = :undefined", `${OPERAND_COUNT}contains, number of operands: 1`],
     ["contains(a, a) OR contains(b)", `${DISTINCT}contains, first operand: [a]`],
   ])("%s", (text, message, attributes) => {

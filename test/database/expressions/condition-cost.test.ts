@@ -1,4 +1,4 @@
-/** Operands that a client chooses to make a condition slow. */
+/** Tests operands crafted to make a condition slow. */
 import fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";

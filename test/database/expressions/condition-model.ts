@@ -1,6 +1,6 @@
 /**
- * A slow, obvious interpreter of conditions, written apart from the real one: it walks a tree, writes it out as the text
- * that the real parser gets, with all its parentheses, and works out what it should yield.
+ * A naive condition interpreter, independent of the real one. It walks a tree, renders it as fully parenthesized text
+ * for the real parser, and computes the expected result.
  */
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
 

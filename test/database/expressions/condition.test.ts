@@ -147,7 +147,7 @@ describe("evaluating a condition", () => {
             ...(Object.keys(values).length > 0 && { values: structuredClone(values) }),
           });
         } catch {
-          return; // Refused for its literal operands: table-tested elsewhere.
+          return; // Rejected for its literal operands, which table tests cover elsewhere.
         }
         evaluated++;
         expect(evaluateCondition(bound, subject), text).toBe(expected);

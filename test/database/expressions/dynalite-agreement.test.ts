@@ -1,6 +1,6 @@
 /**
- * Random well-formed expressions, accepted or refused in the same words as dynalite does, whose messages were taken from
- * the real service. Where the two are known to differ, the service itself decided, as the list below says.
+ * Random well-formed expressions must be accepted, or rejected with the same message as in dynalite, whose messages
+ * come from DynamoDB. For the known differences listed below, we follow DynamoDB.
  */
 import { createRequire } from "node:module";
 import fc from "fast-check";
@@ -31,12 +31,12 @@ const values = {
   ":t": { S: "SS" },
 };
 
-/** What the service refuses and dynalite does not, or not first. */
+/** Errors that DynamoDB reports but dynalite misses or does not report first. */
 const SERVICE_DECIDES = [
-  /operator or function: (<|<=|>|>=|BETWEEN), operand type: /, // literals without an order
+  /operator or function: (<|<=|>|>=|BETWEEN), operand type: /, // literals of a type that has no ordering
   /operator: (BETWEEN|IN), first operand: /, // operands that must differ
   /not allowed to be used this way in an expression; function: list_append/, // list_append inside a function
-  /has redundant parentheses/, // dynalite lets parentheses around an update's operands pass
+  /has redundant parentheses/, // dynalite allows parentheses around an update's operands
 ];
 
 const path = fc.constantFrom(

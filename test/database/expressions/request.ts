@@ -1,4 +1,4 @@
-/** Shorthands of the tests: what an operation does with the expressions of one request. */
+/** Test helpers that process a request's expressions the way an operation does. */
 import { expect } from "vitest";
 import type { Item } from "../../../core/items/attribute-value.js";
 import { CoveyError } from "../../../core/errors.js";
@@ -60,7 +60,7 @@ export function projected(text: string, item: Item, { names }: Attributes = {}):
   return project(bound, item);
 }
 
-/** The message of the ValidationException that `run` throws, or "accepted". */
+/** Returns the message of the ValidationException that `run` throws, or "accepted". */
 export function refusal(run: () => unknown): string {
   try {
     run();

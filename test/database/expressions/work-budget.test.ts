@@ -1,4 +1,4 @@
-/** Expressions are limited by the work that they do on stored items. */
+/** Tests the limit on the work that expressions may do on stored items. */
 import { expect, it, onTestFinished, vi } from "vitest";
 import { TIME_SLICE_MS } from "../../../replication/time-slice.js";
 import { SingleNode } from "../../support/single-node.js";
@@ -9,7 +9,7 @@ const mapEndingIn = (last: string): object => ({
   M: Object.fromEntries(Array.from({ length: 5_000 }, (_, i) => [`k${i}`, { N: i === 4_999 ? last : "0" }])),
 });
 const keyOf = (sort: number): object => ({ id: { S: "x" }, n: { N: String(sort) } });
-/** Compares the two maps so many times, and is false. */
+/** Builds a condition that compares the two maps `times` times and evaluates to false. */
 const comparing = (times: number): string => `a IN (${Array(times).fill("b").join(",")})`;
 const query = (times: number): object => ({
   TableName,
@@ -152,7 +152,7 @@ it.each<[string, object, number]>([
   ["TransactGetItems", { TransactItems: gets }, 1],
   ["Query", query(1), 1],
   ["Scan", { TableName, ProjectionExpression }, 1],
-  // Once as the replica and once as the coordinator.
+  // Parsed once by the replica and once by the coordinator.
   ["BatchExecuteStatement", { Statements: selects("a.L[0]") }, 2],
   ["BatchExecuteStatement", { Statements: selects("*") }, 0],
 ])("lets others run between items that are slow to parse: %s (%#)", async (operation, input, perTurn) => {
@@ -170,7 +170,7 @@ it.each<[string, object, number]>([
   });
   onTestFinished(() => spy.mockRestore());
   const response = await node.database.execute(operation, structuredClone(input), {});
-  // One more for the first turn, in which the attempt from the cache counts on its own.
+  // Allow one more in the first turn, where the attempt from the cache is counted separately.
   expect(most).toBeLessThanOrEqual(perTurn && perTurn + 1);
   expect(parse(Buffer.from(response).toString())).toEqual(expected);
 });

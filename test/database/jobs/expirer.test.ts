@@ -1,4 +1,4 @@
-/** The expirer over the partitions of one node, round by round. */
+/** Runs the expirer over one node's partitions, one round at a time. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { CoveyError, quorumUnavailable } from "../../../core/errors.js";
 import { RecordKind } from "../../../core/record-kind.js";
@@ -111,7 +111,7 @@ describe("the expirer", () => {
     };
     const one = expirer();
     await one.poll();
-    // Its half of what may be under way.
+    // This partition's half of the in-flight limit.
     expect(refused).toBe(32);
     node.partitions.intercept = undefined;
     expect((await left()).length).toBe(300 - one.job.expiredItems);
@@ -161,7 +161,7 @@ describe("the expirer", () => {
     const one = expirer({ partitions });
     const round = one.poll();
     await expect.poll(() => itemsIn(1)).toBe(0);
-    // Nor do the next rounds wait for it, or send it more.
+    // Later rounds neither wait for the stuck partition nor send it more commands.
     for (const id of [1_000, 1_001, 1_002]) await put(id, { N: String(nowSecond) });
     expect(await itemsIn(1)).toBeGreaterThan(0);
     await expect.poll(() => one.poll().then(() => itemsIn(1))).toBe(0);

@@ -57,7 +57,7 @@ describe("the trimmer of streams", () => {
       client.iterator({ StreamArn: arn, ShardId, ShardIteratorType, SequenceNumber: numbers[i]! });
     await expect(at("AT_SEQUENCE_NUMBER", 7)).rejects.toMatchObject(error);
     await expect(at("AFTER_SEQUENCE_NUMBER", 6)).rejects.toMatchObject(error);
-    // Whoever has read the last one that was deleted misses nothing.
+    // A reader that has already seen the last deleted record misses nothing.
     const next = await client.page(await at("AFTER_SEQUENCE_NUMBER", 7));
     expect(next.Records).toHaveLength(12);
   });

@@ -1,4 +1,4 @@
-/** A second coordinator, whose catalog changes only when it refreshes it, must respond as an up-to-date one does. */
+/** A second coordinator, whose catalog only changes on an explicit refresh, must respond like an up-to-date one. */
 import { randomUUID } from "node:crypto";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
@@ -32,7 +32,7 @@ beforeEach(() => {
   return () => node.database.stop();
 });
 
-/** Returns a function that runs requests on a coordinator that knows the catalog as it is now. */
+/** Returns a function that runs requests on a coordinator with a snapshot of the current catalog. */
 function staleCoordinator(): (
   operation: string,
   input: object,
@@ -119,7 +119,7 @@ describe.each(["pk:S", "id:N"])("after a table with the key %s was replaced", (k
 
   test.each(READS)("%s reads the new table (%#)", async (operation, input) => {
     await recreate();
-    // The first attempts fill the row cache with what the old table lacks now.
+    // These first attempts fill the row cache with misses for the old table.
     isSystemGroupDown = true;
     for (let i = 0; i < 2 && operation !== "DescribeTable"; i++)
       expect(JSON.stringify(await stale(operation, input).catch(String))).toContain("no majority");

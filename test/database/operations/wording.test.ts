@@ -1,6 +1,6 @@
 /**
- * What DynamoDB refuses, in its words as of mid-2026, and which of several problems it reports. The expectations follow
- * responses recorded from the service between June and November 2026. Where regions differed, the majority counts.
+ * Tests DynamoDB's validation messages as of mid-2026, and which error wins when there are several. The expectations
+ * come from responses recorded between June and November 2026. Where regions differed, we follow the majority.
  */
 import { beforeAll, describe, expect, it } from "vitest";
 import { SingleNode } from "../../support/single-node.js";

@@ -1,7 +1,7 @@
 /**
- * SELECT against Scan: on random items and conditions, a statement finds what a Scan finds whose filter says the same. The Scan
- * reads every row; the statement reads only the keys that its condition names, in pages. So this is a test of the ranges
- * that are derived from conditions, of the texts that are made of them, and of paging.
+ * On random items and conditions, a SELECT must return the same items as a Scan with an equivalent filter. The Scan
+ * reads every row, while the statement pages through only the keys that its condition selects. This tests the key
+ * ranges and expression texts derived from conditions, as well as pagination.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -25,7 +25,7 @@ type Condition =
 
 const text = fc.constantFrom("p", "q", "r").map((S) => ({ S }));
 const number = fc.integer({ min: -2, max: 5 }).map((n) => ({ N: String(n) }));
-/** Attributes with the values that fit them: keys are never compared with other types, which SELECT refuses. */
+/** Attributes paired with values of their type, because SELECT rejects comparing a key with another type. */
 const attribute = fc.constantFrom(
   { path: "pk", values: text },
   { path: "sk", values: number },
@@ -71,7 +71,7 @@ const condition: fc.Arbitrary<Condition> = fc.letrec<{ tree: Condition; inner: C
     fc.record({ kind: fc.constant("not" as const), condition: tie("tree") }),
   ),
 })).tree;
-/** Most statements name partition keys: the others scan, as the Scan does. */
+/** Most statements specify partition keys. The rest fall back to a full scan. */
 const where = fc
   .tuple(fc.constantFrom("pk", "team", undefined), fc.array(text, { minLength: 1, maxLength: 2 }), condition)
   .map(([path, values, other]): Condition =>
@@ -115,7 +115,7 @@ function inPartiql(node: Condition): string {
   }
 }
 
-/** Parentheses stand only around AND and OR: expressions refuse redundant ones. */
+/** Parenthesizes only AND and OR, because expressions reject redundant parentheses. */
 function asFilter(node: Condition, values: Record<string, Value>): string {
   const alias = (value: Value): string => {
     const name = `:v${Object.keys(values).length}`;
@@ -163,7 +163,7 @@ describe("SELECT and Scan", () => {
             const Statement = `SELECT * FROM ${from} WHERE ${inPartiql(one.where)}`;
             const found = await selected(node, Statement, one.limit ?? undefined).catch((error: Error) => {
               if (!error.message.startsWith("Overlapping conditions")) throw error;
-              // Branches may overlap beside a `<>` on the sort key. This one is true for every row.
+              // Overlapping branches are allowed if there is a `<>` on the sort key, so add one that is always true.
               const allowed = `${Statement} AND ${one.source === undefined ? "sk" : "weight"} <> 99`;
               return selected(node, allowed, one.limit ?? undefined);
             });

@@ -1,6 +1,6 @@
 /**
- * Whatever statement arrives, it runs or is refused with a typed error of the client's; nothing else ever comes out. The
- * statements are words at random, and valid ones with parts cut out, doubled or replaced. They run on a real table.
+ * Any statement must either run or fail with a typed client error. The inputs are random words, and valid statements
+ * with parts removed, duplicated or replaced. They run against a real table.
  */
 import fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-/** What ExecuteTransaction will pass on: each writing statement as an action of TransactWriteItems. */
+/** Tests how ExecuteTransaction converts each write statement to a TransactWriteItems action. */
 import { describe, expect, it } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
 import { parseStatement } from "../../../database/partiql/parser.js";

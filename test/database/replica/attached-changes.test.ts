@@ -1,4 +1,4 @@
-/** What writes leave behind for the attachments of a table: stream records, expiry rows, and rows of global indexes. */
+/** Tests the derived data that writes produce: stream records, expiry rows and global index rows. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
 import { decodeStreamRecordHead } from "../../../database/records/stream-record.js";

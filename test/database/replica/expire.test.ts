@@ -1,4 +1,4 @@
-/** The command that deletes an expired item, whatever has happened to the item since it was sent. */
+/** Tests the command that deletes an expired item, including when the item changed after the command was sent. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
 import { partitionOfToken } from "../../../core/token.js";

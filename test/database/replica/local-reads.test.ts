@@ -67,7 +67,7 @@ describe("reads from memory", () => {
     const node = await nodeWithItems();
     const before = node.cache.figures;
     expect((await node.run("Scan", { TableName, IndexName: "global" })).Count).toBe(40);
-    // The hit is the record that says whether the table is closed.
+    // The one hit is the check for whether the table is closed.
     expect(node.cache.figures).toEqual({ ...before, hits: before.hits + 1 });
   });
 
@@ -80,7 +80,7 @@ describe("reads from memory", () => {
     const before = node.cache.figures;
     const stored = await node.run("Query", QUERY);
     await node.run("GetItem", { TableName, Key: keyOf(2) });
-    // The Query looks up whether the table is closed.
+    // The Query checks whether the table is closed.
     expect(node.cache.figures).toEqual({ ...before, hits: before.hits + 1 });
     await node.run("UntagResource", { ResourceArn, TagKeys: ["covey:cache"] });
     expect((await node.run("GetItem", { TableName, Key: keyOf(1) })).Item).toEqual(itemOf(1, "new"));

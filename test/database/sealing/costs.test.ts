@@ -1,4 +1,4 @@
-/** What encryption at rest adds to a request. */
+/** Tests the overhead of encryption at rest. */
 import { expect, it, vi } from "vitest";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -14,7 +14,7 @@ it("a write whose sealed index rows would not fit in a message between nodes is 
     const Item = { ...Key, color: { S: "red" }, text: { S: character.repeat(400_000) } };
     return await node.run("PutItem", { TableName, Item });
   };
-  // Six bytes in JSON: 36 MB in all, unless the rows share the item's bytes.
+  // Each character takes six bytes of JSON, for 36 MB in total unless the rows share the item's bytes.
   await expect(put(true, "\u0001")).rejects.toThrow("more than 24 MB");
   expect([await put(false, "\u0001"), await put(true, "x")]).toEqual([{}, {}]);
 });

@@ -1,4 +1,6 @@
-/** Encryption at rest when keys change, are missing, or rows were altered. All tests of operations cover the rest. */
+/**
+ * Tests encryption at rest with rotated or missing keys and tampered rows. The operation tests cover the normal path.
+ */
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { randomTableKey } from "../../../access/sealing/table-keyring.js";
 import { keyIdOf } from "../../../access/sealing/value-key.js";
@@ -69,7 +71,7 @@ async function start(encryptAtRest = true, cacheBytes = ROOMY_CACHE_BYTES): Prom
   await put("a");
 }
 
-/** What a proposer with this catalog makes of a command. */
+/** Evaluates a command as a leader with this catalog would. */
 async function evaluate(tables: TableLookup, command: Uint8Array): Promise<string> {
   const write = createMachine({ tables, clock: node.clock }).decodeWrite(command);
   const values = await view().getMany(write.keys);
@@ -88,13 +90,13 @@ function read(tables: TableLookup, pk: string): Promise<Uint8Array> {
   );
 }
 
-/** The catalog of a node that learns nothing more. */
+/** Returns a catalog that receives no further updates. */
 function frozenCatalog(): TableCatalog {
   vi.spyOn(node.group, "onChange").mockReturnValueOnce(() => undefined);
   return new TableCatalog(node.group, undefined, { secrets: node.secrets, newKey: undefined });
 }
 
-/** Prepares a new text for an item; answers the command that commits it. */
+/** Prepares a change to an item's text, and returns the command that commits it. */
 async function prepare(pk: string): Promise<Uint8Array> {
   const common = { kind: "transaction", token: "t", attempt: { nodeId: "n", series: 1, number: 1 } } as const;
   const write = {
@@ -193,7 +195,7 @@ describe("a node", () => {
     expect(await evaluate(lagging, encodeCommand(update("b")))).toBe("tooEarly");
     expect(await evaluate(lagging, await prepare("c"))).toBe("tooEarly");
 
-    // As a coordinator, it must not say that nothing was written.
+    // As the coordinator, the node must not report that nothing was written.
     const command = { ...update("b"), returns: "ALL_NEW" } as const;
     const attributes = sealShown(table(), command.key, Buffer.from("{}"));
     const result = encodeWriteResult({
@@ -231,7 +233,7 @@ describe("a node", () => {
 });
 
 describe("a row on disk", () => {
-  // Memory would still have the row as it was sealed.
+  // Disable the cache, which would still hold the unaltered row.
   beforeEach(() => start(true, 0));
 
   it.each<[string, () => Promise<void>]>([

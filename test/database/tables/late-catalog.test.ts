@@ -1,6 +1,7 @@
 /**
- * Goal: a node whose copy of the system group is partial or late does not take it for the truth. Method: real replication
- * and databases in the simulator; n1 restarts during a transfer, or reads its copy seconds after it has applied a change.
+ * Goal: a node never treats a partial or stale copy of the system group as authoritative. Method: run real replication
+ * and databases in the simulator. Node n1 restarts during a transfer, or reads its copy seconds after applying a
+ * change.
  */
 import { beforeEach, describe, expect, test } from "vitest";
 import { IdentityCatalog } from "../../../access/identities/identity-catalog.js";
@@ -41,7 +42,7 @@ beforeEach(async () => {
     nodeCount: 3,
     partitionCount: 1,
     replicationFactor: 3,
-    // A transfer brings one row at a time.
+    // Transfer one row at a time.
     settings: { scrubIntervalMs: 0, chunkBytesMax: 5 },
     layer: layerOf,
   });
@@ -78,7 +79,7 @@ function layerOf(node: SimulatedNode): NodeLayer {
         local: replication,
         tables,
         clock,
-        // Sweepers look every 15 s exactly.
+        // Without jitter, sweepers poll exactly every 15 s.
         random: { next: () => 0 },
         newUuid: () => String(random.next()),
         logger: NO_LOG,
@@ -97,7 +98,7 @@ async function until(isTrue: () => boolean): Promise<void> {
   expect(isTrue()).toBe(true);
 }
 
-/** Resolves to the answer, or to the code of the error. */
+/** Resolves to the response or the error code. */
 function send(node: SimulatedNode, operation: string, input: object): Promise<unknown> {
   return parts
     .get(node)!
@@ -112,7 +113,7 @@ const run = (...what: Parameters<typeof send>) => world.within(30_000, send(...w
 const getItem = (node: SimulatedNode) => run(node, "GetItem", { TableName, Key, ConsistentRead: true });
 const untilForgotten = () => until(() => parts.get(n2)!.tables.byName(TableName) === undefined);
 
-/** Stalls n1's reads of records of the system group. Returns what ends the stall. */
+/** Stalls n1's reads of system group records. Returns a function that ends the stall. */
 function stallCatalog(): () => void {
   let end!: () => void;
   const stall = new Promise<void>((resolve) => (end = resolve));
@@ -124,7 +125,7 @@ function stallCatalog(): () => void {
 
 test("a slow DeleteTable spares a new table of the same name", async () => {
   await run(n2, "CreateTable", TABLE);
-  // With n1's clock behind, the others take its sweep over at their next look, which is due in a few seconds.
+  // With n1's clock behind, the other nodes take over its sweep at their next poll, a few seconds from now.
   const wallMs = n1.clock.wallMs.bind(n1.clock);
   n1.clock.wallMs = () => wallMs() - 60_000;
   await until(() => n2.clock.monotonicMs() > 10_000);
@@ -201,7 +202,7 @@ describe("a node that cannot read its copy in time", () => {
 describe("a node that has not heard of the last change does not refuse", () => {
   const PROTECTED = { TableName, DeletionProtectionEnabled: true };
 
-  /** Sends a request to n1, which reads its copy only a second later. `change` happens elsewhere before that. */
+  /** Runs `change` on another node, then sends a request to n1, which only sees the change a second later. */
   async function sendAfter(change: () => Promise<unknown>, operation: string, input: object) {
     await pass(1_000);
     const resume = stallCatalog();
@@ -267,7 +268,7 @@ describe.each([
 
   test("takes no table for deleted, and knows no user without all its policies", async () => {
     const { tables, identities } = parts.get(n1)!;
-    // Feeds, fills and transactions drop the rows of a missing table only if its id was issued.
+    // Feeds, backfills and transactions only drop a missing table's rows if its id has been issued.
     expect(tables.hasIssued(parts.get(n2)!.tables.usable(TableName).id)).toBe(false);
     const user = identities.account.byId("User", "a");
     expect(user !== undefined).toBe(lastRecord !== undefined);

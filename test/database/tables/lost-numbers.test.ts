@@ -1,4 +1,4 @@
-/** The system group has lost the end of its log, and partitions have adopted what was in it. */
+/** The system group has lost the end of its log, after partitions already adopted those entries. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
 import { jsonOfRow } from "../../../database/sealing/sealed-item.js";

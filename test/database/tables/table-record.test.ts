@@ -12,7 +12,7 @@ beforeEach(async () => {
   await createTable(node, "abc", "id:S");
 });
 
-/** Writes the record as another release, or a bug, might. */
+/** Rewrites the record, as another release or a bug might. */
 function rewrite(members: object): Promise<unknown> {
   const record = node.group.get(key)!;
   const value = Buffer.from(JSON.stringify({ ...decodeTable(record), ...members }));

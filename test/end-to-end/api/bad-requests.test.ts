@@ -1,6 +1,7 @@
 /**
- * Goal: a request that cannot be done is refused in DynamoDB's words, with its error name and HTTP status, and leaves nothing
- * behind. Method: bytes as they are, because an SDK would not send most of these; strong scans before and after.
+ * Goal: an invalid request is rejected with DynamoDB's message, error name and HTTP status, and has no side effects.
+ * Method: send raw bytes, because an SDK would not send most of these requests, and compare strong scans from before
+ * and after.
  */
 import { beforeAll, describe, expect, it } from "vitest";
 import { signedRequest } from "../../node/http/endpoint.js";
@@ -9,7 +10,7 @@ import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "things";
 
-/** `[what, operation, body, error name, message]`; a body that is no text is sent as JSON. */
+/** `[description, operation, body, error name, message]`. A body that is not a string is sent as JSON. */
 type Case = readonly [string, string, unknown, string, RegExp];
 
 const KEY = { pk: { S: "a" }, sk: { N: "1" } };
@@ -26,7 +27,7 @@ const query = (condition: string, values: object) => ({
   ExpressionAttributeValues: values,
 });
 
-/** A list in a list in a list, `levels` deep. */
+/** Returns lists nested `levels` deep. */
 function nested(levels: number): object {
   return levels === 0 ? { S: "bottom" } : { L: [nested(levels - 1)] };
 }
@@ -282,7 +283,7 @@ describe("a real node", () => {
   });
 
   it.each(CASES)("refuses %s", async (what, operation, body, error, message) => {
-    // Whichever node is asked.
+    // Spread the cases over all nodes.
     const endpoint = nodes().http[CASES.findIndex(([other]) => other === what) % nodes().count]!;
     const answer = await fetch(endpoint, {
       method: "POST",

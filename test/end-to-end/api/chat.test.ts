@@ -3,7 +3,7 @@ import { chatClient } from "../../../examples/chat-client.js";
 import { chat } from "../../../examples/chat.js";
 import { useNodes } from "../support/use-nodes.js";
 
-/** Every test has a table of its own, because a table that is being deleted still has its name. */
+/** Each test uses its own table, because a name stays taken while its table is being deleted. */
 describe("the chat application", () => {
   const nodes = useNodes();
 

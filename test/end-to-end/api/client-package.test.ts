@@ -1,4 +1,4 @@
-/** Goal: a user can install the client's package and do what its README shows, with types that the compiler accepts. */
+/** Goal: a user can install the client package, and the examples in its README type-check and run. */
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -25,7 +25,7 @@ describe("the package covey-client, installed in an empty folder", () => {
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "covey-client-"));
-    // Skips only the script before it, the build, which other tests are running from.
+    // `--ignore-scripts` only skips the pre-script, which would rebuild files that other tests are running from.
     const tarball = await run(
       "npm",
       "run",
@@ -42,7 +42,7 @@ describe("the package covey-client, installed in an empty folder", () => {
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
   it("brings gRPC, protobuf and what these two need", async () => {
-    // Fails when anything is missing, and lists what nothing needs beside the package.
+    // `npm ls` fails if a dependency is missing, and lists extraneous packages at the top level.
     const installed = JSON.parse(await run("npm", "ls", "--all", "--json"));
     expect(Object.keys(installed.dependencies)).toEqual(["covey-client"]);
     expect(Object.keys(installed.dependencies["covey-client"].dependencies)).toEqual([

@@ -1,4 +1,3 @@
-/** Items that expire in a cluster of real processes. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
@@ -23,7 +22,7 @@ describe("expiry", () => {
       keySchema: [{ attributeName: "id", keyType: "HASH" }],
     });
     const nowSecond = Math.floor(Date.now() / 1_000);
-    // Every other item is to stay.
+    // Only every other item is due to expire.
     await Promise.all(
       Array.from({ length: ITEMS }, (_, id) =>
         client.putItem({ tableName, item: { id, until: nowSecond + (id % 2) * 3_600 } }),

@@ -1,7 +1,7 @@
 /**
- * Goal: a global index that is created while its table is written, and while a node dies, shows in the end what the table has.
- * Method: writers change and delete items whose index key changes with every write. Scans of the table and of the index
- * are compared item by item once the last change has arrived.
+ * Goal: a global index eventually matches its table, even if it is created during writes and a node dies. Method:
+ * writers update and delete items, changing the index key with every write. Once the last change has arrived, scans of
+ * the table and the index are compared item by item.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import {
@@ -117,7 +117,7 @@ async function untilSame(client: DynamoDBClient): Promise<void> {
   expect(await scan(client, TABLE, INDEX)).toEqual(items);
 }
 
-/** Every item as text, in order. */
+/** Returns all items as sorted strings. */
 async function scan(client: DynamoDBClient, TableName: string, IndexName?: string): Promise<string[]> {
   const items: string[] = [];
   const request = IndexName === undefined ? { TableName, ConsistentRead: true } : { TableName, IndexName };

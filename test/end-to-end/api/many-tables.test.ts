@@ -1,7 +1,7 @@
 /**
- * Goal: a hundred tables can be created and deleted at once, through all nodes, as by test suites that run in parallel.
- * Method: every request is sent once, so that one that is throttled fails the test. An item in each table, under a key that all
- * share, shows that no two tables got the same id.
+ * Goal: a hundred tables can be created and deleted concurrently through all nodes, as parallel test suites do. Method:
+ * retries are disabled, so any throttled request fails the test. Each table gets an item under the same key, to check
+ * that no two tables share an id.
  */
 import {
   CreateTableCommand,
@@ -18,7 +18,7 @@ import { until } from "../support/patience.js";
 import { useNodes } from "../support/use-nodes.js";
 
 const NAMES = Array.from({ length: 100 }, (_, i) => `table-${i}`);
-/** Two seconds are expected of either; the slowest machine may take many times as long. */
+/** Creating or deleting normally takes two seconds, but a slow machine can take far longer. */
 const CHANGE_MS_MAX = 60_000;
 
 const nodes = useNodes();
@@ -58,14 +58,14 @@ it("creates and deletes 100 tables at once", async () => {
   expect(Math.max(creating, deleting)).toBeLessThan(CHANGE_MS_MAX);
 });
 
-/** Runs `action` for all tables at once, each through one of the nodes. Resolves to how long that took. */
+/** Runs `action` on all tables concurrently, spread over the nodes. Resolves to the elapsed milliseconds. */
 async function timed(action: (client: DynamoDBClient, name: string) => Promise<unknown>): Promise<number> {
   const beganMs = performance.now();
   await Promise.all(NAMES.map((name, i) => action(clients[i % clients.length]!, name)));
   return performance.now() - beganMs;
 }
 
-/** Undefined when there is no such table. */
+/** Returns undefined if the table does not exist. */
 async function statusOf(client: DynamoDBClient, TableName: string): Promise<string | undefined> {
   try {
     return (await client.send(new DescribeTableCommand({ TableName }))).Table!.TableStatus;

@@ -1,6 +1,6 @@
 /**
- * Goal: a write to a new table succeeds although its proposer has not yet learned of the table (R11). Method: one node is frozen
- * while the table is created; when it goes on, writes to the table are waiting for it, marked as retries, whose
+ * Goal: a write to a new table succeeds even if the leader does not know the table yet (R11). Method: freeze one node
+ * while the table is created, so that writes are waiting when it resumes. The writes are marked as retries, so their
  * results are remembered.
  */
 import { expect, it } from "vitest";
@@ -31,7 +31,7 @@ it("waits for the table, and is not refused for good", async () => {
       const invocationId = `${table}/${i}`;
       const input = { TableName, Item: { id: { S: `item ${i}` } } };
       let end = await attempt(endpoint, "PutItem", input, { invocationId, number: 2 });
-      // On a slow machine the first answer may be that nobody could be asked.
+      // On a slow machine, the first attempt may fail because no replica was reachable.
       for (let number = 3; end.kind !== "ok" && number < 10; number++) {
         await thawed;
         await new Promise((resolve) => setTimeout(resolve, 1_000));

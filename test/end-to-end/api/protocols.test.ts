@@ -1,8 +1,7 @@
 /**
- * The same requests, good and bad, over HTTP, over gRPC's unary calls and over its pipeline, at one node: the answers,
- * error codes and messages must be the same. Each way has a table of its own, under a name of its own, which is all that
- * may differ. Empty lists and maps are left out before answers are compared: a protobuf message cannot tell them from
- * absent ones.
+ * Sends the same valid and invalid requests to one node over HTTP, unary gRPC and the gRPC pipeline. Responses, error
+ * codes and messages must match. Each transport uses its own table, so only the table name may differ. Empty lists and
+ * maps are dropped before comparing, because protobuf cannot distinguish them from absent ones.
  */
 import { Client, credentials, type ServiceError } from "@grpc/grpc-js";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -16,7 +15,7 @@ import { allow, policy, TABLES } from "../../support/policies.js";
 import { tableRequest } from "../../support/tables.js";
 import { useNodes } from "../support/use-nodes.js";
 
-/** Stands for the table's name. */
+/** Placeholder for the table name. */
 const T = "TABLE";
 
 type Json = Record<string, unknown>;
@@ -193,7 +192,7 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
   const http: Send = async (operation, input) => {
     const headers = signedRequest(operation);
     const response = await fetch(nodes().http[0]!, { method: "POST", headers, body: JSON.stringify(input) });
-    // Tag operations answer with an empty body.
+    // Tag operations respond with an empty body.
     const body = JSON.parse((await response.text()) || "{}") as Json;
     if (response.ok) return body;
     const { __type, message, Message, ...details } = body;
@@ -237,7 +236,7 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
   });
 
   afterAll(() => {
-    // The node that stops next may reset it.
+    // The node is about to stop and may reset the stream.
     stream.on("error", () => undefined);
     stream.end();
     client.close();
@@ -275,11 +274,11 @@ const OWN = new Set([
   "RevisionId",
   "CreationDateTime",
   "LastUpdateToPayPerRequestDateTime",
-  // The typed messages have no place for it: it is 0, as nothing limits decreases.
+  // The typed messages omit this field. It is always 0, because decreases are not limited.
   "NumberOfDecreasesToday",
 ]);
 
-/** Without what is empty, and without what may differ. */
+/** Strips empty values and fields that are allowed to differ. */
 function comparable(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(comparable);

@@ -1,7 +1,7 @@
 /**
- * Goal: an eventual read through one node shows every write that this node has acknowledged (R37), for items, queries and scans,
- * idle, under load, and while another node is killed; tables can be used as soon as they are described as active. Through other
- * nodes the lag is printed.
+ * Goal: an eventual read through a node sees every write that this node has acknowledged (R37). This holds for gets,
+ * queries and scans, when idle, under load, and while another node is killed. Tables are usable as soon as they are
+ * reported active. The test also prints the lag for reads through other nodes.
  */
 import { beforeAll, describe, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
@@ -11,7 +11,7 @@ import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";
 
 const TABLE = "messages";
-/** Of its own, so that one page of a scan holds every item that is looked for. */
+/** Load goes to a separate table, so that a single scan page holds all the items under test. */
 const LOAD_TABLE = "load";
 const READS = 100;
 const KINDS = ["GetItem", "Query", "Scan"] as const;
@@ -65,7 +65,7 @@ describe("an eventual read through the node that acknowledged the write", () => 
     expect(misses).toBeLessThan(READS / 4);
   });
 
-  /** How many of so many reads at `reader` did not show the write that `writer` had acknowledged just before. */
+  /** Returns how many of `count` reads at `reader` missed the write that `writer` had just acknowledged. */
   async function missed(
     kind: (typeof KINDS)[number],
     writer: number,

@@ -1,4 +1,4 @@
-/** A search index follows a table through `covey sink`, while a node is lost and the index is away for a while. */
+/** `covey sink` keeps a search index in sync with a table, despite a lost node and a temporary outage of the index. */
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
@@ -19,7 +19,7 @@ describe("a search index", () => {
     const [first, lost, other] = nodes().grpc;
     await searchSync({
       endpoint: nodes().http[0]!,
-      // The sink talks to the node that is killed.
+      // The sink connects to the node that will be killed.
       nodes: [lost!, first!, other!],
       searchUrl: search.url,
       covey: [process.execPath, join(REPOSITORY, "dist", "node", "main.js")],

@@ -1,8 +1,8 @@
 /**
- * Goal: a stream has every change of every item once, in order, whatever happens to nodes; and workers that share it see all
- * of them, each at least once.
- * Method: counters are raised through a client while two workers follow them; one node is killed halfway, and started again.
- * Each change must begin where the one before it ended. In the end the workers and the whole stream have seen all counts.
+ * Goal: a stream contains every change exactly once and in order, even if nodes fail, and workers that share the stream
+ * see each change at least once. Method: a client increments counters while two workers follow the stream. One node is
+ * killed halfway and restarted. Each record's old value must equal the previous record's new value. In the end, both
+ * the workers and a full read of the stream must have seen every count.
  */
 import { beforeAll, describe, expect, it } from "vitest";
 import { CoveyClient, StreamConsumer, type StreamRecord } from "../../../client/index.js";
@@ -13,7 +13,7 @@ const COUNTERS = 40;
 const ROUNDS = 30;
 const PATIENT = { timeout: 120_000, interval: 200 };
 
-/** By counter: the values that it took, in the order in which they were first seen. */
+/** Records each counter's values in the order they were first seen. */
 class Seen {
   readonly values = new Map<string, number[]>();
 
@@ -42,7 +42,7 @@ describe("a stream on three nodes", () => {
     return () => client.close();
   });
 
-  /** Answers the ARN of its stream. */
+  /** Returns the ARN of the table's stream. */
   const createTable = async (): Promise<string> => {
     await client.createTable({
       tableName: TABLE,

@@ -1,6 +1,7 @@
 /**
- * Goal: `covey autoscale` adds a node under load and removes it afterwards, once each, and no acknowledged write is lost. Method:
- * the real controller, a stand-in for the Kubernetes API, and real nodes that are started and stopped as `replicas` changes.
+ * Goal: `covey autoscale` adds exactly one node under load and removes it afterwards, without losing an acknowledged
+ * write. Method: run the real controller against a fake Kubernetes API, and start and stop real nodes as `replicas`
+ * changes.
  */
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { until } from "../support/patience.js";
@@ -30,7 +31,7 @@ it("adds a node and removes it, and the node can come back", async () => {
   expect(timeline.replicas).toEqual([3, 4, 3]);
   expect(timeline.membersMin).toBe(3);
 
-  // Its volume is still there: it joins as a new node.
+  // The pod still has its old volume, but joins as a new node.
   api.scale(4);
   await until("node-4 is back", () => timeline.isSteadyWith(4));
   expect(pods.crashes).toEqual([]);

@@ -1,4 +1,4 @@
-/** Three real nodes that write requests come to, and a StatefulSet that may grow beyond them. */
+/** Three real nodes under write load, and a StatefulSet that can add more. */
 import { KubernetesApi } from "../../support/kubernetes-api.js";
 import { LocalNodes } from "../../support/local-nodes.js";
 import { createMessageTable, missing, sdkClient } from "../support/message-table.js";
@@ -35,7 +35,7 @@ export class AutoscaledCluster {
       environment: { COVEY_PARTITIONS: String(options.partitions), COVEY_WHEN_REMOVED: "wait" },
     });
     await createMessageTable(nodes.http[0]!, TABLE);
-    // Names of local nodes begin with node-1.
+    // Local nodes are numbered from node-1.
     const api = await KubernetesApi.start({
       name: "node",
       namespace: "shop",
@@ -45,7 +45,6 @@ export class AutoscaledCluster {
     return new AutoscaledCluster(nodes, api);
   }
 
-  /** Starts `covey autoscale` with these options. */
   autoscale(...options: string[]): Program {
     const admin = this.nodes.admin.slice(0, FOUNDERS).map((url) => url.slice("http://".length));
     return new Program("node/main.js", [
@@ -56,10 +55,10 @@ export class AutoscaledCluster {
     ]);
   }
 
-  /** Acknowledged writes that cannot be read. */
+  /** Returns the acknowledged writes that cannot be read back. */
   async lostWrites(): Promise<string[]> {
     const client = sdkClient(this.nodes.http[0]!);
-    // Those of now: the writer goes on, and what it adds during the last read would seem to be lost.
+    // Take a snapshot. The writer is still running, and writes made during the last read would look lost.
     const acknowledged = [...this.writer.acknowledged];
     const lost = await missing(client, TABLE, acknowledged, { consistent: true });
     client.destroy();

@@ -13,7 +13,7 @@ import { AutoscaledCluster } from "./autoscaled-cluster.js";
 const WRITES_PER_SECOND = 60;
 const MEASURE_MS = 20_000;
 const STEADY_MS = 45_000;
-/** Of the first load: twice that needs four or five nodes. */
+/** CPU target as a multiple of the initial usage. Doubling the load then needs four or five nodes. */
 const TARGET = 1.35;
 
 describe.runIf(IS_LONG)("load that doubles and falls", () => {
@@ -23,7 +23,7 @@ describe.runIf(IS_LONG)("load that doubles and falls", () => {
   });
   afterAll(() => cluster.remove());
 
-  /** Of one core, on average over the founders and a while. */
+  /** Measures CPU usage as a fraction of one core, averaged over time and the bootstrap nodes. */
   async function cpuUse(): Promise<number> {
     const read = async (): Promise<number> => {
       const loads = cluster.nodes.admin

@@ -1,20 +1,20 @@
-/** Writes at a pace that can be changed, through nodes that may come and go, and remembers what was acknowledged. */
+/** Writes at an adjustable rate through a changing set of nodes, and records the acknowledged writes. */
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { attempt } from "../support/one-attempt.js";
 
 const LANES = 8;
-/** Between writes while there should be none. */
+/** Poll interval while the rate is 0. */
 const IDLE_MS = 50;
 
 export class PacedWriter {
   readonly acknowledged: string[] = [];
-  /** Of all lanes; 0: none. */
+  /** Total rate over all lanes. 0 pauses the writer. */
   perSecond = 0;
   readonly #lanes: readonly Promise<void>[];
   #stopped = false;
 
-  /** `endpoints` are those that clients are sent to now. */
+  /** `endpoints` returns the nodes that currently receive client traffic. */
   constructor(endpoints: () => readonly string[], table: string) {
     this.#lanes = Array.from({ length: LANES }, (_, lane) => this.#run(endpoints, table, lane));
   }
@@ -36,7 +36,7 @@ export class PacedWriter {
       const id = randomUUID();
       const item = { id: { S: id }, text: { S: `message ${id}` } };
       const end = await attempt(there[turn % there.length]!, "PutItem", { TableName: table, Item: item });
-      // Whatever else comes back, nothing was promised.
+      // Only a successful response guarantees durability.
       if (end.kind === "ok") this.acknowledged.push(id);
       const restMs = (LANES * 1_000) / perSecond - (performance.now() - startedMs);
       if (restMs > 0) await delay(restMs);

@@ -1,22 +1,24 @@
-/** What Kubernetes does for a StatefulSet, with nodes of this machine as pods: starts those that `replicas` counts, stops others. */
+/**
+ * Emulates the StatefulSet controller with local nodes as pods. Starts the first `replicas` nodes and stops the rest.
+ */
 import type { KubernetesApi } from "../../support/kubernetes-api.js";
 import type { LocalNodes } from "../../support/local-nodes.js";
 
 export class StatefulPods {
   readonly #api: KubernetesApi;
   readonly #nodes: LocalNodes;
-  /** How pods ended that were not told to. */
+  /** Pods that did not exit cleanly, with their exit status. */
   readonly crashes: string[] = [];
   #work: Promise<void> = Promise.resolve();
 
-  /** The nodes that `api` counts run already. */
+  /** The first `api.replicas` nodes must already be running. */
   constructor(api: KubernetesApi, nodes: LocalNodes) {
     this.#api = api;
     this.#nodes = nodes;
     api.onScale = () => void this.settle();
   }
 
-  /** Resolves when as many pods run as there should be. */
+  /** Resolves once the number of running pods matches `replicas`. */
   settle(): Promise<void> {
     this.#work = this.#work.then(async () => {
       const { replicas } = this.#api;

@@ -1,4 +1,4 @@
-/** What happened when: looks at the cluster once a second, and says what has changed. */
+/** Polls the cluster once a second and records each change with its time. */
 import type { KubernetesApi } from "../../support/kubernetes-api.js";
 import type { Program } from "../support/program.js";
 import { ask, type TopologyView } from "../support/topology-admin.js";
@@ -11,7 +11,7 @@ interface Line {
 }
 
 export class Timeline {
-  /** The values of `replicas`, one after another. */
+  /** Successive values of `replicas`. */
   readonly replicas: number[] = [];
   membersMin = Infinity;
   readonly #lines: Line[] = [];
@@ -24,7 +24,7 @@ export class Timeline {
   #members = 0;
   #isSteady = false;
 
-  /** `admin` is a node that stays. `writes` counts the acknowledged ones. */
+  /** `admin` must be a node that stays in the cluster. `writes` returns the number of acknowledged writes. */
   constructor(admin: string, api: KubernetesApi, writes: () => number) {
     this.#admin = admin;
     this.#api = api;
@@ -32,7 +32,7 @@ export class Timeline {
     this.#timer = setInterval(() => void this.#look(), LOOK_MS);
   }
 
-  /** Whether there are so many members, each with its share. */
+  /** Whether the cluster has this many members, all active, and no partitions left to move. */
   isSteadyWith(members: number): boolean {
     return this.#isSteady && this.#members === members;
   }
@@ -41,7 +41,7 @@ export class Timeline {
     this.#lines.push({ atMs: Date.now(), text });
   }
 
-  /** Adds what a controller has logged. */
+  /** Merges a controller's log into the timeline. */
   addLog(name: string, { output }: Program): void {
     for (const line of output.trim().split("\n")) {
       const { time, msg } = JSON.parse(line) as { time: string; msg: string };

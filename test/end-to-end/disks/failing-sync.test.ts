@@ -1,7 +1,7 @@
 /**
- * Goal: a disk that syncs slowly makes writes slower and nothing else; one whose sync fails ends its node at once, with one
- * line and without a second try (R15), while the others serve, and the node catches up when the disk is well. Method: a
- * preloaded library delays or fails the syncs of Node.js and RocksDB while the nodes run.
+ * Goal: slow syncs only make writes slower. A failed sync makes the node exit immediately, with one log line and no
+ * retry (R15). The other nodes keep serving, and the node catches up once its disk works again. Method: a preloaded
+ * library delays or fails the syncs of Node.js and RocksDB at run time.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { needs } from "../../harness/requirements.js";
@@ -79,7 +79,7 @@ describe("with syncs", needs("gcc"), () => {
     for (const client of clients) client.destroy();
   });
 
-  /** Writes to all nodes, and how long the attempts that succeeded took. */
+  /** Starts a writer on all nodes and records the duration of each successful attempt. */
   function timedWriter(): { writer: Writer; durationsMs: number[] } {
     const durationsMs: number[] = [];
     const puts = Array.from({ length: LANES }, (_, lane) => {

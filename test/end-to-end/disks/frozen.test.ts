@@ -1,7 +1,7 @@
 /**
- * Goal: a disk that hangs without a word costs the cluster a few seconds at most: the node says that it is not ready, others
- * lead its partitions, clients of that very node are still answered, and it comes back by itself when the disk does.
- * Method: its file system is frozen, so that every write to it waits; nothing fails and nothing ends.
+ * Goal: a disk that hangs silently disrupts the cluster for a few seconds at most. The node reports not ready, other
+ * nodes lead its partitions, its own clients are still served, and it recovers by itself when the disk does. Method:
+ * freeze its file system, so that every write blocks instead of failing.
  */
 import { beforeAll, describe, expect, it } from "vitest";
 import { needs } from "../../harness/requirements.js";
@@ -61,7 +61,7 @@ describe("a frozen disk", needs("loop disks"), () => {
       expect(readiness.status).toBe(503);
       expect(await readiness.text()).toMatch(/the disk has not responded for \d+ ms/);
       await writer.more(WRITES);
-      // Its own clients are answered by the others, through it.
+      // The frozen node still serves its clients by forwarding to the others.
       const found = writer.acknowledged.slice(-100);
       expect(await missing(client, TABLE, found, { consistent: true })).toEqual([]);
       expect(await missing(client, TABLE, found.slice(0, 20), { consistent: false })).toEqual([]);

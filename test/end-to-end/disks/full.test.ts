@@ -1,7 +1,7 @@
 /**
- * Goal: a node whose disk is full ends with one line that says so, the others serve, and it is back as soon as it is started
- * on a disk with room; its ballast lets it start even before. Method: a file takes all the room of its file system while
- * clients write.
+ * Goal: a node with a full disk exits with one log line that explains why, while the others keep serving. It recovers
+ * when restarted with free space, and its ballast lets it start even before that. Method: fill its file system with a
+ * file while clients write.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -46,10 +46,10 @@ describe("a full disk", needs("loop disks"), () => {
     expect(said.filter((line) => line.includes('"level":"fatal"'))).toHaveLength(1);
     expect(hasBallast()).toBe(false);
     await writer.more(WRITES);
-    // What it misses must fit in the room that it has, however long it takes to start.
+    // Stop writing, so that the missed writes fit in the node's free space however long it takes to start.
     await writer.stop();
 
-    // In the room that the ballast took it can start, though nobody has made any.
+    // Deleting the ballast freed enough space for the node to start without manual cleanup.
     await nodes().restart(VICTIM);
     await nodes().kill(VICTIM);
     disk.fill();

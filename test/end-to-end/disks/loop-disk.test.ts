@@ -1,4 +1,4 @@
-/** The disks of `test/support/loop-disk.ts`, where other processes come and go with mounts of their own. */
+/** Tests `test/support/loop-disk.ts` while other processes hold their own mounts of the disk. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";

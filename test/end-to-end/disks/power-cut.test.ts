@@ -1,8 +1,7 @@
 /**
- * Goal: a power cut under load, of one machine or of all at once, costs nobody an acknowledged write, and every node comes
- * back by itself. Method: each node's data are on a file system of its own in a loop device. Shutting that down keeps
- * everything from the disk that was not synced before; then the node is killed, the file system mounted anew, as after a
- * power cut, and the node started.
+ * Goal: a power cut under load, on one machine or on all of them, loses no acknowledged write, and every node recovers
+ * by itself. Method: each node has its own file system on a loop device. Shutting the file system down discards
+ * everything that was not synced. The test then kills the node, remounts the file system and restarts the node.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { IS_LONG } from "../../harness/mode.js";
@@ -69,7 +68,7 @@ describe("a power cut", needs("loop disks"), () => {
     await Promise.all(victims.map((i) => nodes().kill(i)));
   }
 
-  /** Node `i` knows all that was acknowledged, and by itself. */
+  /** Checks that node `i` returns every acknowledged write, including from its own replicas alone. */
   async function expectAllFound(i: number): Promise<void> {
     const client = sdkClient(nodes().http[i]!);
     expect(await missing(client, TABLE, acknowledged, { consistent: true })).toEqual([]);

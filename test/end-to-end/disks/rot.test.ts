@@ -1,7 +1,7 @@
 /**
- * Goal: a bit that flips on one node's disk, in its write-ahead log, in a stored item, in a stored log entry or in the
- * database's own records, is found and healed from the other nodes, by the node itself. Method: the bit is flipped in the
- * file, while the node is down. What is healed is asked of that node by itself (alone.ts).
+ * Goal: a node detects a flipped bit on its disk and repairs it from the other nodes, whether the bit is in the
+ * write-ahead log, a stored item, a stored log entry or the database's metadata. Method: flip the bit in the file while
+ * the node is down, then check the repair by reading from that node alone (alone.ts).
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -24,7 +24,7 @@ describe("a flipped bit", () => {
       COVEY_PARTITIONS: "8",
       COVEY_BALLAST_SIZE: "0",
       COVEY_SCRUB_INTERVAL: "1s",
-      // Items are found in the files by their text.
+      // The test locates items in the files by their plaintext.
       COVEY_ENCRYPT_AT_REST: "false",
     },
   });
@@ -34,7 +34,7 @@ describe("a flipped bit", () => {
   it("in the write-ahead log, below what was synced: the store has no vote until it is rebuilt", async () => {
     const victim = 0;
     await write();
-    // What is recorded as synced from now on includes all of this.
+    // Wait for a later synced watermark, which must cover the writes above.
     const recorded = synced(victim);
     await until("it is recorded as synced", async () => {
       await write(LANES);
@@ -43,8 +43,8 @@ describe("a flipped bit", () => {
     await nodes().kill(victim);
     const wal = newest(victim, ".log");
     flip(wal, Math.floor(contentBytes(wal) / 3));
-    // The journal would still have these few writes, and repair the damage. Its first record stays, so that only
-    // the watermark can tell.
+    // Wipe the journal, which still holds these few writes and would repair the damage. Keep its first record, so that
+    // only the watermark reveals the loss.
     const journal = join(nodes().dataDirectory(victim), "store", "journal");
     writeFileSync(journal, readFileSync(journal).fill(0, BLOCK_BYTES));
     const before = nodes().log(victim).length;
@@ -97,7 +97,7 @@ describe("a flipped bit", () => {
     },
   );
 
-  // Last: after it was healed, a compaction may still meet the old block, and end the node.
+  // This test runs last, because a compaction can still hit the corrupt block after the repair and make the node exit.
   it("in a stored item: the next scrub finds it, and the partition is copied anew", async () => {
     const victim = 1;
     await write();
@@ -108,7 +108,7 @@ describe("a flipped bit", () => {
     await expectHealed(victim);
   });
 
-  /** Stops node `i` with all that it has in tables: a start moves there what the log holds. */
+  /** Leaves node `i` stopped with all its data in SST files. The restart flushes the write-ahead log. */
   async function intoTables(i: number): Promise<void> {
     await nodes().kill(i);
     await nodes().restart(i);
@@ -116,8 +116,8 @@ describe("a flipped bit", () => {
   }
 
   /**
-   * A scrub or a start meets the block and the partition is quarantined; or a compaction meets it first, and the node ends
-   * and rebuilds its store when it is started again.
+   * Waits until the corruption is detected. If a scrub or startup hits the block, the partition is quarantined. If a
+   * compaction hits it first, the node exits and rebuilds its store on the next start.
    */
   async function expectFound(i: number, before: number): Promise<void> {
     await until("it is found", async () => {
@@ -126,7 +126,7 @@ describe("a flipped bit", () => {
     });
   }
 
-  /** Resolves when node `i`, which was started, is ready; starts it again whenever it has ended, as what supervises a node does. */
+  /** Waits until the already launched node `i` is ready, restarting it whenever it exits, as a supervisor would. */
   async function keepUp(i: number): Promise<void> {
     for (;;) {
       try {
@@ -150,7 +150,7 @@ describe("a flipped bit", () => {
     for (const client of clients) client.destroy();
   }
 
-  /** Everything acknowledged is found by node `i` itself. */
+  /** Checks that node `i` has every acknowledged write in its own replicas. */
   async function expectHealed(i: number): Promise<void> {
     await untilFoundAlone(nodes(), i, TABLE, acknowledged, () => keepUp(i));
   }
@@ -168,7 +168,7 @@ describe("a flipped bit", () => {
     return join(nodes().dataDirectory(i), "store", "rocksdb");
   }
 
-  /** 0 until the store has recorded it for the first time. */
+  /** Returns the synced watermark, or 0 if the store has not recorded one yet. */
   function synced(i: number): number {
     const path = join(nodes().dataDirectory(i), "store", "synced");
     return existsSync(path) ? Number(readFileSync(path, "utf8")) : 0;
@@ -180,8 +180,9 @@ describe("a flipped bit", () => {
   }
 
   /**
-   * In a message, which a table holds first as an item and then in a log entry. Returns how long the log is.
-   * Every table that has the message is changed: a node that is killed during a compaction leaves the old or the new one unused.
+   * Flips a bit in a message, which appears in an SST file first as an item and then in a log entry. Returns the
+   * current length of the node's log output. Every file containing the message is changed, because a node killed during
+   * a compaction may use either the old file or the new one.
    */
   function flipInTable(i: number, place: "item" | "last item" | "log entry"): number {
     const tables = readdirSync(database(i))
@@ -208,7 +209,7 @@ function flip(path: string, at: number): void {
   writeFileSync(path, bytes);
 }
 
-/** A log is longer than what was written to it. */
+/** Returns the length of a write-ahead log without its trailing zero padding. */
 function contentBytes(path: string): number {
   const bytes = readFileSync(path);
   return bytes.findLastIndex((byte) => byte !== 0) + 1;

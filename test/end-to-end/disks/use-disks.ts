@@ -1,10 +1,10 @@
-/** The disks of a test file's nodes: made before its tests, removed after its nodes. */
+/** Creates the nodes' disks before a file's tests, and removes them after the nodes. */
 import { afterAll, beforeAll } from "vitest";
 import { LoopDisk, type FileSystem } from "../../support/loop-disk.js";
 
 const MEBIBYTE = 1024 * 1024;
 
-/** Call it before `useNodes`, so that the nodes are gone before their disks are. */
+/** Call this before `useNodes`, so that the nodes are removed before their disks. */
 export function useLoopDisks(
   options: { readonly mebibytes?: number; readonly fileSystem?: FileSystem } = {},
 ): () => readonly LoopDisk[] {

@@ -21,7 +21,7 @@ const TABLE = "messages";
 const LANES = 8;
 const AWAY = 2;
 const OTHERS = [0, 1];
-/** More than a proposer keeps of its log in memory, so that the disk is asked. */
+/** Large enough to overflow the leader's in-memory log, so that entries are read from disk. */
 const FILLING = "x".repeat(8_000);
 const AWAY_SECONDS = 60;
 
@@ -127,7 +127,9 @@ describe.runIf(IS_LONG)(`a replica that was away for ${AWAY_SECONDS} seconds of 
 const positive = (value: number): boolean => value > 0;
 const seconds = (sinceMs: number): string => ((performance.now() - sinceMs) / 1_000).toFixed(1);
 
-/** Kills the node and writes so many items through the others, no more: their bytes are what counts. Returns their ids. */
+/**
+ * Kills the node and writes exactly `count` items through the others, since the total size matters. Returns their ids.
+ */
 async function writeCountWithoutIt(nodes: LocalNodes, count: number): Promise<string[]> {
   await nodes.kill(AWAY);
   const endpoints = OTHERS.map((i) => nodes.grpc[i]!);
@@ -145,7 +147,7 @@ async function writeCountWithoutIt(nodes: LocalNodes, count: number): Promise<st
   return ids;
 }
 
-/** Kills the node, has clients of the others write until they have enough, and returns what was acknowledged. */
+/** Kills the node and writes through the others until `until` resolves. Returns the acknowledged ids. */
 async function writeWithoutIt(
   nodes: LocalNodes,
   options: { filling: string; until: (writer: Writer) => Promise<void>; lanes?: number },
@@ -168,9 +170,9 @@ async function writeWithoutIt(
 
 interface Figures {
   readonly handedOver: number;
-  /** Entries past the bounds of hints. */
+  /** Entries dropped for exceeding the hint limits. */
   readonly dropped: number;
-  /** Copies that the node has completed. */
+  /** Partition copies that the node has completed. */
   readonly transfers: number;
   readonly transferBytes: number;
 }
@@ -190,7 +192,7 @@ async function figuresOf(nodes: LocalNodes): Promise<Figures> {
   };
 }
 
-/** Resolves when nobody keeps anything for anybody any more. */
+/** Resolves once no node holds any hints. */
 async function untilCaughtUp(nodes: LocalNodes): Promise<Figures> {
   const kept = async (): Promise<number> => {
     const each = await Promise.all(nodes.admin.map((admin) => metricOf(admin, "covey_hints_entries")));
@@ -202,7 +204,7 @@ async function untilCaughtUp(nodes: LocalNodes): Promise<Figures> {
   return figuresOf(nodes);
 }
 
-/** The node misses `count` writes, and so much longer that its peers drop hints: it must get a copy, with everything in it. */
+/** Keeps the node down for `count` writes, and then until its peers drop hints. It must then get a complete copy. */
 async function expectCopyAfter(count: number, nodes: LocalNodes): Promise<void> {
   const dropped = async () => (await figuresOf(nodes)).dropped;
   const acknowledged = await writeWithoutIt(nodes, {
@@ -213,7 +215,7 @@ async function expectCopyAfter(count: number, nodes: LocalNodes): Promise<void> 
     },
   });
   await nodes.restart(AWAY);
-  // Of what nobody keeps any more nothing tells that it is missing, until the node itself has found that out.
+  // Dropped hints do not show up as a backlog, so wait until the node has noticed the gap and fetched a copy.
   await untilMetric("copies", async () => (await figuresOf(nodes)).transfers, positive);
   await untilCaughtUp(nodes);
   await untilFoundAlone(nodes, AWAY, TABLE, acknowledged);

@@ -1,8 +1,7 @@
 /**
- * Goal: the loss of any one node, without warning, costs nobody an acknowledged write and stops the writers only for a moment.
- * Method: writers go to the two other nodes; ids are random, so that they reach every partition, the third of them among these
- * that the killed node proposed for; it is started again while they still write. That it has caught up is asked of the node
- * by itself (alone.ts).
+ * Goal: the sudden loss of any one node loses no acknowledged write and stalls writers only briefly. Method: clients
+ * write through the other two nodes. Random ids reach every partition, including the third that the killed node led.
+ * The node is restarted during the writes, and is then read alone to check that it caught up (alone.ts).
  */
 import { beforeAll, describe, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
@@ -16,9 +15,9 @@ const TABLE = "messages";
 const LANES = 8;
 /** `npm run test:long kills` kills each node in turn. */
 const VICTIMS = IS_LONG ? [0, 1, 2] : [SEED % 3];
-/** Twice as many random ids, of both writers, reach every one of 128 partitions but for one chance in a thousand. */
+/** Writes per writer. The two writers' random ids hit all 128 partitions with a probability of 99.9 %. */
 const WRITES = 750;
-/** A few seconds are expected; a machine that does other things at the same time may take longer. */
+/** A few seconds is typical, but a busy machine can take longer. */
 const WRITE_MS_MAX = 60_000;
 
 describe("with one of three nodes killed", () => {
@@ -64,7 +63,7 @@ describe("with one of three nodes killed", () => {
     return Array.from({ length: LANES }, (_, lane) => putOf(lane));
   }
 
-  /** For how many partitions node `i` is the proposer. */
+  /** Returns the number of partitions that node `i` leads. */
   async function leadingCount(i: number): Promise<number> {
     const { partitions } = (await nodes().status(i)) as { partitions: { leading: boolean }[] };
     return partitions.filter(({ leading }) => leading).length;

@@ -1,8 +1,8 @@
 /**
- * Goal: an operation takes effect once, and never after its client has gone on, however late an attempt at it arrives and whatever
- * the nodes' clocks say (R11). Method: a frozen coordinator holds the first attempt while the client repeats it elsewhere and
- * writes something newer, with more writes after it than nodes used to remember; a proposer whose wall clock is
- * behind dies, and others that must recognise its operations take over.
+ * Goal: an operation takes effect once, and never after its client has moved on, regardless of late attempts and clock
+ * skew (R11). Method: a frozen coordinator holds the first attempt while the client retries elsewhere and writes a
+ * newer value, followed by more writes than nodes used to remember. In a second scenario, a leader with a slow wall
+ * clock dies, and its successors must recognize its operations.
  */
 import { randomUUID } from "node:crypto";
 import { beforeAll, describe, expect, it } from "vitest";
@@ -16,7 +16,7 @@ import { useNodes } from "../support/use-nodes.js";
 const TABLE = "messages";
 const keyOf = (id: string) => ({ id: { S: id } });
 
-/** Asks again until the request succeeds. Rejects when it is refused for good. */
+/** Retries until the request succeeds. Rejects on a permanent error. */
 async function untilDone(ask: () => Promise<Ending>): Promise<Ending> {
   for (;;) {
     const end = await ask();
@@ -114,7 +114,7 @@ describe("operations of a proposer whose wall clock is behind", needs("faketime"
       }
     };
     await increment(0, 1);
-    // The other replicas have everything, and have looked at least twice for what they may forget.
+    // Let the other replicas catch up and check for expired operations at least twice.
     await new Promise((resolve) => setTimeout(resolve, 3_000));
     await nodes().kill(0);
     await increment(1, 2);

@@ -1,7 +1,7 @@
 /**
- * Goal: a node whose store is gone, or is an older copy of itself, has no part in any majority until it was rebuilt, so
- * that nothing acknowledged is lost (R16). Method: one node is away while the other two acknowledge writes; then one of
- * these is down and the other has lost them, so that the writes are on no disk that runs.
+ * Goal: a node whose store is missing or rolled back counts toward no majority until it is rebuilt, so no acknowledged
+ * write is lost (R16). Method: two nodes acknowledge writes while the third is down. Then one of the two stops and the
+ * other loses the writes, so that no running node has them.
  */
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -115,13 +115,13 @@ describe("a cluster of one node whose store is gone", () => {
     nodes().launch(0);
     const complaint = /topology is missing .* no other node of cluster \w+ can be reached/;
     await until("the node says what it waits for", async () => complaint.test(await readiness(nodes(), 0)));
-    // Once a second it looks for a node to ask, and finds only itself.
+    // The node checks for a peer to ask once a second, and finds only itself.
     await sleep(1_500);
     expect(await readiness(nodes(), 0)).toMatch(complaint);
   });
 });
 
-/** Copies the victim's directory; resolves when it runs again and the node that will be behind knows that it went on. */
+/** Copies the victim's data directory. Resolves once the victim has restarted and `BEHIND` has seen the restart. */
 async function copyOfVictim(nodes: LocalNodes): Promise<string> {
   const directory = nodes.dataDirectory(VICTIM);
   const copy = `${directory}-copy`;
@@ -165,7 +165,7 @@ function identityOf(directory: string): Identity {
   return JSON.parse(readFileSync(join(directory, "covey.json"), "utf8")) as Identity;
 }
 
-/** Writes while one node is away, and resolves to what was acknowledged. */
+/** Writes while `BEHIND` is down, and returns the acknowledged ids. */
 async function writeWithout(nodes: LocalNodes, name: string): Promise<string[]> {
   await nodes.kill(BEHIND);
   const client = sdkClient(nodes.http[VICTIM]!);
@@ -175,7 +175,10 @@ async function writeWithout(nodes: LocalNodes, name: string): Promise<string[]> 
   return ids;
 }
 
-/** The victim and the node that missed the writes must refuse to go on by themselves; with the third one all is there. */
+/**
+ * The victim and the node that missed the writes must refuse to serve on their own. Once the third node is back, all
+ * writes must be readable.
+ */
 async function expectNothingLost(nodes: LocalNodes, ids: readonly string[], reason: RegExp): Promise<void> {
   for (const i of [BEHIND, VICTIM]) nodes.launch(i);
   const client = sdkClient(nodes.http[BEHIND]!, { maxAttempts: 1 });
@@ -203,7 +206,10 @@ async function untilTrusted(nodes: LocalNodes): Promise<void> {
   });
 }
 
-/** A victim that hears of its loss only while it runs ends, to begin again without a vote. */
+/**
+ * Relaunches the victim if it has exited. A node that discovers data loss while running exits, and restarts without a
+ * vote.
+ */
 async function keepUp(nodes: LocalNodes): Promise<void> {
   if (nodes.isRunning(VICTIM)) return;
   expect(await nodes.ended(VICTIM)).toBe("exit code 74");

@@ -1,4 +1,7 @@
-/** The networks of `test/support/network`: every fault does what its name says, and nothing outlives the process that made it. */
+/**
+ * Tests `test/support/network`. Each fault must have the intended effect, and a network must not outlive the process
+ * that created it.
+ */
 import { execFileSync, spawn, type ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -10,7 +13,10 @@ import { until } from "../support/patience.js";
 
 const HOSTS = ["a", "b", "c"];
 
-/** Tells every other host the time, again and again, and its parent what it hears: from whom, of when, and how old it is. */
+/**
+ * Script that keeps sending timestamps to all other hosts. It reports each received packet's sender, send time and age
+ * to its parent.
+ */
 const RADIO = `
 const [name, ...others] = process.argv.slice(1);
 const now = () => Number(process.hrtime.bigint() / 1000n) / 1000;
@@ -27,7 +33,7 @@ process.on("disconnect", () => process.exit());
 describe("a network of namespaces", needs("network namespaces"), () => {
   let network: Network;
   let gateway: Gateway;
-  /** Ages by "from>to", of what was sent after `listen` was called. */
+  /** Ages of the packets sent since `listen` was called, keyed by "from>to". */
   const heard = new Map<string, number[]>();
   let listeningFrom = 0;
 
@@ -50,9 +56,9 @@ describe("a network of namespaces", needs("network namespaces"), () => {
     await network.remove();
   });
 
-  /** Until so much was heard on one link; then the links on which anything was. */
+  /** Waits until `link` has delivered `packets` packets, then returns all links that delivered any. */
   async function listen(link: string, packets = 50): Promise<string[]> {
-    // As the radios count it; what was on its way may still arrive.
+    // Use the same clock as `RADIO`, so that packets already in flight can be ignored.
     listeningFrom = Number(process.hrtime.bigint() / 1000n) / 1000;
     heard.clear();
     await until(`${packets} packets ${link}`, () => (heard.get(link)?.length ?? 0) >= packets);
@@ -92,7 +98,7 @@ describe("a network of namespaces", needs("network namespaces"), () => {
   test("delays packets to and from one host", async () => {
     const quickest = (link: string): number => Math.min(...heard.get(link)!);
     await network.delay("b", { ms: 100, jitterMs: 20 });
-    // The first ones may have been on their way before.
+    // The first packets may have been sent before the delay took effect.
     await until("packets are slow", async () => {
       await listen("a>b");
       return quickest("a>b") > 75 && quickest("b>c") > 75;

@@ -1,4 +1,4 @@
-/** A table is deleted and created again while a node is away. The node's first responses must come from the new table. */
+/** A table is deleted and recreated while a node is down. The node's first responses must come from the new table. */
 import { expect, test } from "vitest";
 import { tableRequest } from "../../support/tables.js";
 import { attempt, type Ending } from "../support/one-attempt.js";
@@ -10,11 +10,11 @@ const AWAY = 2;
 const Key = { pk: { S: "a" } };
 const Item = { ...Key, value: { N: "2" } };
 
-/** Repeats a request through the first node until it succeeds. */
+/** Retries a request through the first node until it succeeds. */
 const succeed = (operation: string, input: object): Promise<void> =>
   until(operation, async () => (await attempt(nodes().http[0]!, operation, input)).kind === "ok");
 
-/** The first response of the node that was away, other than "unavailable". */
+/** Returns the returning node's first response other than "unavailable". */
 async function firstResponse(operation: string, input: object): Promise<Ending> {
   for (;;) {
     const ending = await attempt(nodes().http[AWAY]!, operation, input);

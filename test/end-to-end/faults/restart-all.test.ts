@@ -1,7 +1,7 @@
 /**
- * Goal: what was acknowledged is there after all nodes were down at the same time, whether they were asked to stop or killed.
- * Method: writers run until the nodes end, so that there are writes in every state; those in flight then are repeated
- * after the restart, as a client would.
+ * Goal: acknowledged writes survive all nodes going down together, whether stopped or killed. Method: writers run until
+ * the nodes exit, which leaves writes in every state. Writes that were in flight are retried after the restart, as a
+ * client would.
  */
 import { BatchWriteItemCommand, paginateQuery, type DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { describe, expect, it } from "vitest";
@@ -57,7 +57,7 @@ describe.each([
 async function fillRoom(client: DynamoDBClient): Promise<void> {
   for (let n = 0; n < ROOM_MESSAGES; n += 25) {
     const requests = Array.from({ length: 25 }, (_, i) => ({
-      // Backwards, so that the order read is not the order written.
+      // Write in reverse, so that read order differs from write order.
       PutRequest: { Item: { room: { S: ROOM }, number: { N: `${ROOM_MESSAGES - 1 - n - i}` } } },
     }));
     const { UnprocessedItems } = await client.send(

@@ -1,7 +1,7 @@
 /**
- * Goal: a rolling restart is nothing that clients have to know of. Method: writers write through every node while each
- * node in turn is asked to stop (SIGTERM) and started again. A closed connection is no error: a writer goes to another
- * node then. Any answer that is an error is one; so that a slow machine makes none, requests may take their time.
+ * Goal: a rolling restart is transparent to clients. Method: clients write through all nodes while each node in turn is
+ * stopped (SIGTERM) and restarted. On a closed connection, a writer just moves to another node. Any error response
+ * fails the test, so timeouts are generous enough for a slow machine.
  */
 import { expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
@@ -12,7 +12,7 @@ import { Writer, type Put } from "../support/writer.js";
 
 const TABLE = "messages";
 const LANES = 6;
-/** Between two restarts, so that each meets nodes that lead something again. */
+/** Writes between restarts, enough for each node to lead some partitions again. */
 const WRITES_BETWEEN = 200;
 
 const REQUEST_MS_MAX = 60_000;
@@ -57,7 +57,7 @@ it("shows writers nothing but closed connections, and loses nothing", async () =
   client.destroy();
 });
 
-/** Writes through one node after another, beginning with a lane's own, as long as connections are closed. */
+/** Writes through the lane's own node first, and moves to the next node whenever the connection is closed. */
 function putAnywhere(endpoints: readonly string[], lane: number, errors: string[]): Put {
   let at = lane;
   return async (id) => {
@@ -71,5 +71,5 @@ function putAnywhere(endpoints: readonly string[], lane: number, errors: string[
   };
 }
 
-/** How a connection that was closed, or could not be made, looks to `fetch`. */
+/** Error codes from `fetch` for a closed or refused connection. */
 const CLOSED = new Set(["ECONNREFUSED", "ECONNRESET", "UND_ERR_SOCKET", "EPIPE"]);

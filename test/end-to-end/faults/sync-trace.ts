@@ -1,14 +1,17 @@
-/** What `strace` saw a node bring to stable storage, and when. */
+/** Uses `strace` to record which files a node syncs, and when. */
 import { readFileSync } from "node:fs";
 
-/** One call that succeeded, from its beginning to its end, in milliseconds since 1970. */
+/** A successful sync call. Times are in milliseconds since the Unix epoch. */
 export interface Sync {
   readonly path: string;
   readonly startMs: number;
   readonly endMs: number;
 }
 
-/** What to start a node with so that its syncs are written to the file `trace`. The node stays the child: strace hides behind it. */
+/**
+ * Returns a command prefix that logs a node's syncs to the file `trace`. strace detaches (-D), so the node remains our
+ * direct child.
+ */
 export function tracedTo(trace: string): string[] {
   return [
     "strace",
@@ -35,13 +38,13 @@ const CALL =
   /^(?<thread>\d+) +(?<time>[\d.]+) (?<name>f(?:data)?sync|pwrite64)\(\d+<(?<path>[^>]*)>(?<rest>.*)$/;
 const RESUMED = /^(?<thread>\d+) +[\d.]+ <\.\.\. (?:f(?:data)?sync|pwrite64) resumed>(?<rest>.*)$/;
 const SUCCEEDED = /\) += \d+ <(?<seconds>[\d.]+)>$/;
-/** A write counts as a sync if its file was opened like this. */
+/** A write counts as a sync if its file was opened with O_DSYNC. */
 const OPENED = /^\d+ +[\d.]+ openat\([^"]*"(?<path>[^"]*)", [\w|]*O_DSYNC/;
 
-/** The calls that have succeeded so far, in order of their ends. */
+/** Returns the syncs that have succeeded so far, in order of completion. */
 export function readSyncs(trace: string): Sync[] {
   const syncs: Sync[] = [];
-  /** Calls under way, by thread. */
+  /** Calls in progress, keyed by thread. */
   const begun = new Map<string, { path: string; startMs: number }>();
   const syncedFiles = new Set<string | undefined>();
   for (const line of readFileSync(trace, "utf8").split("\n")) {

@@ -1,8 +1,8 @@
 /**
- * Goal: a write is acknowledged when a majority has it on stable storage, and not before. Method: strace, outside of the nodes, sees
- * every sync of the operating system; one client writes one item at a time, and between sending and answer at least two nodes
- * must have begun and ended a sync of their journal or write-ahead log. With `durability: os` nodes sync for reasons of their own only, and
- * there must be no more syncs while all these writes are made than time and ballots account for: far less than one per write.
+ * Goal: a write is acknowledged only once a majority has it on stable storage. Method: strace records every sync system
+ * call while one client writes one item at a time. Between request and response, at least two nodes must have started
+ * and finished a sync of their journal or write-ahead log. With `durability: os`, only periodic syncs and ballots may
+ * cause syncs, which is far fewer than one per write.
  */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
@@ -16,14 +16,14 @@ const WRITES = 100;
 const PARTITIONS = 8;
 const CLOCK_TICKS = 20;
 const WAL = /\/(\d+\.log|journal)$/;
-/** How often a node syncs what nobody waits for. Milliseconds. */
+/** Interval between a node's background syncs. */
 const UPKEEP_MS = 1_000;
 const NODES = 3;
 
 interface Seen {
-  /** Writes during which a majority of the nodes has synced its log. */
+  /** Number of writes during which a majority of nodes synced their logs. */
   readonly synced: number;
-  /** Syncs of all nodes' logs from the first write to the last. */
+  /** Total log syncs on all nodes between the first write and the last. */
   readonly syncs: number;
   readonly durationMs: number;
 }
@@ -37,7 +37,7 @@ describe.each([
   {
     durability: "os",
     says: "is answered without waiting for a sync",
-    // Each node has its upkeep, and each group a ballot that may go to another node meanwhile.
+    // Allow for each node's background syncs, and for one ballot change per group.
     holds: ({ syncs, durationMs }: Seen) =>
       expect(syncs).toBeLessThanOrEqual(NODES * (durationMs / UPKEEP_MS + 1 + PARTITIONS + 1)),
   },
@@ -52,7 +52,7 @@ describe.each([
     const client = sdkClient(nodes().http[0]!);
     await createMessageTable(nodes().http[0]!, TABLE);
     const put = putBySdk(client, TABLE);
-    // Ballots, which are always synced, are taken by the first write to each partition.
+    // Warm up. The first write to each partition acquires a ballot, which is always synced.
     for (let i = 0; i < 100; i++) await put(`first-${i}`);
     const wallMs = wallClock();
     const writes: { sentMs: number; answeredMs: number }[] = [];
@@ -84,8 +84,9 @@ describe.each([
 });
 
 /**
- * Time as strace tells it, finer than Date.now(). The wall clock may have been set since the process started, so it is read
- * anew: where it ticks is where it is exact, unless the process has to wait just there.
+ * Returns a clock that matches strace's and is more precise than Date.now(). The wall clock may have been adjusted
+ * since the process started, so we calibrate on its ticks. A tick is exact unless the process is preempted at that
+ * moment, so we sample several.
  */
 function wallClock(): () => number {
   let sinceMs = -Infinity;

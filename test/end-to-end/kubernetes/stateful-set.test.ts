@@ -38,14 +38,14 @@ const DATA_BYTES = 1_000_000_000;
 const ITEM_BYTES = 100_000;
 const LOADERS = 8;
 const RETRY_MS = 100;
-/** By then, no node speaks to one that has left. */
+/** Time for all nodes to disconnect from a node that has left. */
 const BROKEN_OFF_MS = 10_000;
-/** How long the throughput is measured without any change. */
+/** Duration of the baseline throughput measurement. */
 const STEADY_MS = 20_000;
 const PATIENT = { timeout: PATIENCE_MS, interval: 500 };
 const KEY = "secrets/covey-autoscaler-key";
 
-/** By endpoint. They try each request once. */
+/** Clients without retries, keyed by endpoint. */
 const writingClients = new Map<string, DynamoDBClient>();
 const clients: DynamoDBClient[] = [];
 const random = new SeededRandom(SEED);
@@ -56,7 +56,7 @@ let writer: Writer | undefined;
 beforeAll(async () => {
   const settings = { COVEY_PARTITIONS: "16", COVEY_BALLAST_SIZE: "0" };
   const quick = { staleNamesMs: 10_000, minReadySeconds: 0, settings };
-  // The default, because the manifests leave the number to the autoscaler.
+  // Start with Kubernetes' default of 1, because the manifests leave the replica count to the autoscaler.
   api = await KubernetesApi.start({ name: "covey", namespace: "covey", replicas: 1 });
   cluster = new MiniCluster(
     overlayWith("dev", ["components/autoscaling"]),
@@ -191,7 +191,7 @@ function publishedAuthority(): string {
   return cluster.namespace.read("configmaps/covey-ca")["ca.pem"]!;
 }
 
-/** The administrator's. It demands that the certificate name the service. */
+/** Returns a client with the administrator's credentials. It requires the service's name in the certificate. */
 function sdk(endpoint: string, config: DynamoDBClientConfig = {}): DynamoDBClient {
   const [secret] = parseSecrets(cluster.namespace.read("secrets/covey-cluster-secret")["cluster-secret"]!);
   const httpsAgent = new Agent({ ca: publishedAuthority(), servername: "covey-client", keepAlive: true });
@@ -218,14 +218,14 @@ async function adminPage(ordinal: number, path: string): Promise<string> {
   return text;
 }
 
-/** One gigabyte, in items that no writer touches. */
+/** Loads one gigabyte of items that the writers never touch. */
 async function loadData(): Promise<void> {
   const text = "x".repeat(ITEM_BYTES);
   let left = DATA_BYTES / ITEM_BYTES;
   const lanes = Array.from({ length: LOADERS }, async () => {
     while (left-- > 0) {
       const item = { id: { S: randomUUID() }, text: { S: text } };
-      // Nodes may throttle so much at once.
+      // The nodes may throttle this much load, so retry.
       while (
         !(await putItem(item).then(
           () => true,
@@ -238,7 +238,7 @@ async function loadData(): Promise<void> {
   await Promise.all(lanes);
 }
 
-/** Through any pod that is ready, as the service covey-client does. */
+/** Writes through any ready pod, as the covey-client service would. */
 function put(id: string): Promise<void> {
   return putItem({ id: { S: id }, text: { S: `message ${id}` } });
 }
@@ -251,7 +251,10 @@ async function putItem(item: Record<string, AttributeValue>): Promise<void> {
   await writingClients.get(endpoint)!.send(new PutItemCommand({ TableName: TABLE, Item: item }));
 }
 
-/** Of a pod whose node has left, and that waits to be removed: the others do not speak to it, which is no reason for an alert. */
+/**
+ * Checks a pod whose node has left and is awaiting removal. The other nodes no longer talk to it, which must not
+ * trigger an alert.
+ */
 async function expectNoComplaint(ordinal: number): Promise<void> {
   await sleep(BROKEN_OFF_MS);
   const metrics = await adminPage(ordinal, "/metrics");
@@ -267,7 +270,7 @@ async function untilMembers(count: number): Promise<void> {
     .not.toContain(false);
 }
 
-/** Prints how long a step took, and how writers fared meanwhile. */
+/** Prints a step's duration and the write performance during it. */
 async function timed(step: string, run: () => Promise<unknown>): Promise<void> {
   const startedMs = performance.now();
   const before = writer?.acknowledged.length ?? 0;

@@ -1,6 +1,6 @@
 /**
- * Goal: the commands that change a running cluster do what they say while clients write. Method: the program itself, against
- * the admin ports of real nodes.
+ * Goal: the commands that change a running cluster work while clients write. Method: run the real CLI against the admin
+ * ports of real nodes.
  */
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { adminPage } from "../../support/admin-page.js";
@@ -20,7 +20,7 @@ let writer: Writer;
 
 beforeAll(async () => {
   await createMessageTable(nodes().http[0]!, TABLE);
-  // One attempt: an error of the node itself is not hidden by a repetition.
+  // Disable retries, which would hide errors from the node.
   writer = new Writer(
     nodes()
       .http.slice(0, 3)

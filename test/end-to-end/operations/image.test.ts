@@ -31,7 +31,7 @@ interface ImageConfiguration {
   readonly Cmd: readonly string[];
 }
 
-/** Enters the image's root, $1, after making it read-only but for /data, which is $2, and /tmp. */
+/** Makes the image's root ($1) read-only, except for /tmp and /data ($2), and then enters it. */
 const ENTER = `
 set -e
 root=$1 data=$2; shift 2
@@ -52,7 +52,7 @@ it("a node runs in the image", IS_LONG ? needs("buildah") : { skip: true }, asyn
     const npmrc = join(directory, "npmrc");
     writeFileSync(npmrc, cafile === undefined ? "" : "cafile=/run/certificates.crt\n");
     const volumes = [
-      // Where npm looks for the settings of the machine.
+      // npm reads its global settings from this path.
       `${npmrc}:/usr/local/etc/npmrc:ro`,
       ...(cafile === undefined ? [] : [`${cafile}:/run/certificates.crt:ro`]),
     ];
@@ -71,7 +71,7 @@ it("a node runs in the image", IS_LONG ? needs("buildah") : { skip: true }, asyn
   }
 });
 
-/** Debian, and Debian with Node.js: what the Dockerfile's public images are. */
+/** Builds local substitutes for the Dockerfile's public base images: Debian, and Debian with Node.js. */
 function makeBaseImages(directory: string): void {
   const archive = join(directory, "debian.tar");
   execFileSync("mmdebstrap", [
@@ -95,7 +95,7 @@ function makeBaseImages(directory: string): void {
   buildah("commit", "--quiet", container, "covey-test-node");
 }
 
-/** Starts a node, prepares it for its stop and stops it. */
+/** Starts a node, prepares it for shutdown and stops it. */
 async function useImage(directory: string): Promise<void> {
   const { OCIv1 } = JSON.parse(buildah("inspect", "--type", "image", "covey-test")) as {
     OCIv1: { config: ImageConfiguration };

@@ -1,4 +1,4 @@
-/** The lists of metrics in docs/metrics.md, made from what a node says about them. */
+/** Generates the metric tables in docs/metrics.md from a node's metric descriptions. */
 
 const BEGIN = "<!-- metrics: made by test/end-to-end/operations/monitoring.test.ts -->";
 const END = "<!-- end of metrics -->";
@@ -19,7 +19,7 @@ const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Process", /^(process|nodejs)_/],
 ];
 
-/** `page` with its lists replaced by those for `metrics`, a node's answer in Prometheus' text format. */
+/** Returns `page` with its tables regenerated from `metrics`, a node's response in Prometheus text format. */
 export function withMetrics(page: string, metrics: string): string {
   const [before, after] = [page.indexOf(BEGIN), page.indexOf(END)];
   if (before < 0 || after < before) throw new Error("docs/metrics.md has lost the marks around its lists");

@@ -1,6 +1,6 @@
 /**
- * What operators watch, on real nodes and with a real Prometheus: it accepts every metric, docs/metrics.md lists them all, every
- * query of the dashboard has data, and the right alerts fire when a node is killed.
+ * Tests monitoring with real nodes and a real Prometheus. Prometheus accepts every metric, docs/metrics.md lists them
+ * all, every dashboard query has data, and the right alerts fire when a node is killed.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -40,7 +40,7 @@ describe("a monitored cluster", needs("prometheus"), () => {
     const text = await (await adminPage(`${nodes().admin[0]!}/metrics`)).text();
     execFileSync("promtool", ["check", "metrics"], { input: text });
     const page = join(REPOSITORY, "docs", "metrics.md");
-    // After a change of metrics, run this test with -u.
+    // After changing metrics, run this test with -u.
     await expect(withMetrics(readFileSync(page, "utf8"), text)).toMatchFileSnapshot(page);
   });
 
@@ -63,7 +63,7 @@ describe("a monitored cluster", needs("prometheus"), () => {
     const rules = await prometheus.rules();
     expect(rules.filter(({ health }) => health === "err")).toEqual([]);
     const known = await prometheus.metricNames();
-    // Histograms are described without the endings of their series.
+    // Histogram metadata omits the series suffixes.
     const isKnown = (name: string): boolean =>
       known.has(name) || known.has(name.replace(/_(bucket|count|sum)$/, ""));
     const named = rules.flatMap(({ query }) => query.match(METRIC) ?? []);
@@ -88,7 +88,7 @@ describe("a monitored cluster", needs("prometheus"), () => {
   });
 });
 
-/** Something for every panel: reads, writes, an error, and a reader of the table's stream. */
+/** Generates data for every panel: reads, writes, an error, and a stream reader. */
 async function useTable(endpoint: string): Promise<void> {
   await createMessageTable(endpoint, TABLE);
   const client = sdkClient(endpoint);

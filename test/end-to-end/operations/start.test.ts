@@ -1,4 +1,6 @@
-/** `npm start` and `covey start` as a person meets them: real processes, real ports, and what is left when they end. */
+/**
+ * Tests `npm start` and `covey start` as a user runs them, with real processes and ports, including cleanup on exit.
+ */
 import { execFileSync } from "node:child_process";
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
@@ -40,7 +42,7 @@ function run(file: string, args: readonly string[]): Program {
   return program;
 }
 
-/** What `npm start -- …` runs. */
+/** Equivalent to `npm start -- …`. */
 function startCluster(placement: Placement, ...more: string[]): Program {
   const { data, httpPort, grpcPort, adminPort, gossipPort } = placement;
   return run("node/local-cluster.js", [
@@ -49,7 +51,7 @@ function startCluster(placement: Placement, ...more: string[]): Program {
   ]);
 }
 
-/** Processes of nodes whose data is in this test's directory. */
+/** Returns the pids of the nodes whose data is in this test's directory. */
 function nodePids(): number[] {
   const lines = execFileSync("ps", ["-eo", "pid,args"], { encoding: "utf8" }).split("\n");
   return lines
@@ -101,7 +103,7 @@ describe("npm start", needs("ps"), () => {
     const exported = [...cluster.output.matchAll(/export (\w+)="(.*)"/g)].map(
       ([, name, value]) => [name!, value!] as const,
     );
-    // The authority is given to the one client, as docs/security/tls.md says, and never to the whole shell.
+    // The CA is passed to a single client, as docs/security/tls.md advises, and never exported to the whole shell.
     const [, caFile] = /--ca-bundle (".*")/.exec(cluster.output)!;
     expect(exported.map(([name]) => name)).toEqual([
       "AWS_SHARED_CREDENTIALS_FILE",

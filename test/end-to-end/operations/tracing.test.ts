@@ -1,6 +1,6 @@
 /**
- * One PutItem through a node that is not its partition's proposer is one trace over all nodes: with the SDK that
- * examples/tracing.ts sets up, at a receiver of OTLP; and in the nodes' logs.
+ * A PutItem sent to a node that does not lead its partition must produce one trace across all nodes. The test uses the
+ * SDK setup from examples/tracing.ts, and checks both an OTLP receiver and the nodes' logs.
  */
 import { join } from "node:path";
 import { PutItemCommand } from "@aws-sdk/client-dynamodb";
@@ -11,7 +11,7 @@ import { createMessageTable, sdkClient } from "../support/message-table.js";
 import { until } from "../support/patience.js";
 
 const TABLE = "messages";
-/** What a forwarded write consists of, on three nodes. */
+/** Spans of a forwarded write on three nodes. */
 const PARTS = ["PutItem", "accept", "accept", "disk", "forward", "write"];
 
 interface Span {
@@ -26,7 +26,7 @@ interface OtlpRequest {
   readonly resourceSpans: readonly { readonly scopeSpans: readonly { readonly spans: readonly Span[] }[] }[];
 }
 
-/** A collector, as far as a sender of traces can tell. */
+/** Fake OTLP collector. */
 const receiver = new Receiver();
 
 function spansOf(traceId: string): Span[] {
@@ -56,7 +56,7 @@ describe("a traced request", () => {
     });
     await createMessageTable(nodes.http[0]!, TABLE);
 
-    // Two in three keys belong to partitions that another node leads.
+    // Two thirds of the keys are in partitions that another node leads.
     let requestId = "";
     let trace: Span[] = [];
     for (let i = 1; !trace.some(({ name }) => name === "forward"); i++) {
@@ -105,7 +105,7 @@ describe("a traced request", () => {
   });
 });
 
-/** Resolves to the id that the response has. */
+/** Resolves to the response's request id. */
 async function put(endpoint: string, id: string, traceparent: string): Promise<string> {
   const client = sdkClient(endpoint);
   client.middlewareStack.add(

@@ -1,4 +1,4 @@
-/** A cluster's region and account id, on a node that joined with other settings. */
+/** Tests the cluster's region and account id on a node that joined with different settings. */
 import { CreateTableCommand, type CreateTableInput } from "@aws-sdk/client-dynamodb";
 import { STS } from "@aws-sdk/client-sts";
 import { readFileSync } from "node:fs";

@@ -1,6 +1,7 @@
 /**
- * Goal: no file of any node has anything of an item but its sort keys (E1, E3, E4), and keys are rotated under load (E5).
- * Method: three real nodes. Their files can be searched as they are, since the store compresses nothing (ADR 0002).
+ * Goal: no file on any node reveals item data other than sort keys (E1, E3, E4), and keys can be rotated under load
+ * (E5). Method: run three real nodes and search their raw files, which works because the store does not compress (ADR
+ * 0002).
  */
 import { DynamoDB, waitUntilTableExists, type CreateTableInput } from "@aws-sdk/client-dynamodb";
 import { DynamoDBStreams } from "@aws-sdk/client-dynamodb-streams";
@@ -58,7 +59,7 @@ beforeAll(async () => {
     { TableName },
   );
   for (let i = 0; i < ITEMS; i++) await client.putItem({ TableName, Item: itemOf(i) });
-  // These two are filled from the items.
+  // Both the TTL index and the new index are backfilled from the items.
   await client.updateTimeToLive({
     TableName,
     TimeToLiveSpecification: { Enabled: true, AttributeName: "ttl" },
@@ -108,7 +109,7 @@ it("rotates and reseals under load, without a failed request, a lost write or a 
 
 it("leaves nothing but sort keys in any file", async () => {
   const client = clients[1]!;
-  // Refusals are logged only for retries (R11, T12).
+  // Rejected writes reach the log only if they are retries (R11, T12).
   client.middlewareStack.add(
     (next) => (args) => {
       (args.request as { headers: Record<string, string> }).headers["amz-sdk-request"] = "attempt=2; max=3";
@@ -138,7 +139,7 @@ it("leaves nothing but sort keys in any file", async () => {
     return Table!.GlobalSecondaryIndexes!.every(({ IndexStatus }) => IndexStatus === "ACTIVE");
   });
 
-  // Killed, the nodes keep their write-ahead logs; the next start turns those into tables.
+  // Killing the nodes preserves their write-ahead logs. The next start flushes them to SST files.
   await nodes().stopAll("SIGKILL");
   expectOnlySortKeys(".log");
   await nodes().startAll();
@@ -174,13 +175,13 @@ async function streamedTexts(): Promise<unknown[]> {
   return texts;
 }
 
-/** The control: every node has the sort key in a file with this ending. */
+/** As a control, also checks that every node has the sort key in a file with this extension. */
 function expectOnlySortKeys(ending: string): void {
   expect(filesWith(nodes().directory, [HIDDEN, NUMBER])).toEqual([]);
   for (const i of ALL) expect(filesWith(nodes().dataDirectory(i), [VISIBLE]).join()).toContain(ending);
 }
 
-/** Finds a marker as text, in hex, and in base64 at every alignment. */
+/** Returns the files that contain a marker as text, as hex, or as base64 at any alignment. */
 function filesWith(directory: string, markers: readonly string[]): string[] {
   const forms = markers.flatMap((marker) => [
     marker,

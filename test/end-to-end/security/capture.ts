@@ -1,4 +1,4 @@
-/** Records with tcpdump what passes through some ports of loopback. */
+/** Captures traffic on loopback ports with tcpdump. */
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
@@ -7,8 +7,8 @@ import { vi } from "vitest";
 import { PATIENCE_MS } from "../support/patience.js";
 
 /**
- * All packets to and from `ports` while `action` runs. Afterwards each port is sent a marker in plaintext, as a control:
- * this rejects unless all of those are found, and unless no packet was dropped.
+ * Returns all packets to and from `ports` while `action` runs. As a control, it then sends a plaintext marker to each
+ * port. Rejects if a marker is not captured or any packet was dropped.
  */
 export async function capture(ports: readonly number[], action: () => Promise<void>): Promise<Buffer> {
   const filter = ports.map((port) => `port ${port}`).join(" or ");

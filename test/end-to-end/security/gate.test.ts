@@ -1,4 +1,4 @@
-/** The gate of real nodes, configured as they are beyond loopback. */
+/** Tests the gate on real nodes, configured as they would be on a non-loopback address. */
 import { ListTablesCommand } from "@aws-sdk/client-dynamodb";
 import { Client, status } from "@grpc/grpc-js";
 import { once } from "node:events";
@@ -27,7 +27,7 @@ beforeAll(async () => {
 });
 afterAll(() => nodes?.remove());
 
-/** A POST if there is a body. Resolves to status and body. */
+/** Sends a request, as a POST if there is a body. Resolves to the status and body. */
 async function send(
   url: string,
   options: {
@@ -54,7 +54,7 @@ async function send(
   return `${response.statusCode} ${await text(response)}`;
 }
 
-/** Created through the first node, and allowed `action` over TLS from this machine. */
+/** Creates a user through the first node, with permission for `action` over TLS from this machine. */
 async function user(
   UserName: string,
   action: string,
@@ -135,7 +135,7 @@ it("answers no method of any .proto file without credentials", async () => {
     const client = new Client(nodes.grpc[1]!, channelCredentialsOf({ ca: nodes.ca }));
     onTestFinished(() => client.close());
     const call = client.makeBidiStreamRequest(path, same, same);
-    // The refusal must not wait for a message.
+    // The node must reject the call without waiting for a message.
     await expect(once(call, "data"), path).rejects.toMatchObject({ code: status.UNAUTHENTICATED });
   }
 });
@@ -214,7 +214,7 @@ it("refuses a key that was deleted while the node was frozen", async () => {
 
   const thaw = nodes.freeze([2]);
   onTestFinished(thaw);
-  // The freeze must outlast the time for which a node trusts its copy of the identities.
+  // The freeze must last longer than a node trusts its copy of the identities.
   await sleep(5_100);
   const form = { Action: "DeleteAccessKey", UserName: "leaver", AccessKeyId: credentials.accessKeyId };
   const deletion = { body: String(new URLSearchParams(form)), type: FORM, service: "iam" };

@@ -1,4 +1,4 @@
-/** Clients hold all the gRPC connections that they can get; a node that is restarted is linked to the others all the same. */
+/** A restarted node must reconnect to its peers even when clients hold every available gRPC connection. */
 import { connect, type ClientHttp2Session } from "node:http2";
 import { afterAll, expect, it } from "vitest";
 import { metricOf, untilMetric } from "../support/metrics.js";
@@ -13,7 +13,7 @@ afterAll(() => {
   for (const session of sessions) session.destroy();
 });
 
-/** Resolves when the connection is open, with a call that says nothing, or was refused. */
+/** Opens a connection with an idle call. Resolves once it is established or refused. */
 function hold(address: string): Promise<void> {
   const session = connect(`http://${address}`);
   sessions.push(session);
@@ -30,7 +30,7 @@ function hold(address: string): Promise<void> {
   });
 }
 
-/** The one that opens its links to the others. */
+/** Returns the index of the node with the smallest id, which is the one that dials its peers. */
 async function smallestId(): Promise<number> {
   const statuses = await Promise.all([0, 1, 2].map((i) => nodes().status(i)));
   const ids = statuses.map((status) => (status as { node: { nodeId: string } }).node.nodeId);

@@ -1,7 +1,7 @@
 /**
- * Goal: nobody can end a node by speaking in another one's name, and a process on a copy of a node's data directory, which
- * has that name by right, ends before it serves. Method: real processes, and packets as an outsider can make them: it asks
- * the cluster for all that gossip tells, and has no key. The cluster has no secret, which would keep the outsider out.
+ * Goal: nobody can shut down a node by impersonating another. A process on a copy of a node's data directory does have
+ * that node's identity, and must exit before serving. Method: send real processes packets forged by an outsider, who
+ * has no key but can query the gossip state. The cluster has no secret, since that would keep the outsider out.
  */
 import { Client, credentials } from "@grpc/grpc-js";
 import { cpSync } from "node:fs";
@@ -32,7 +32,7 @@ const FRAME = new protobuf.Root()
 
 const nodes = useNodes({ count: 4, founders: 3, security: "none", environment: { COVEY_PARTITIONS: "8" } });
 
-/** Says one thing over TCP; gives the answer, if there is one. */
+/** Sends one gossip message over TCP and returns the reply, if any. */
 async function say(
   to: number,
   as: Pick<MemberRecord, "nodeId" | "name">,
@@ -53,7 +53,7 @@ async function say(
   return answer.kind === "packet" ? answer.packet : undefined;
 }
 
-/** Opens a peer stream in that node's name; gives why it is closed. */
+/** Opens a peer stream posing as the node `as`, and returns the reason it was closed. */
 async function greet(to: number, target: MemberRecord, as: MemberRecord): Promise<string | undefined> {
   const client = new Client(nodes().grpc[to]!, credentials.createInsecure());
   const { path, requestSerialize, responseDeserialize } = PEER_SERVICE.exchange;
@@ -95,7 +95,7 @@ it("goes on whatever an outsider says in the name of its nodes", async () => {
   // The node with the smaller id opens the streams.
   expect(await greet(byId[1]!.i, byId[1]!.record, byId[0]!.record)).toBe("unknownNode");
 
-  // What was said unasked made the first node ask, and that one's answer is heard before this one's.
+  // The unsolicited claims made the first node query this peer. By the time we get our reply, it has had its own.
   await say(1, outsider, { kind: "syncRequest" });
   for (const i of [0, 1, 2]) expect((await adminPage(`${nodes().admin[i]!}/readyz`)).status).toBe(200);
 });

@@ -1,6 +1,7 @@
 /**
- * Everything that fills a node's memory or takes its open files, at once, against one node: its resident memory stays within
- * a multiple of the bound that it was given, ordinary requests are answered meanwhile, and the memory comes back.
+ * Runs all memory and file descriptor exhaustion attacks concurrently against one node. Its resident memory must stay
+ * within a multiple of the configured limit, ordinary requests must still be served, and the memory must be released
+ * afterwards.
  */
 import { readFileSync } from "node:fs";
 import { DynamoDBClient, GetItemCommand, PutItemCommand } from "@aws-sdk/client-dynamodb";
@@ -15,9 +16,9 @@ import { useNodes } from "../support/use-nodes.js";
 
 const MEBIBYTE = 1024 * 1024;
 const BOUND_MEBIBYTES = 256;
-/** Requests are parsed and answers are made beside what is counted, and garbage waits to be collected. */
+/** Leaves room for memory that is not counted: parsed requests, responses being built, and uncollected garbage. */
 const BOUND_MULTIPLE = 4;
-/** How long attackers hold on to what they got; longer than a node lets them. */
+/** The node's timeout for stalled clients. The attackers hold on for longer than this. */
 const TIMEOUT_MS = 3_000;
 const REQUESTS = 30;
 const SAMPLE_MS = 20;
@@ -65,7 +66,7 @@ it(
         expect((await client.send(get)).Item).toEqual(key);
       }
       await attacks.shown(/^every compressed request was answered$/);
-      // The attackers still hold on: it is the node that lets go.
+      // The attackers are still connected, so the node itself must release the memory.
       for (const share of ["messages", "answers"])
         await untilMetric(
           `what is held of ${share}`,

@@ -1,7 +1,6 @@
 /**
- * Goal: the cluster secret, and with it the authority and all certificates, are replaced without a failed request (K2); a foreign
- * secret is refused by name (K3). Method: the steps of SECURITY.md, while a user writes and reads without
- * retries.
+ * Goal: rotating the cluster secret, and with it the CA and all certificates, fails no request (K2). A foreign secret
+ * is rejected by name (K3). Method: follow the steps in SECURITY.md while a user writes and reads without retries.
  */
 import { randomUUID } from "node:crypto";
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
@@ -64,7 +63,7 @@ describe("the cluster secret", () => {
     const oldAdministrator = nodes().sdkConfig(0).credentials;
     const credentials = await createUser();
     const ca = authorityCertificates([old, NEW]);
-    // Each request to the first node has a handshake of its own.
+    // Every request to the first node performs a new handshake.
     const sdks = [0, 1, 2].map((i) => {
       const httpsAgent = new Agent({ ca, keepAlive: i > 0, maxCachedSessions: 0 });
       return nodes().sdk(i, { credentials, maxAttempts: 1, requestHandler: { httpsAgent } });

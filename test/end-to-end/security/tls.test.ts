@@ -1,6 +1,6 @@
 /**
- * Goal: nothing readable leaves a secure cluster, the operator's certificate can be replaced under load (C3), and the commands
- * find their way in. Method: three real nodes, tcpdump, and the built program.
+ * Goal: a secure cluster sends no plaintext, the operator's certificate can be replaced under load (C3), and CLI
+ * commands can connect. Method: three real nodes, tcpdump, and the built program.
  */
 import { GetItemCommand, PutItemCommand } from "@aws-sdk/client-dynamodb";
 import { execFile } from "node:child_process";
@@ -46,7 +46,10 @@ beforeAll(async () => {
 });
 afterAll(() => nodes.remove());
 
-/** From the cluster's authority, so that the fixture's clients trust it. It is no node's certificate. */
+/**
+ * Installs a certificate signed by the cluster's CA, so that the fixture's clients trust it. It is not a node
+ * certificate.
+ */
 function installCertificate(name: string): void {
   const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const issuer = authorityOf(parseSecrets(readFileSync(nodes.secretFile, "utf8"))[0]!);
@@ -80,7 +83,7 @@ it("lets no marker be read between nodes or on the way to clients", needs("tcpdu
   const packets = await capture([...tlsPorts(), ...ALL.map((i) => nodes.gossipPort(i))], async () => {
     await using client = new CoveyClient({ ...nodes.clientOptions(), requestTimeoutMs: PATIENCE_MS });
     for (const i of ALL) {
-      // Sort keys are not sealed (E4): between nodes only TLS hides them.
+      // Sort keys are not sealed (E4), so only TLS protects them between nodes.
       const Key = { id: { S: `${marker}-${i}` }, sort: { S: marker } };
       const sdk = nodes.sdk(i);
       await sdk.send(new PutItemCommand({ TableName: TABLE, Item: { ...Key, text: { S: marker } } }));
@@ -99,7 +102,7 @@ it("serves a replaced certificate on every port without failing a request", asyn
   expect(await servedNames()).toEqual(new Set(["first"]));
   const done = new AbortController();
   const writers = ALL.map(async (i) => {
-    // One writer keeps its connection; the others shake hands for every request.
+    // One writer reuses its connection. The others perform a handshake for every request.
     const httpsAgent = new Agent({ ca: nodes.ca, keepAlive: i === 0 });
     const sdk = nodes.sdk(i, { maxAttempts: 1, requestHandler: { httpsAgent } });
     const put = new PutItemCommand({ TableName: TABLE, Item: { id: { S: `w${i}` }, sort: { S: "s" } } });
@@ -125,7 +128,7 @@ it("lets commands in with the secret, or with an access key and what `covey ca` 
   await Promise.all([
     expect(covey(status, { COVEY_CLUSTER_SECRET_FILE: nodes.secretFile })).resolves.toContain("node-3"),
     expect(covey(status, { ...key, AWS_CA_BUNDLE: caFile })).resolves.toContain("node-3"),
-    // Only a node that has let the sink in says this.
+    // This error proves that the sink was authenticated.
     expect(covey([...sink, "--ca-file", caFile], key)).rejects.toThrow("table missing does not exist"),
     expect(covey(status)).rejects.toThrow("This port uses TLS"),
   ]);

@@ -1,6 +1,6 @@
 /**
- * What pages in a real browser reach of a node on the same machine: nothing, unless their origin is allowed. The single rules
- * are tested in test/node/http/web-pages.test.ts and test/node/admin/web-pages.test.ts.
+ * Pages in a real browser must not reach a node on the same machine unless their origin is allowed. The individual
+ * rules are tested in test/node/http/web-pages.test.ts and test/node/admin/web-pages.test.ts.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { needs } from "../../harness/requirements.js";
@@ -28,7 +28,7 @@ describe("a web page", needs("chromium"), () => {
     await browser?.stop();
   });
 
-  /** A script that returns the status and text of an answer, or why there is none. */
+  /** Builds a script that returns the response's status and text, or the fetch error. */
   function post(url: string, headers: Record<string, string>, body: unknown): string {
     const init = JSON.stringify({ method: "POST", headers, body: JSON.stringify(body) });
     return `return fetch("${url}", ${init}).then(async (r) => r.status + " " + (await r.text()), String);`;

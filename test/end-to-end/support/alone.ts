@@ -1,4 +1,4 @@
-/** What a node has by itself: it is asked while all others are frozen, so that no answer can be theirs. */
+/** Checks a node's own data by reading from it while all other nodes are frozen. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { LocalNodes } from "../../support/local-nodes.js";
 import { missing, sdkClient } from "./message-table.js";
@@ -8,9 +8,9 @@ import { PATIENCE_MS } from "./patience.js";
 const POLL_MS = 100;
 
 /**
- * Resolves when node `i` finds all of these messages in its own replicas; rejects, saying what it found last, when it never
- * does. The others are frozen only when the node waits for no copy and has been seen to find everything: what it still
- * lacks it gets from them. `beforeLook` is called before each look, and may start the node again.
+ * Resolves once node `i` finds all these messages in its own replicas. On timeout, rejects with the last result. The
+ * other nodes are frozen only after the node has no pending copies and has returned every message, because it needs
+ * them to catch up. `beforeLook` runs before each check and may restart the node.
  */
 export async function untilFoundAlone(
   nodes: LocalNodes,
@@ -43,7 +43,8 @@ export async function untilFoundAlone(
   try {
     const deadlineMs = performance.now() + PATIENCE_MS;
     for (;;) {
-      // An answer may be awaited from a frozen node, when the asked one finds only now that it needs a copy, or ends.
+      // A read can fail waiting on a frozen peer if the node only now finds that it needs a copy. The node may also
+      // exit.
       const seen = await look().catch(String);
       if (seen === "") return;
       if (performance.now() > deadlineMs) throw new Error(`node ${i} by itself: ${seen}`);

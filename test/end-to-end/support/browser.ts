@@ -1,6 +1,6 @@
 /**
- * A real browser, Debian's `chromium`, and pages whose scripts tell this process what they got. Each page is visited by a
- * browser of its own.
+ * Runs scripts in a real browser (Debian's `chromium`) and reports their results to this process. Each page gets a new
+ * browser.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -19,7 +19,7 @@ import { text } from "node:stream/consumers";
 const LOCAL = "127.0.0.1";
 const PAGE = "/page";
 
-/** A name that belongs to an attacker. */
+/** A host name controlled by an attacker. */
 const FOREIGN_HOST = "evil.example";
 
 export class Browser {
@@ -44,19 +44,19 @@ export class Browser {
     await once(this.#pages, "close");
   }
 
-  /** The origin of the pages under a name for this machine. */
+  /** Returns the pages' origin for `host`, which must resolve to this machine. */
   origin(host: string): string {
     return `http://${host}:${portOf(this.#pages)}`;
   }
 
-  /** Resolves to what `script`, the body of an async function, returns on a page of `origin`. */
+  /** Runs `script`, the body of an async function, on a page of `origin` and resolves to its result. */
   run(origin: string, script: string): Promise<unknown> {
     return this.#visit(`${origin}${PAGE}`, script);
   }
 
   /**
-   * The same after DNS rebinding: the page comes from the attacker's server as `http://evil.example:<port>`, and then the
-   * name leads to what listens on `port` here. A relay stands in for the name's change of address.
+   * Like `run`, but after DNS rebinding. The page loads from the attacker's server at `http://evil.example:<port>`, and
+   * then that name points to the local `port`. A relay simulates the address change.
    */
   async runRebound(port: number, script: string): Promise<unknown> {
     const relay = createTcpServer((client) => {
@@ -95,7 +95,7 @@ export class Browser {
     const browser = spawn(
       "chromium",
       [...flags, `--user-data-dir=${profile}`, `--host-resolver-rules=${hostRule}`, url],
-      // A group of its own, because the browser is many processes; and a home, because it writes there too.
+      // The browser spawns many processes, so it gets its own process group. It also writes to HOME.
       { stdio: ["ignore", "ignore", "pipe"], detached: true, env: { ...process.env, HOME: profile } },
     );
     const kill = (): void => void process.kill(-browser.pid!, "SIGKILL");

@@ -1,4 +1,7 @@
-/** Tables, and one of messages by id for tests that count what was written: through an AWS SDK and through CoveyClient. */
+/**
+ * Helpers for tables, including a message table keyed by id for tests that count writes, through the AWS SDK or
+ * CoveyClient.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import {
   BatchGetItemCommand,
@@ -15,10 +18,10 @@ import type { Put } from "./writer.js";
 const BATCH_READ_MAX = 100;
 const POLL_MS = 100;
 const ATTEMPTS_MAX = 6;
-/** How long keys that a node leaves unprocessed are asked for again. */
+/** How long to keep retrying unprocessed keys without progress. */
 const UNREAD_MS_MAX = 60_000;
 
-/** Its requests are tried more often than by default: on a slow machine a node may be too busy for a while. */
+/** Returns a client with more retries than the default, because a node on a slow machine may be busy for a while. */
 export function sdkClient(endpoint: string, options: { readonly maxAttempts?: number } = {}): DynamoDBClient {
   return new DynamoDBClient({
     endpoint,
@@ -34,7 +37,7 @@ export async function createMessageTable(endpoint: string, tableName: string): P
   client.destroy();
 }
 
-/** Resolves when the table can be used. The hash key is a string. */
+/** Creates a table with a string hash key and waits until it is usable. */
 export async function createTable(
   client: DynamoDBClient,
   tableName: string,
@@ -70,7 +73,7 @@ export function putByCovey(client: CoveyClient, tableName: string): Put {
   return (id) => client.putItem({ tableName, item: { id, text: `message ${id}` } });
 }
 
-/** Those of `ids` that a read through `client` does not find. Rejects when some of them can never be read. */
+/** Returns the `ids` that `client` does not find. Rejects if some keys stay unprocessed. */
 export async function missing(
   client: DynamoDBClient,
   tableName: string,
@@ -99,7 +102,7 @@ export async function missing(
   return ids.filter((id) => !found.has(id));
 }
 
-/** Resolves when eventual reads through `client` find all of `ids`; rejects, saying how many they do not, after a long time. */
+/** Resolves once eventual reads through `client` find all `ids`. On timeout, rejects with the number missing. */
 export async function untilFound(
   client: DynamoDBClient,
   tableName: string,
@@ -119,7 +122,7 @@ export async function untilFound(
   }
 }
 
-/** How many items a strongly consistent scan finds. */
+/** Counts the items with a strongly consistent scan. */
 export async function scanCount(client: DynamoDBClient, tableName: string): Promise<number> {
   let count = 0;
   for await (const page of paginateScan({ client }, { TableName: tableName, ConsistentRead: true })) {

@@ -1,11 +1,10 @@
-/** The metrics of real nodes, as whoever scrapes them sees them. */
 import { setTimeout as delay } from "node:timers/promises";
 import { adminPage } from "../../support/admin-page.js";
 import { PATIENCE_MS } from "./patience.js";
 
 const POLL_MS = 100;
 
-/** The sum of a metric over its labels, or over those that have `label`; 0 when the node does not know it yet. */
+/** Sums all series of a metric, or only those containing `label`. Returns 0 if the node does not report it yet. */
 export async function metricOf(admin: string, name: string, label: string = ""): Promise<number> {
   const text = await (await adminPage(`${admin}/metrics`)).text();
   let sum = 0;
@@ -16,7 +15,7 @@ export async function metricOf(admin: string, name: string, label: string = ""):
   return sum;
 }
 
-/** Resolves when a figure of a cluster is as `isDone` wants it; rejects, saying what it was last, after a time. */
+/** Polls a metric until `isDone` accepts it. On timeout, rejects with the last value. */
 export async function untilMetric(
   what: string,
   read: () => Promise<number>,

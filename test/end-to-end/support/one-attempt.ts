@@ -1,13 +1,15 @@
-/** One attempt of a request over HTTP, without an SDK's retries, so that every outcome is seen as it is. */
+/** Sends a single HTTP request without SDK retries, so that tests see every outcome. */
 
-/** Longer than any node works on a request: it is for one that cannot answer at all. */
+/** Longer than any node's request timeout, so it only fires if the node is unresponsive. */
 const TIMEOUT_MS = 120_000;
 
 export type Ending =
   | { readonly kind: "ok"; readonly answer: Answer }
-  /** Nobody listens there. */
+  /** The connection was refused. */
   | { readonly kind: "refused"; readonly why: string }
-  /** It certainly had no effect. `answer`: what else it says, such as the item that does not meet a condition. */
+  /**
+   * The request definitely had no effect. `answer` holds the error details, such as the item that failed a condition.
+   */
   | { readonly kind: "failed"; readonly why: string; readonly answer: Answer }
   | { readonly kind: "unknown"; readonly why: string };
 
@@ -17,10 +19,10 @@ export interface Answer {
   readonly Attributes?: { readonly value?: { readonly N: string } };
 }
 
-/** By this an SDK's attempts at one operation are known. */
+/** The header values that an SDK uses to identify its attempts at one operation. */
 export interface SdkAttempt {
   readonly invocationId: string;
-  /** From 1. */
+  /** Starts at 1. */
   readonly number: number;
 }
 
@@ -53,7 +55,7 @@ export async function attempt(
     const why = `${response.status} ${answer.__type ?? ""}`;
     return response.status === 500 ? { kind: "unknown", why } : { kind: "failed", why, answer };
   } catch (error) {
-    // The connection broke, or nothing came back: it may have been executed.
+    // If the connection broke or timed out, the request may have been executed.
     const { name, cause } = error as Error & { cause?: { code?: string } };
     if (cause?.code === "ECONNREFUSED") return { kind: "refused", why: "ECONNREFUSED" };
     return { kind: "unknown", why: cause?.code ?? name };

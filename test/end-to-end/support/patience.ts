@@ -1,11 +1,11 @@
-/** Waiting for what must come, on a machine of any speed: a deadline says only how long it takes until a failure is told. */
+/** Helpers for waiting on a machine of any speed. The deadline only determines how soon a failure is reported. */
 import { setTimeout as delay } from "node:timers/promises";
 
-/** Much longer than anything takes, also where everything takes ten times as long as on an idle machine. */
+/** Far longer than any step takes, even on a machine that is running ten times slower than usual. */
 export const PATIENCE_MS = 180_000;
 const POLL_MS = 50;
 
-/** Resolves when it is so. Rejects, saying what was awaited, when it never is, and with what `isSo` rejects with. */
+/** Polls until `isSo` returns true. Rejects on timeout, naming `what`, or if `isSo` rejects. */
 export async function until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
   const deadlineMs = performance.now() + PATIENCE_MS;
   while (!(await isSo())) {

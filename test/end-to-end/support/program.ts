@@ -1,4 +1,4 @@
-/** A program of the build as a process whose words and end are remembered: the launcher behind `npm start`, or one node. */
+/** Runs a built program, such as a node or the `npm start` launcher, and records its output and exit code. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { resolve as resolvePath } from "node:path";
 import { REPOSITORY } from "../../support/local-nodes.js";
@@ -7,11 +7,11 @@ export class Program {
   readonly #process: ChildProcess;
   #output = "";
   #errors = "";
-  /** The exit code; null after a signal. Settles when both outputs have ended too. */
+  /** The exit code, or null if killed by a signal. Settles once stdout and stderr have also closed. */
   readonly ended: Promise<number | null>;
   readonly #killAtExit = (): void => void this.#process.kill("SIGKILL");
 
-  /** `file` is a path in the build, such as "node/main.js", or an absolute one. */
+  /** `file` is either absolute or relative to the build directory, such as "node/main.js". */
   constructor(file: string, args: readonly string[]) {
     this.#process = spawn(process.execPath, [resolvePath(REPOSITORY, "dist", file), ...args], {
       stdio: ["ignore", "pipe", "pipe"],
@@ -27,12 +27,10 @@ export class Program {
     });
   }
 
-  /** What it wrote to standard output so far. */
   get output(): string {
     return this.#output;
   }
 
-  /** What it wrote to standard error so far. */
   get errors(): string {
     return this.#errors;
   }
@@ -41,7 +39,7 @@ export class Program {
     this.#process.kill(signal);
   }
 
-  /** Resolves when standard output has a line that matches; rejects when the program ends without. */
+  /** Resolves once a line of standard output matches. Rejects if the program exits first. */
   async shown(line: RegExp): Promise<void> {
     const matches = (): boolean => this.#output.split("\n").some((text) => line.test(text));
     await new Promise<void>((resolve, reject) => {

@@ -1,4 +1,4 @@
-/** A real Prometheus with the rules of deploy/monitoring, made impatient, that scrapes the nodes of a test. */
+/** Runs a real Prometheus against a test's nodes, using the rules in deploy/monitoring with shortened intervals. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -27,7 +27,7 @@ export class Prometheus {
   readonly #process: ChildProcess;
   readonly #killAtExit = (): void => void this.#process.kill("SIGKILL");
 
-  /** `targets`: "host:port" of admin ports. `ca`: PEM, if they use TLS. */
+  /** `targets` are admin addresses as "host:port". Pass `ca` in PEM format if they use TLS. */
   static async start(targets: readonly string[], ca?: string): Promise<Prometheus> {
     const directory = mkdtempSync(join(tmpdir(), "covey-prometheus-"));
     const copy = (file: string, change: (text: string) => string): void =>
@@ -75,7 +75,7 @@ export class Prometheus {
     return groups.flatMap(({ rules }) => rules);
   }
 
-  /** All metrics that the targets describe, those without a value included. */
+  /** Returns all metric names that the targets describe, including metrics without samples. */
   async metricNames(): Promise<ReadonlySet<string>> {
     return new Set(Object.keys(await this.#get<object>("metadata")));
   }

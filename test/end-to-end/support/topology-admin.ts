@@ -1,4 +1,4 @@
-/** Changing the topology of real nodes as an operator does, on their admin ports. */
+/** Changes the topology of real nodes through their admin ports, as an operator would. */
 import { deepStrictEqual } from "node:assert";
 import { setTimeout as delay } from "node:timers/promises";
 import { ADMIN_ROUTES } from "../../../node/admin/api/routes.js";
@@ -13,10 +13,10 @@ export interface TopologyView {
 }
 
 const POLL_MS = 100;
-/** What a change that has been made is refused with. */
+/** Error codes for a change that has already been applied. */
 const DONE_ALREADY = new Set(["wrongState", "unknownMember", "alreadyMember"]);
 
-/** What a node answers instead of what it was asked for. */
+/** An error response from an admin port. */
 export class Refusal extends Error {
   readonly status: number;
   readonly code: string;
@@ -27,13 +27,15 @@ export class Refusal extends Error {
     this.code = code;
   }
 
-  /** While a proposer, or a link to a node that has just come back, is missing, nothing can be decided. */
+  /** Whether the error is transient, as when there is no leader or a restarted node has not reconnected yet. */
   get passes(): boolean {
     return this.status >= 500 || this.code === "lostMajority";
   }
 }
 
-/** Throws Refusal with what the node refuses with, and what `fetch` throws when it does not answer. */
+/**
+ * Calls an admin endpoint. Throws `Refusal` on an error response, or the `fetch` error if the node does not respond.
+ */
 export async function ask<T>(admin: string, path: string, body?: object): Promise<T> {
   const response = await adminPage(`${admin}${path}`, {
     ...(body === undefined
@@ -48,7 +50,7 @@ export async function ask<T>(admin: string, path: string, body?: object): Promis
   return answer;
 }
 
-/** What the node refuses with, in words; rejects when it does not. */
+/** Returns the node's error message. Rejects if the request succeeds. */
 export async function refusalOf(admin: string, path: string, body: object): Promise<string> {
   const refusal = await ask(admin, path, body).then(
     () => undefined,
@@ -62,11 +64,10 @@ export async function refusalOf(admin: string, path: string, body: object): Prom
 }
 
 /**
- * Plans and commits, again when somebody else has changed the topology in between, and while nothing can be decided. Throws
- * what the node refuses with otherwise.
+ * Plans and commits a change, retrying after concurrent topology changes and transient errors. Throws any other error.
  */
 export async function carryOut(admin: string, request: object): Promise<void> {
-  /** A commit whose outcome nobody told may have been done, and is then refused when it is asked for again. */
+  /** A commit with an unknown outcome may have succeeded, in which case the retry is rejected. */
   let mayBeDone = false;
   await untilDecided(async () => {
     try {
@@ -82,12 +83,12 @@ export async function carryOut(admin: string, request: object): Promise<void> {
   });
 }
 
-/** Moves under way go back. */
+/** Rolls back the moves in progress. */
 export async function cancelMoves(admin: string): Promise<void> {
   await untilDecided(() => ask(admin, "/topology/cancel", {}));
 }
 
-/** Tries again for a while what fails because nothing can be decided at the moment, or was decided on an older topology. */
+/** Retries `task` on transient errors and stale topologies until the deadline. */
 async function untilDecided(task: () => Promise<unknown>): Promise<void> {
   const deadlineMs = performance.now() + PATIENCE_MS;
   for (;;) {
@@ -103,13 +104,13 @@ async function untilDecided(task: () => Promise<unknown>): Promise<void> {
   }
 }
 
-/** Also a node that does not answer, or not in time. */
+/** An unreachable node or a timeout also counts as transient. */
 function isPassing(error: unknown): boolean {
   if (error instanceof Refusal) return error.passes;
   return error instanceof TypeError || (error as Error).name === "TimeoutError";
 }
 
-/** Resolves when every one of these nodes has these members, all active, and nothing is left to move. */
+/** Resolves once all these nodes report exactly these members, all active, with no moves left. */
 export async function untilAtRest(
   admins: readonly string[],
   members: readonly string[],
@@ -125,7 +126,7 @@ export async function untilAtRest(
   }
 }
 
-/** What a node shows, or why it does not. */
+/** Returns a node's topology, or the text of a transient error. */
 async function viewOf(admin: string): Promise<TopologyView | string> {
   return ask<TopologyView>(admin, "/topology").catch((error: unknown) => {
     if (isPassing(error)) return String(error);

@@ -1,10 +1,10 @@
 /**
- * Sees the topology as every running node has it, over and over, and holds it to what must never happen (I11): an epoch of
- * the document or of a partition with two values, a node that goes back, or two epochs of one partition under each of
- * which a majority stands at the same moment.
+ * Continuously polls every running node's topology and checks I11. It is a violation if one epoch of the document or of
+ * a partition has two values, if a node's epoch decreases, or if two epochs of a partition each have a majority at the
+ * same time.
  *
- * Nodes are asked one after another, so what they say is not of one moment. But epochs only grow: a node that names the
- * same epoch in two sweeps had it at every moment between them. Only such nodes are counted.
+ * A sweep is not an atomic snapshot. But epochs only increase, so a node that reports the same epoch in two sweeps had
+ * it the whole time in between. Only such nodes count toward a majority.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { PartitionConfiguration } from "../../../ring/topology.js";
@@ -30,21 +30,21 @@ export interface NodeView {
   readonly partitions: readonly PartitionConfiguration[];
 }
 
-/** By node; undefined for one that does not answer. */
+/** One view per node, or undefined if the node did not respond. */
 export type Sweep = readonly (NodeView | undefined)[];
 
 export interface WatchedNodes {
-  /** Of each node, the address of its admin port. */
+  /** Each node's admin address. */
   readonly admin: readonly string[];
 }
 
 export class TopologyWatch {
   readonly #nodes: () => WatchedNodes;
   readonly #sweepMs: number;
-  /** What was seen of each epoch: "document 7", "partition 3 at 5". */
+  /** The value seen for each epoch, under keys such as "document 7" and "partition 3 at 5". */
   readonly #seen = new Map<string, string>();
   readonly #configurations = new Map<string, PartitionConfiguration>();
-  /** Per node id, the highest epoch that it has named. */
+  /** Highest epoch reported, keyed by node id. */
   readonly #epochs = new Map<string, number>();
   #last: Sweep = [];
   #ignored: number | undefined;
@@ -53,29 +53,29 @@ export class TopologyWatch {
   #waiting: (() => void)[] = [];
   readonly #running: Promise<void>;
 
-  /** `sweepMs`: the pause between two sweeps. */
+  /** `sweepMs` is the pause between sweeps. */
   constructor(nodes: () => WatchedNodes, sweepMs: number = SWEEP_MS) {
     this.#nodes = nodes;
     this.#sweepMs = sweepMs;
     this.#running = this.#run();
   }
 
-  /** Documents and configurations that were in force. */
+  /** Number of distinct documents and partition configurations seen. */
   get counts(): { readonly documents: number; readonly configurations: number } {
     const configurations = this.#configurations.size;
     return { documents: this.#seen.size - configurations, configurations };
   }
 
-  /** The configuration of a partition at an epoch, if a node was seen to have it. */
+  /** Returns a partition's configuration at an epoch, if any node reported it. */
   configurationAt(partition: number, epoch: number): PartitionConfiguration | undefined {
     return this.#configurations.get(`${partition} at ${epoch}`);
   }
 
-  /** Resolves to a sweep that began after the call. Rejects with the first violation. */
+  /** Resolves to a sweep that started after this call. Rejects with the first violation. */
   async next(): Promise<Sweep> {
-    // The sweep that is under way began before.
+    // Skip the sweep in progress, which started before this call.
     for (let i = 0; i < 2; i++) {
-      // After a violation there are no more sweeps.
+      // Sweeps stop after a violation.
       if (this.#violation !== undefined) throw this.#violation;
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
     }
@@ -83,7 +83,7 @@ export class TopologyWatch {
     return this.#last;
   }
 
-  /** A frozen node would hold up every sweep. */
+  /** Excludes node `i` from sweeps, because a frozen node would stall each of them. */
   ignore(i: number | undefined): void {
     this.#ignored = i;
   }
@@ -121,7 +121,7 @@ export class TopologyWatch {
     this.#epochs.set(nodeId, epoch);
     this.#require(`document ${epoch}`, JSON.stringify([members, partitions]));
     for (const [partition, configuration] of partitions.entries()) {
-      // A plan that is committed or cancelled changes the target and no epoch of the partition.
+      // Committing or canceling a plan changes the target without changing the partition's epoch.
       const lasting = { ...configuration, target: undefined };
       const key = `${partition} at ${configuration.epoch}`;
       this.#require(`partition ${key}`, JSON.stringify(lasting));
@@ -145,6 +145,6 @@ async function viewOf(admin: string): Promise<NodeView | undefined> {
     const response = await fetch(`${admin}/topology`, { signal: AbortSignal.timeout(ANSWER_MS) });
     return response.ok ? ((await response.json()) as NodeView) : undefined;
   } catch {
-    return undefined; // It is not running, or not yet.
+    return undefined; // The node is down or still starting.
   }
 }

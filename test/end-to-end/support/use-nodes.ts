@@ -1,8 +1,8 @@
-/** The nodes of a test file: started before its tests, removed after them, their logs printed when a test fails. */
+/** Starts nodes before a file's tests and removes them afterwards. Prints their logs when a test fails. */
 import { afterAll, afterEach, beforeAll } from "vitest";
 import { LocalNodes, type LocalNodesOptions } from "../../support/local-nodes.js";
 
-/** Call it while tests are declared, and what it returns while they run. */
+/** Call this while declaring tests. The returned getter only works while they run. */
 export function useNodes(options: LocalNodesOptions = {}): () => LocalNodes {
   let nodes: LocalNodes | undefined;
   beforeAll(async () => {

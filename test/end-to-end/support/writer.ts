@@ -1,49 +1,49 @@
 /**
- * Writes items with ids of its own, several at a time, until it is told to stop, and remembers which were acknowledged. A write
- * that fails is repeated for a while, as a real client would: the items are whole, so that a repetition changes nothing.
+ * Writes items with unique ids concurrently until stopped, and records which were acknowledged. Like a real client, it
+ * retries failed writes for a while. Each write replaces the whole item, so retries are idempotent.
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { PATIENCE_MS } from "./patience.js";
 
-/** Writes the item of this id; rejects when it is not known to be written. */
+/** Writes the item with this id. Rejects unless the write is acknowledged. */
 export type Put = (id: string) => Promise<unknown>;
 
 const RETRY_MS = 50;
-/** Between a lane's writes: a writer and three nodes share two cores, and other tests run beside them. */
+/** Pause between a lane's writes. The writer and three nodes share two cores with other tests. */
 const PAUSE_MS = 20;
 
 export class Writer {
   readonly acknowledged: string[] = [];
-  /** The longest time in which no write at all was acknowledged. */
+  /** Longest interval without an acknowledged write. */
   gapMsMax = 0;
-  /** The longest time from the first attempt of a write to its acknowledgement. */
+  /** Longest time from a write's first attempt to its acknowledgement. */
   writeMsMax = 0;
   readonly #lanes: Promise<void>[];
   #acknowledgedAtMs = performance.now();
   #stopped = false;
 
-  /** One lane for each of `puts`: it has one write in flight at a time. */
+  /** Starts one lane per entry of `puts`, each with one write in flight at a time. */
   constructor(puts: readonly Put[]) {
     this.#lanes = puts.map((put) => this.#run(put));
-    // Told by `more` and `stop`, which may be called only later.
+    // Avoid unhandled rejections. `more` and `stop` report these errors later.
     for (const lane of this.#lanes) lane.catch(() => undefined);
   }
 
-  /** Resolves when so many more writes were acknowledged; rejects when a write had to be given up. */
+  /** Resolves after `count` more writes are acknowledged. Rejects if a write ran out of retries. */
   async more(count: number): Promise<void> {
     const enough = this.acknowledged.length + count;
     const lanes = Promise.all(this.#lanes);
     while (this.acknowledged.length < enough) await Promise.race([delay(10), lanes]);
   }
 
-  /** Forgets the longest times, so that what comes next is measured by itself. */
+  /** Resets the maximums for a new measurement. */
   measureAnew(): void {
     this.gapMsMax = 0;
     this.writeMsMax = 0;
   }
 
-  /** Resolves when nothing is in flight; rejects when a write had to be given up. */
+  /** Resolves once no write is in flight. Rejects if a write ran out of retries. */
   async stop(): Promise<void> {
     this.#stopped = true;
     await Promise.all(this.#lanes);

@@ -1,8 +1,8 @@
 /**
- * Goal: everything that an operator may do to a cluster under load: a newcomer without a share, a replacement by a node
- * of another name and by a namesake, the removal of a dead node, and of each what happens when it is cancelled half-way
- * and asked for again; and a lost majority refuses. Method: one cluster on which nothing happens by itself (policies are
- * manual), changed on its admin ports, one change after another.
+ * Goal: every operator change works under load: adding a node without partitions, replacing a node under a new or the
+ * same name, and removing a dead node. Each change is also canceled halfway and requested again. Without a majority,
+ * changes are rejected. Method: apply the changes in sequence through the admin ports of one cluster, with all policies
+ * set to manual.
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -57,14 +57,17 @@ describe("an operator", () => {
     for (const { partitions } of (await view(members[0]!)).members) expect(partitions).toBeGreaterThan(0);
   }
 
-  /** A node that is ready knows that it was admitted; the first one may have yet to hear of it. */
+  /** A ready node knows that it was admitted, but the first node may not know yet. */
   async function untilMember(newcomer: string): Promise<void> {
     await until(`${newcomer} is a member`, async () =>
       (await view(0)).members.some(({ name }) => name === newcomer),
     );
   }
 
-  /** Commits a change and cancels it while moves to `target`, which does not drive them, are held up, since it is frozen. */
+  /**
+   * Commits a change, then cancels it while `target` is frozen and the moves to it are stalled. `target` must not be
+   * the node that drives the moves.
+   */
   async function cancelHalfWay(request: object, target: number): Promise<void> {
     const nodeId = await idOf(target);
     const learns = async (): Promise<boolean> =>
@@ -76,7 +79,7 @@ describe("an operator", () => {
       let looks = 0;
       await until("moves begin, if they can", async () => (await learns()) || ++looks === LOOKS_MAX);
       if (!(await learns())) {
-        // It was frozen for so long that nobody reaches it, and nothing begins to move there.
+        // The target was frozen long enough to be considered unreachable, so no move to it will start.
         thaw();
         await until(`node-${target + 1} learns`, learns);
         thaw = nodes().freeze([target]);
@@ -110,7 +113,7 @@ describe("an operator", () => {
     expect(moves.length).toBeGreaterThan(0);
     expect(moves).toEqual(moves.map((move) => ({ ...move, from, to })));
 
-    // One that has no share does not drive moves.
+    // A node without partitions never drives moves.
     await cancelHalfWay(request, 4);
     await until("nothing moves", async () => {
       const { members, partitions } = await view(0);
@@ -207,7 +210,7 @@ describe("an operator", () => {
   });
 });
 
-/** Of a node that may not listen yet. */
+/** Ignores the fetch error from a node that is not listening yet. */
 function orNotListening(error: unknown): undefined {
   if (error instanceof TypeError) return undefined;
   throw error;

@@ -1,8 +1,8 @@
 /**
- * Goal: nodes that are started together form one cluster, whatever comes between them: never two, and where they cannot
- * yet form one they say what they wait for. A late or emptied one finds its way in, a stranger does not. Method: real
- * processes, started in any order, with one late, with disks emptied at every stage, and with seeds that name only the
- * first. Every cluster id that any node ever tells is collected.
+ * Goal: nodes started together form exactly one cluster despite any disruption, and report what they are waiting for
+ * until they can. A late or wiped node can join, but an unrelated node cannot. Method: start real processes in any
+ * order, with one node late, with disks wiped at every stage, and with only the first node as seed. The test collects
+ * every cluster id that any node reports.
  */
 import { copyFileSync, rmSync } from "node:fs";
 import { afterEach, describe, expect, it } from "vitest";
@@ -24,14 +24,14 @@ afterEach(async ({ task }) => {
   }
 });
 
-/** None of them started. */
+/** Prepares nodes without starting them. */
 async function prepare(options: LocalNodesOptions = {}): Promise<LocalNodes> {
   const nodes = await LocalNodes.prepare({ environment: ENVIRONMENT, ...options });
   fixtures.push(nodes);
   return nodes;
 }
 
-/** With the secret of `cluster`, which would not hear them otherwise. */
+/** Prepares nodes with the secret of `cluster`, which would otherwise ignore them. */
 async function prepareBeside(cluster: LocalNodes, options: LocalNodesOptions): Promise<LocalNodes> {
   const nodes = await prepare(options);
   copyFileSync(cluster.secretFile, nodes.secretFile);
@@ -47,7 +47,7 @@ async function start(options: LocalNodesOptions = {}): Promise<LocalNodes> {
 describe("three nodes that expect three", () => {
   describe.each([
     { seeds: "all of them", wrapper: undefined, alone: "2 of 3", lateOnes: [1] },
-    // The others find each other through the first, or wait for it.
+    // The other nodes discover each other through the first, or wait for it.
     { seeds: "only the first", wrapper: onlyFirstSeed, alone: "1 of 3", lateOnes: [0, 2] },
   ])("with seeds that name $seeds", ({ wrapper, alone, lateOnes }) => {
     it.each(lateOnes)("wait for number %i, which is late, and form one cluster with it", async (late) => {
@@ -57,7 +57,7 @@ describe("three nodes that expect three", () => {
         [0, 1, 2].filter((i) => i !== late),
       );
       for (const i of punctual) nodes.launch(i);
-      // Those who know only the first do not find each other without it.
+      // If the only seed is late, the other nodes cannot discover each other.
       const here = late === 0 ? alone : "2 of 3";
       for (const i of punctual)
         await untilWaitingFor(
@@ -165,7 +165,7 @@ describe("a stranger", () => {
   });
 });
 
-/** Resolves when the node says that it waits for something of these words. */
+/** Resolves once the node's `waitingFor` status contains `words`. */
 async function untilWaitingFor(nodes: LocalNodes, i: number, words: string): Promise<void> {
   await until(`node ${i} waits for "${words}"`, async () => {
     if (!nodes.isRunning(i)) throw new Error(`node ${i} ended and did not wait for "${words}"`);
@@ -182,7 +182,7 @@ async function untilLogged(nodes: LocalNodes, i: number, words: string): Promise
   await until(`node ${i} logs "${words}"`, () => nodes.log(i).includes(words));
 }
 
-/** The clusters that these nodes, which run, say that they belong to. */
+/** Returns the distinct cluster ids reported by these running nodes. */
 async function clusterIdsNow(nodes: LocalNodes, indexes: readonly number[]): Promise<string[]> {
   const all = await Promise.all(indexes.map((i) => nodes.status(i) as Promise<{ clusterId: string }>));
   return [...new Set(all.map(({ clusterId }) => clusterId).filter((id) => id !== ""))];
@@ -193,12 +193,12 @@ async function membersOf(nodes: LocalNodes, i: number): Promise<string[]> {
   return members.map(({ name }) => name).toSorted();
 }
 
-/** The last of two flags counts; these come after the node's own. */
+/** Returns a wrapper that appends flags. They override the node's own, because the last occurrence wins. */
 function withArguments(...more: readonly string[]): readonly string[] {
   return ["sh", "-c", `exec "$@" ${more.join(" ")}`, "sh"];
 }
 
-/** The nodes' own list begins with the first node's address. */
+/** Returns a wrapper that keeps only the first seed, which is the first node's address. */
 function onlyFirstSeed(): readonly string[] {
   return [
     "sh",

@@ -1,6 +1,6 @@
 /**
- * Goal: a cluster that began with one node and default settings becomes as safe as any other when it grows, and its
- * operator is told where it stands. Method: real nodes and the program's own commands, while a client writes.
+ * Goal: a cluster that starts as one node with default settings becomes fully fault tolerant as it grows, and reports
+ * its state to the operator. Method: use real nodes and the CLI while a client writes.
  */
 import { expect, it } from "vitest";
 import { MAIN } from "../../support/local-nodes.js";
@@ -15,7 +15,7 @@ import { Writer } from "../support/writer.js";
 const TABLE = "messages";
 const WRITES = 30;
 
-/** Of each node at its next start. */
+/** Each node's zone, applied on its next start. */
 const zones = ["a", "b", "c", "c"];
 const nodes = useNodes({ count: 4, founders: 1, wrapper: (i) => ["env", `COVEY_ZONE=${zones[i]!}`] });
 
@@ -69,7 +69,7 @@ it("grows from one node to four, moves a node to another zone, and survives the 
   await nodes().kill(0);
   const client = sdkClient(nodes().http[1]!);
   expect(await missing(client, TABLE, writer.acknowledged, { consistent: true })).toEqual([]);
-  // Only the system group can create a table.
+  // Creating a table proves that the system group still works.
   await createMessageTable(nodes().http[2]!, "later");
   await putBySdk(client, "later")("written without the first node");
 });

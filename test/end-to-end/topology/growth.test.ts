@@ -19,9 +19,9 @@ const TABLE = "registers";
 
 interface Size {
   readonly partitions: number;
-  /** How long the load runs between two changes, to compare with. */
+  /** How long the load runs between changes, as a baseline. */
   readonly steadyMs: number;
-  /** Before the first change, so that there is something to copy. */
+  /** How long the load runs before the first change, so that there is data to copy. */
   readonly warmUpMs: number;
   readonly load: Pick<RegisterLoadOptions, "keys" | "clients" | "pauseMs" | "itemBytes">;
 }

@@ -17,7 +17,10 @@ import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "registers";
 const SHORT = 3;
-/** In how many changes a strike is tried whose moment does not come. Without spare ones it has to come some time. */
+/**
+ * Number of changes in which to try catching a step. The full run has no spare strikes, so it must catch every step
+ * eventually.
+ */
 const ATTEMPTS_MAX = IS_LONG ? 30 : 2;
 
 const random = new SeededRandom(SEED);
@@ -28,7 +31,7 @@ for (const left = [...every]; left.length > 0;) {
   strikes.push({ ...next!, cancel: random.next() < 0.4 });
 }
 const chosen = IS_LONG ? strikes : strikes.slice(0, SHORT);
-/** Instead of those whose moment does not come: whether an onlooker catches one is luck, and nothing that is promised. */
+/** Substitutes for strikes whose step was missed. Catching a step by polling is a matter of luck. */
 const spare = strikes.slice(chosen.length);
 
 describe("four nodes under load, one of which is given away and taken in again", () => {
@@ -36,7 +39,7 @@ describe("four nodes under load, one of which is given away and taken in again",
   let load: RegisterLoad;
   let watch: TopologyWatch;
   let moves: MoveStrikes;
-  /** After a failure nobody knows what the nodes are about. */
+  /** After a failure, the cluster's state is unknown. */
   let broken = false;
   beforeAll(async () => {
     await createMessageTable(nodes().http[0]!, TABLE);

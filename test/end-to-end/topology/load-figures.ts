@@ -1,4 +1,4 @@
-/** What a load got out of a cluster, step by step of what was done to it: throughput, its dips, latency and errors. */
+/** Collects throughput, throughput dips, latency and errors for each step of a load test. */
 import type { Ending } from "../support/one-attempt.js";
 
 interface Ended {
@@ -12,7 +12,7 @@ interface Step {
   readonly fromMs: number;
 }
 
-/** Throughput is counted in slices of this length; the worst one is the dip. */
+/** Throughput is measured in slices of this length. The worst slice is reported as the dip. */
 const SLICE_MS = 500;
 const COLUMNS = [
   "step",
@@ -29,18 +29,18 @@ const COLUMNS = [
 ];
 
 export class LoadFigures {
-  /** Why attempts did not succeed, with how often. */
+  /** Number of failed attempts, keyed by reason. */
   readonly reasons = new Map<string, number>();
   readonly #ended: Ended[] = [];
   readonly #steps: Step[] = [];
 
-  /** Times of `performance.now()`. */
+  /** Both times come from `performance.now()`. */
   attemptEnded(end: Ending, calledMs: number, atMs: number): void {
     this.#ended.push({ atMs, tookMs: atMs - calledMs, kind: end.kind });
     if (end.kind !== "ok") this.reasons.set(end.why, (this.reasons.get(end.why) ?? 0) + 1);
   }
 
-  /** From now on, until the next one begins. */
+  /** Starts a step, which lasts until the next one starts. */
   beginStep(name: string): void {
     this.#steps.push({ name, fromMs: performance.now() });
   }
@@ -49,13 +49,13 @@ export class LoadFigures {
     return this.#ended.length;
   }
 
-  /** Attempts that had no good answer, as a share of all. */
+  /** Fraction of attempts that did not succeed. */
   get errorRate(): number {
     const failed = this.#ended.filter(({ kind }) => kind !== "ok").length;
     return failed / Math.max(1, this.#ended.length);
   }
 
-  /** A line for each step up to now, and one for all. */
+  /** Returns a table with a row per step and a total row. */
   table(): string {
     const nowMs = performance.now();
     const rows = this.#steps.map(({ name, fromMs }, i) =>

@@ -1,31 +1,36 @@
-/** Where a move is, as an onlooker sees it, and which node would be struck there. */
+/** Infers a move's current step from a sweep, and picks the node to kill at that step. */
 import type { PartitionConfiguration } from "../../../ring/topology.js";
 import type { NodeView, Sweep, TopologyWatch } from "../support/topology-watch.js";
 
 /**
- * planned: a target is committed, nothing has begun. learners: the new replica is to learn, and has not begun. copying: it
- * copies. joint: majorities of both. new: the move is finished, and not yet known everywhere. cleanup: the old replica
- * still has its data. voters: the voters of the system group have changed, and not everybody knows.
+ * The steps of a move:
+ * - planned: a target is committed, but nothing has started.
+ * - learners: the new replica is a learner, but has not started copying.
+ * - copying: the new replica is copying.
+ * - joint: majorities of both the old and the new replicas are required.
+ * - new: the move has finished, but not every node knows.
+ * - cleanup: the old replica still has its data.
+ * - voters: the system group's voters have changed, but not every node knows.
  */
 export const STEPS = ["planned", "learners", "copying", "joint", "new", "cleanup", "voters"] as const;
 export type Step = (typeof STEPS)[number];
 
-/** driver: carries the move out. source: gives the partition away. target: gets it. */
+/** The driver runs the move, the source gives up the partition, and the target receives it. */
 export const ROLES = ["driver", "source", "target"] as const;
 export type Role = (typeof ROLES)[number];
 
 export interface Moment {
   /** Undefined for the system group. */
   readonly partition: number | undefined;
-  /** Of the partition, or of the document. */
+  /** The partition's epoch, or the document's for the system group. */
   readonly epoch: number;
-  /** Of the system group. */
+  /** The system group's voters. */
   readonly voters: readonly string[];
-  /** The node's place among the nodes. */
+  /** Index of the node to kill. */
   readonly victim: number;
 }
 
-/** All moments of this kind that the sweep shows. */
+/** Returns all moments in the sweep that match `step` and `role`. */
 export function momentsOf(watch: TopologyWatch, sweep: Sweep, step: Step, role: Role): Moment[] {
   const newest = newestOf(sweep);
   const driver = sweep.find((view) => view !== undefined && view.onDuty === view.nodeId);
@@ -48,7 +53,7 @@ export function momentsOf(watch: TopologyWatch, sweep: Sweep, step: Step, role: 
   });
 }
 
-/** Whether the others still see the move where it was. */
+/** Whether the other nodes still report the move at the same step. */
 export function isStillAt({ partition, epoch, voters }: Moment, others: Sweep): boolean {
   const newest = newestOf(others);
   if (newest === undefined) return false;

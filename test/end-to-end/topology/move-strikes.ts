@@ -1,7 +1,7 @@
 /**
- * A cluster of four nodes, one of which is given away and taken in again, over and over, while a load runs; and in each of
- * these changes one node is killed (-9) at a chosen step of a move. Afterwards the change is either left to be resumed or
- * cancelled and asked for again; all nodes must come to rest at the same epoch with nothing left to move or delete.
+ * Repeatedly decommissions and re-adds one of four nodes under load. During each change, one node is killed (-9) at a
+ * chosen step of a move. The change is then either resumed, or canceled and requested again. All nodes must settle on
+ * the same epoch with nothing left to move or delete.
  */
 import { rmSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
@@ -11,23 +11,23 @@ import { PATIENCE_MS } from "../support/patience.js";
 import { cancelMoves, carryOut } from "../support/topology-admin.js";
 import type { Sweep, TopologyWatch } from "../support/topology-watch.js";
 
-/** Sweeps after the end of a change in which the moment may still come, such as a change of the voters. */
+/** Sweeps to keep watching after a change ends, since some steps, such as a voter change, come later. */
 const QUIET_SWEEPS = 10;
 
 export interface Strike {
   readonly step: Step;
   readonly role: Role;
-  /** Whether the change is cancelled while the victim is away, and asked for again when it is back. */
+  /** Whether to cancel the change while the victim is down and request it again once it is back. */
   readonly cancel: boolean;
 }
 
 export class MoveStrikes {
-  /** Places of the members. */
+  /** Node indexes of the current members. */
   members: readonly number[];
   readonly #nodes: LocalNodes;
   readonly #watch: TopologyWatch;
   readonly #random: () => number;
-  /** The node that was given away. */
+  /** The node that is currently decommissioned. */
   #outside: number | undefined;
 
   constructor(nodes: LocalNodes, watch: TopologyWatch, random: () => number) {
@@ -37,7 +37,7 @@ export class MoveStrikes {
     this.members = Array.from({ length: nodes.count }, (_, i) => i);
   }
 
-  /** Makes one change with one strike. Resolves to what happened; undefined when the moment did not come. */
+  /** Runs one change with one strike. Resolves to a description, or undefined if the step was never observed. */
   async run(strike: Strike): Promise<string | undefined> {
     const startedMs = performance.now();
     const comesIn = this.#outside !== undefined;
@@ -70,7 +70,7 @@ export class MoveStrikes {
     this.members = after;
     this.#outside = comesIn ? undefined : subject;
     if (!comesIn) {
-      // It ends by itself, even if it was not there to see that it was removed; then it is refused when it comes back.
+      // A removed node exits by itself. If it was down during its removal, it is rejected on restart and exits then.
       const how = await this.#nodes.ended(subject);
       if (how !== "exit code 0" && how !== "exit code 1")
         throw new Error(`node-${subject + 1} was removed and ended with ${how}`);
@@ -82,7 +82,7 @@ export class MoveStrikes {
     return `${strike.step}, ${strike.role}: node-${moment.victim + 1} killed in the ${what} (${where}, epoch ${moment.epoch}), ${strike.cancel ? "cancelled and asked for again" : "resumed"}, at rest after ${seconds} s`;
   }
 
-  /** After a cancel the change may or may not be done already. */
+  /** Requests a canceled change again, unless it had already completed. */
   async #repeat(change: object, after: readonly number[], subject: number): Promise<void> {
     const sweep = await this.#watch.next();
     const isMember = sweep[after[0]!]?.members.some(({ name }) => name === `node-${subject + 1}`);
@@ -91,7 +91,7 @@ export class MoveStrikes {
     await carryOut(this.#adminOf(after[0]!), change);
   }
 
-  /** Kills the victim of such a moment. Undefined when the change is over and there was none. */
+  /** Waits for the strike's step and kills the victim. Returns undefined if the change ends first. */
   async #strike({ step, role }: Strike, after: readonly number[]): Promise<Moment | undefined> {
     const deadlineMs = performance.now() + PATIENCE_MS;
     for (let quiet = 0; quiet < QUIET_SWEEPS;) {
@@ -105,7 +105,10 @@ export class MoveStrikes {
     return undefined;
   }
 
-  /** The victim is frozen first: nothing that depends on it goes on, so the others show whether the moment is past. */
+  /**
+   * Freezes the victim before killing it. That stalls everything that depends on it, so the other nodes show whether
+   * the step has already passed.
+   */
   async #killIfStillAt(moment: Moment): Promise<boolean> {
     if (!this.#nodes.isRunning(moment.victim)) return false;
     const thaw = this.#nodes.freeze([moment.victim]);
@@ -122,7 +125,7 @@ export class MoveStrikes {
     }
   }
 
-  /** `names`: the members that there should be, if that is known. */
+  /** `names` lists the expected members, if known. */
   async #untilRest(running: readonly number[], names?: readonly number[]): Promise<void> {
     const deadlineMs = performance.now() + PATIENCE_MS;
     for (;;) {

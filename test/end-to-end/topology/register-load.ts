@@ -1,7 +1,7 @@
 /**
- * Clients that write and read through every node of a cluster and write down what they see, for the checkers: registers,
- * for linearizability; counters, in which no acknowledged increment may be lost; and items that are written once, which
- * must be there in the end.
+ * Clients that read and write through every node and record a history for the checkers. They use registers to check
+ * linearizability, counters to check that no acknowledged increment is lost, and write-once items that must all exist
+ * at the end.
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
@@ -15,31 +15,31 @@ import { attempt, type Ending } from "../support/one-attempt.js";
 const random = new SeededRandom(SEED);
 
 const PAUSE_MS = 15;
-/** A client leaves a node alone for so long that is not there or does not serve, as a client with a list of nodes would. */
+/** How long a client avoids a node that is down or not serving, as a real client with a node list would. */
 const AVOID_MS = 1_000;
-/** How often a read at the end is repeated: a node may have been killed a moment ago. */
+/** Attempts per final read, since a node may have just been killed. */
 const FINAL_ATTEMPTS_MAX = 100;
 const FINAL_PAUSE_MS = 100;
 const FINAL_READERS = 16;
 
 export interface RegisterLoadOptions {
-  /** Asked for before every request: endpoints of the nodes that are to be used. */
+  /** Returns the endpoints to use. Called before every request. */
   readonly endpoints: () => readonly string[];
   readonly table: string;
-  /** So many registers, and so many counters. */
+  /** Number of registers, and also of counters. */
   readonly keys: number;
-  /** Each has one request in flight at a time. */
+  /** Each client has one request in flight at a time. */
   readonly clients: number;
-  /** A client's mean pause between two requests; milliseconds. */
+  /** Mean pause between a client's requests. */
   readonly pauseMs?: number;
-  /** Of the items that are written once. */
+  /** Size of the write-once items. */
   readonly itemBytes?: number;
 }
 
 export class RegisterLoad {
   readonly history = new History();
   readonly figures = new LoadFigures();
-  /** Items that were written once, and acknowledged. */
+  /** Ids of the acknowledged write-once items. */
   readonly #written: string[] = [];
   readonly #options: RegisterLoadOptions;
   readonly #text: string;
@@ -53,15 +53,15 @@ export class RegisterLoad {
     this.#clients = Array.from({ length: options.clients }, (_, i) => this.#client(i));
   }
 
-  /** Resolves when nothing is in flight. */
+  /** Resolves once no request is in flight. */
   async stop(): Promise<void> {
     this.#stopped = true;
     await Promise.all(this.#clients);
   }
 
   /**
-   * Reads every item once more, and throws when the history has no explanation, an increment is missing or counted twice,
-   * or an acknowledged item is not there. Returns what was found, in words.
+   * Reads every item one last time and returns a summary. Throws if the history is not linearizable, an increment was
+   * lost or duplicated, or an acknowledged item is missing.
    */
   async check(endpoint: string): Promise<string> {
     const { keys } = this.#options;

@@ -1,6 +1,6 @@
 /**
- * Goal: a node that was decommissioned ends by itself, and does not come back by mistake: with its old data it is refused
- * by name and stops, and nobody counts it as a member; with an empty directory it is a new node. Method: real processes.
+ * Goal: a decommissioned node exits by itself and cannot rejoin by accident. With its old data it is rejected by name,
+ * exits, and never counts as a member. With an empty directory it joins as a new node. Method: real processes.
  */
 import { rmSync } from "node:fs";
 import { expect, it } from "vitest";

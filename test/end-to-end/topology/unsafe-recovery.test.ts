@@ -1,7 +1,7 @@
 /**
- * Goal: a majority that is gone for good leaves a cluster that refuses and says why; an operator who names the lost nodes
- * and confirms what may be lost gets it back with what the survivors have; and the lost stores never take part again.
- * Method: real processes, killed; every step by the admin port, as an operator takes it.
+ * Goal: after permanently losing its majority, a cluster rejects requests and explains why. An operator who names the
+ * lost nodes and accepts the possible data loss can recover it with the survivors' data. The lost stores can never
+ * rejoin. Method: kill real processes and perform every step through the admin port, as an operator would.
  */
 import { rmSync } from "node:fs";
 import { PutItemCommand, type DynamoDBServiceException as ServiceException } from "@aws-sdk/client-dynamodb";
@@ -108,7 +108,7 @@ function indexOf(name: string): number {
   return Number(name.slice("node-".length)) - 1;
 }
 
-/** Writes items and resolves, to their ids, when every replica has applied them. */
+/** Writes items and resolves to their ids once every replica has applied them. */
 async function writeEverywhere(nodes: LocalNodes, count: number): Promise<string[]> {
   await createMessageTable(nodes.http[0]!, TABLE);
   const client = sdkClient(nodes.http[0]!);
@@ -134,7 +134,7 @@ async function areEqual(nodes: LocalNodes): Promise<boolean> {
   return [...indexes.values()].every(({ size }) => size === 1);
 }
 
-/** Nothing can be written; as soon as the nodes are missed the answer says why, by its code and in words. */
+/** Waits until writes fail with an error code and message that explain the missing nodes. */
 async function untilRefused(endpoint: string): Promise<void> {
   const client = sdkClient(endpoint, { maxAttempts: 1 });
   const item = { id: { S: "refused" } };
@@ -153,7 +153,7 @@ async function untilRefused(endpoint: string): Promise<void> {
   client.destroy();
 }
 
-/** Gossip takes a while to be sure that they are dead. */
+/** Retries the recovery plan until gossip has declared the lost nodes dead. */
 async function untilPlanned(admin: string, lost: readonly string[]): Promise<RecoveryView> {
   let plan: RecoveryView | undefined;
   await until("they are found to be dead", async () => {
@@ -161,7 +161,7 @@ async function untilPlanned(admin: string, lost: readonly string[]): Promise<Rec
       plan = await ask<RecoveryView>(admin, "/topology/recovery/plan", { lost });
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
-      // A survivor may take its time to answer.
+      // A surviving node may be slow to reply.
       const isLate = error.passes || error.code === "unreachableMember";
       if (!isLate && !/ is alive: /.test(error.message)) throw error;
     }

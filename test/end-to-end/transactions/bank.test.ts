@@ -16,7 +16,7 @@ import { Bank } from "./bank.js";
 
 const random = new SeededRandom(SEED);
 
-/** `transfers` and `audits` must succeed before each kill, and again while the node is down. */
+/** `transfers` and `audits` are how many must succeed before each kill, and again while the node is down. */
 const SIZE = IS_LONG
   ? { branches: 100, tellers: 64, auditors: 8, kills: 3, durationMs: 120_000, transfers: 500, audits: 50 }
   : { branches: 8, tellers: 8, auditors: 2, kills: 1, durationMs: 0, transfers: 100, audits: 10 };
@@ -68,7 +68,7 @@ describe("a bank", () => {
     }
   }
 
-  /** Resolves to the number of audits that succeeded meanwhile. */
+  /** Waits for enough transfers and audits, and resolves to the number of audits that succeeded. */
   async function business(): Promise<number> {
     const { transfers, audits } = counts;
     await until("transfers succeed", () => !isOpen || counts.transfers >= transfers + SIZE.transfers);
@@ -98,12 +98,12 @@ describe("a bank", () => {
       ...Array.from({ length: SIZE.tellers }, () => teller(bank)),
       ...Array.from({ length: SIZE.auditors }, () => auditor(bank)),
     ].map((task) => task.finally(() => (isOpen = false)));
-    // Also after a failure, no node may be started once the test has ended.
+    // Wait for all tasks even if one fails, so that no node is started after the test has ended.
     await Promise.allSettled(work);
     await Promise.all(work);
     console.log({ ...counts, interruptedTransfers: bank.interruptedTransfers });
 
-    // A lock that stayed would cancel these reads for ever.
+    // A leaked lock would cancel these reads forever.
     for (const branch of branches)
       await expect.poll(() => bank.balances(branch)).toEqual(branch.map((id) => ledger.get(id)));
   });

@@ -1,6 +1,6 @@
 /**
- * Accounts in a table, through an AWS SDK that sends each attempt to a random node, as it would behind a load balancer. It
- * retries until it has a definite answer, so the caller knows of every transfer whether it happened.
+ * Bank accounts in a table, accessed through an AWS SDK client that sends each attempt to a random node, as a load
+ * balancer would. It retries until it gets a definite response, so the caller always knows whether a transfer happened.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import {
@@ -22,7 +22,7 @@ const RETRY_MS = 50;
 const SOCKETS_MAX = 128;
 
 export class Bank {
-  /** Attempts at a transfer whose connection broke: their coordinator was killed. */
+  /** Transfer attempts whose connection broke because the coordinator was killed. */
   interruptedTransfers = 0;
   readonly #endpoints: readonly string[];
   readonly #client: DynamoDBClient;
@@ -36,7 +36,7 @@ export class Bank {
       credentials: { accessKeyId: "any", secretAccessKey: "any" },
       requestHandler: { httpAgent: { maxSockets: SOCKETS_MAX } },
       maxAttempts: PATIENCE_MS / RETRY_MS,
-      // The SDK's own strategy has a budget of retries, which a dead node uses up.
+      // The SDK's default strategy has a retry budget, which a dead node would exhaust.
       retryStrategy: {
         acquireInitialRetryToken: async () => retryToken(0),
         refreshRetryTokenForRetry: async (token, { errorType }) => {
@@ -65,7 +65,7 @@ export class Bank {
     );
   }
 
-  /** Creates the table and the accounts. A branch has 100 accounts at most. */
+  /** Creates the table and the accounts. A branch can have at most 100 accounts. */
   async open(branches: readonly (readonly string[])[], balance: number): Promise<void> {
     await createMessageTable(this.#endpoints[0]!, TableName);
     for (const branch of branches) {
@@ -80,7 +80,7 @@ export class Bank {
     this.#client.destroy();
   }
 
-  /** False: it was canceled, because it met another transfer or `from` has too little. */
+  /** Returns false if the transfer was canceled by a conflict or because `from` has insufficient funds. */
   async transfer(from: string, to: string, amount: number): Promise<boolean> {
     const TransactItems = [change(from, "-", amount), change(to, "+", amount)];
     return (
@@ -89,7 +89,9 @@ export class Bank {
     );
   }
 
-  /** The balances at one moment, in the order of `ids`. `undefined`: transfers have canceled the read. */
+  /**
+   * Returns a snapshot of the balances in the order of `ids`, or undefined if a conflicting transfer canceled the read.
+   */
   async balances(ids: readonly string[]): Promise<number[] | undefined> {
     const TransactItems = ids.map((id) => ({ Get: { TableName, Key: { id: { S: id } } } }));
     const output = await unlessCanceled(this.#client.send(new TransactGetItemsCommand({ TransactItems })));

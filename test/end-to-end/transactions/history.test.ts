@@ -16,11 +16,11 @@ import { useNodes } from "../support/use-nodes.js";
 const TABLE = "items";
 const CLIENTS = 8;
 const VICTIMS = IS_LONG ? [0, 1, 2, 3, 0, 1, 2, 3] : [1];
-/** So many succeed between two faults. */
+/** Number of transactions that must succeed between faults. */
 const TRANSACTIONS = IS_LONG ? 200 : 30;
-/** Long enough for other nodes to settle what a frozen coordinator has prepared (T8). */
+/** Long enough for other nodes to resolve the transactions that a frozen coordinator has prepared (T8). */
 const FROZEN_MS = 3_000;
-/** Clients try another node before the frozen one continues (T12). */
+/** Short enough that clients retry on another node before the frozen one resumes (T12). */
 const TIMEOUT_MS = 1_000;
 
 describe("transactions and single-item operations", () => {

@@ -1,10 +1,9 @@
-/** Records and claims for tests. */
 import { encodeRecord, type Claim } from "../../../gossip/wire/claim.js";
 import { STATUS_NONE, type MemberRecord, type MemberStatus } from "../../../gossip/wire/member.js";
 
 type Changes = Partial<Omit<MemberRecord, "status">> & { readonly status?: Partial<MemberStatus> };
 
-/** The record of the member with this number. */
+/** Returns the record for the member with this number. */
 export function recordOf(number: number, changes: Changes = {}): MemberRecord {
   return {
     nodeId: number.toString(16).padStart(16, "0"),

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { Suspicion, suspicionMinMs, suspicionTimeoutMs } from "../../../gossip/swim/suspicion.js";
 
 describe("suspicionTimeoutMs", () => {
-  // memberlist's own table for k = 3, 2 s and 30 s, cut to whole milliseconds.
+  // Expected values from memberlist's table for k = 3, 2 s and 30 s, truncated to milliseconds.
   test.each([
     [0, 30_000],
     [1, 16_000],

@@ -35,13 +35,13 @@ function source(of: MemberRecord, transport: Source["transport"] = "datagram"): 
   return { host: of.host, port: of.port, transport };
 }
 
-/** Of an answer to a question that was sent to that member or, as a seed, to its address. */
+/** Returns the source of a reply to a request that we sent to this member, or to its address as a seed. */
 function answerOf(of: MemberRecord, as: "member" | "seed" = "member"): Source {
   const { nodeId, host, port } = of;
   return { ...source(of, "stream"), asked: as === "seed" ? { host, port } : { nodeId, host, port } };
 }
 
-/** Lets `from` say something, and gives what follows. */
+/** Delivers a message from `from` and returns the effects. */
 function hear(
   swim: Swim,
   from: MemberRecord,
@@ -76,7 +76,7 @@ function sent<K extends Message["kind"]>(
   return packets(effects).filter(({ packet }) => packet.message.kind === kind);
 }
 
-/** Runs the core alone, with nobody answering, until `endMs`. */
+/** Runs the state machine until `endMs` without any replies. */
 function runUntil(swim: Swim, endMs: number): SwimEffect[] {
   const effects: SwimEffect[] = [];
   while (swim.wakeMs <= endMs) effects.push(...swim.tick(swim.wakeMs));

@@ -1,4 +1,7 @@
-/** What web pages can do at the admin port, by the headers that browsers send. In a real one: test/end-to-end/security/web-page.test.ts. */
+/**
+ * Tests web page access to the admin port, using the headers that browsers send. See
+ * test/end-to-end/security/web-page.test.ts for a real browser.
+ */
 import { once } from "node:events";
 import { request, type IncomingMessage } from "node:http";
 import { json } from "node:stream/consumers";

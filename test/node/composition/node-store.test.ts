@@ -1,4 +1,4 @@
-/** What a node does with a store that is another node's, or has lost its journal. */
+/** Tests how a node handles a store that belongs to another node or has lost its journal. */
 import { cp, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * Goal: a node that lacks a secret which stored keys need is never ready, however late its copy of the system group is (K2).
- * Method: real participants on a simulated network; the last one starts after a table was created.
+ * Goal: a node that lacks the secret for the stored keys never becomes ready, however far its copy of the system group
+ * lags (K2). Method: run real cluster services on a simulated network, and start the last node after a table is
+ * created.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -174,7 +174,8 @@ describe("what is wrong is said in one line", () => {
       { allowedHosts: entry },
       `allowedHosts = ["${entry}"] (from --allowed-hosts) must be ${descriptionOf("allowedHosts").expected}`,
     ]),
-    // No browser sends these: pages would be refused in spite of the setting. Every page can send the last.
+    // Browsers never send these origins, so the setting would have no effect. The exception is "null", which any page
+    // can send.
     ...["app.example", "https://app.example/", "https://app.example:443", "https://App.example", "null"].map(
       (entry): [ConfigSources["flags"], string] => [
         { allowedOrigins: entry },

@@ -1,5 +1,5 @@
-// Method: arbitrary messages of every type are made from the .proto files themselves, so a field that the conversions forget or
-// mix up is found. Each goes to DynamoDB JSON, through its text, back, and over the wire.
+// Method: generate arbitrary messages of every type from the .proto files, to catch any field that the conversions drop
+// or mix up. Each message is converted to DynamoDB JSON, serialized, parsed, converted back and sent over the wire.
 import { fileURLToPath } from "node:url";
 import fc from "fast-check";
 import protobuf from "protobufjs";
@@ -15,10 +15,10 @@ root.loadSync("covey/v1/database.proto").resolveAll();
 
 const DEPTH_MAX = 3;
 
-/** Messages that have every field that protobuf can tell from an absent one, sometimes. */
+/** Generates messages that cover every field that protobuf can distinguish from an absent one. */
 function messageOf(type: protobuf.Type, depth = 0): fc.Arbitrary<Record<string, unknown>> {
   if (type.name === "Timestamp") {
-    // DynamoDB's times have milliseconds.
+    // DynamoDB timestamps have millisecond precision.
     return fc
       .record({ seconds: fc.integer({ min: 1, max: 4e9 }), ms: fc.nat(999) })
       .map(({ seconds, ms }) => ({ seconds, nanos: ms * 1_000_000 }));
@@ -61,7 +61,7 @@ function singleValueOf(field: protobuf.Field, depth: number): fc.Arbitrary<unkno
     case "bytes":
       return fc.uint8Array({ maxLength: 8 }).map((bytes) => Buffer.from(bytes));
     case "bool":
-      // DynamoDB has no false null.
+      // In DynamoDB, NULL is always true.
       return field.name === "nullValue" ? fc.constant(true) : fc.boolean();
     case "double":
       return fc.integer({ min: 0, max: 1_000_000 }).map((n) => n / 2);
@@ -70,7 +70,7 @@ function singleValueOf(field: protobuf.Field, depth: number): fc.Arbitrary<unkno
   }
 }
 
-/** What the wire makes of a message: absent and default values become one. */
+/** Encodes and decodes a message, which erases the difference between absent and default values. */
 function overTheWire(type: protobuf.Type, message: object): unknown {
   return type.toObject(type.decode(type.encode(message).finish()), { longs: Number });
 }

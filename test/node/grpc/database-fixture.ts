@@ -1,10 +1,10 @@
-/** A gRPC server with a real database of one node behind it, and a table "accounts" whose key is the string `id`. */
+/** A gRPC server backed by a real single-node database, with a table "accounts" keyed by the string `id`. */
 import { SingleNode } from "../../support/single-node.js";
 import type { Execution } from "./fake-database.js";
 import { nodeView, startFixture, type Fixture } from "./grpc-fixture.js";
 
 export interface DatabaseFixture extends Fixture {
-  /** What `database.answer` does until a test replaces it. */
+  /** The default implementation of `database.answer`. */
   readonly execute: (execution: Execution) => Promise<unknown>;
 }
 
@@ -26,7 +26,7 @@ export async function startDatabaseFixture(): Promise<DatabaseFixture> {
       proposer: "a",
     })),
   };
-  // Without the deadline: the node has a clock of its own.
+  // Drop the deadline, because the node has its own clock.
   const execute = ({ operation, input, context: { operationId, retry } }: Execution): Promise<unknown> =>
     node.run(operation, input, { operationId, retry: retry === true });
   fixture.database.answer = execute;

@@ -1,4 +1,4 @@
-/** A database that does what a test tells it to, and the parts around it. */
+/** A scriptable fake database and its helpers. */
 import { pino } from "pino";
 import { Registry } from "prom-client";
 import { SystemClock } from "../../../core/system.js";
@@ -16,7 +16,7 @@ export interface Execution {
 export class FakeDatabase implements Pick<Database, "operations" | "execute"> {
   readonly operations: ReadonlySet<string>;
   readonly executions: Execution[] = [];
-  /** Gives the answer, or throws what `execute` is to reject with. */
+  /** Produces the result of `execute`. If it throws, `execute` rejects. */
   answer: (execution: Execution) => unknown = () => ({});
 
   constructor(operations = Object.keys(databaseMethods)) {

@@ -22,7 +22,7 @@ it("polls idle shards less often while a principal follows very many", async () 
     clock,
     answers: new MemoryShare("answers", 1),
   });
-  /** Resolves to the first pause of a new call. */
+  /** Starts a call and resolves to the length of its first pause. */
   const follow = () =>
     new Promise<number>((resolve) => {
       clock.after = (ms) => {

@@ -1,4 +1,4 @@
-/** A gRPC server on a free port with a fake database and a fake view of the cluster behind it, and raw clients for it. */
+/** A gRPC server on a free port, backed by a fake database and cluster view, plus raw clients for it. */
 import { Client, credentials, Metadata, type ClientDuplexStream, type ServiceError } from "@grpc/grpc-js";
 import { SystemClock } from "../../../core/system.js";
 import { createClusterService } from "../../../node/grpc/cluster-service.js";
@@ -74,12 +74,12 @@ export async function startFixture(
     memoryBytesMax?: number;
     intake?: Partial<IntakeOptions>;
     runner?: Partial<CallRunnerOptions>;
-    /** Default: all. */
+    /** Defaults to all operations. */
     operations?: string[];
-    /** Default: none, as of a node without a cluster. */
+    /** Defaults to none, as on a node that has no cluster. */
     gate?: Omit<GrpcGateOptions, "strangers">;
     tls?: GrpcServerOptions["tls"];
-    /** Beside those of a node. */
+    /** Services to add to the standard ones. */
     services?: GrpcServerOptions["services"];
   } = {},
 ): Promise<Fixture> {
@@ -163,12 +163,13 @@ export function openPipeline(client: Client): PipelineClient {
     (message: covey.v1.PipelineRequest.$Properties) => pipelineMethod.requestSerialize(message),
     (bytes: Buffer) => pipelineMethod.responseDeserialize(bytes),
   );
-  // A server that stops resets the stream, perhaps after the last answer; whoever waits for one listens for itself.
+  // A stopping server resets the stream, possibly after the last response. Tests that await a response add their own
+  // listener.
   stream.on("error", () => undefined);
   return stream;
 }
 
-/** The frames that arrive until `count` replies are there. */
+/** Collects frames until they contain `count` replies. */
 export function collectFrames(
   stream: PipelineClient,
   count: number,

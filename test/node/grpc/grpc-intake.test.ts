@@ -1,4 +1,4 @@
-/** Clients that send messages without an end, or never take their answers. */
+/** Tests clients that never finish their messages or never read their responses. */
 import { connect, type ClientHttp2Stream, type IncomingHttpHeaders } from "node:http2";
 import { afterEach, describe, expect, it } from "vitest";
 import { MessageFraming } from "../../../node/grpc/message-framing.js";
@@ -22,7 +22,7 @@ afterEach(async () => {
   expect(fixture.memory.answers.bytes).toBe(0);
 });
 
-/** A stream, and what becomes of it: the status of its end, or how it was reset. */
+/** Opens a stream. `ended` resolves to its final status or to how it was reset. */
 function open(
   path: string,
   metadata: Record<string, string> = {},
@@ -46,7 +46,7 @@ function open(
   return { stream, ended };
 }
 
-/** Opens a pipeline, the `nth` that is open, and leaves it with the first byte of a message. */
+/** Opens the `nth` pipeline and sends only the first byte of a message. */
 async function leaveOpen(nth: number): Promise<ClientHttp2Stream> {
   const { stream } = open(PIPELINE);
   stream.write(Buffer.alloc(1));
@@ -54,7 +54,7 @@ async function leaveOpen(nth: number): Promise<ClientHttp2Stream> {
   return stream;
 }
 
-/** The beginning of a message. */
+/** Returns a message prefix that declares `lengthBytes` but contains only `sentBytes`. */
 function begun(lengthBytes: number, sentBytes: number): Buffer {
   const bytes = Buffer.alloc(5 + sentBytes);
   bytes.writeUInt32BE(lengthBytes, 1);
@@ -154,7 +154,7 @@ it("calls that clients leave open keep no other node out", async () => {
   fixture = await startFixture({ intake: { connectionsMax: 10 } });
   for (let i = 1; i <= 8; i++) await leaveOpen(i);
   expect(await open(PIPELINE).ended).toBe(RESOURCE_EXHAUSTED);
-  // The service is not there, which only a call that was let in can learn.
+  // The fixture lacks these services, so UNIMPLEMENTED proves that the call was admitted.
   for (const path of ["/covey.peer.v1.Peer/Exchange", "/covey.peer.v1.Stores/Compare"])
     expect(await open(path).ended).toBe(UNIMPLEMENTED);
 });

@@ -1,4 +1,4 @@
-/** What nodes that are no members of the cluster can make a member hold. */
+/** Tests how much memory non-members can make a member hold. */
 import { connect, type ClientHttp2Stream } from "node:http2";
 import { afterEach, expect, it } from "vitest";
 import { SystemClock } from "../../../core/system.js";
@@ -60,7 +60,7 @@ function openExchange(node: PeerNode): ClientHttp2Stream {
   return stream;
 }
 
-/** An exchange stream to `node` that begins with the hello of `nodeId`. */
+/** Opens an exchange stream to `node` and sends a hello as `nodeId`. */
 function greet(node: PeerNode, nodeId: string): ClientHttp2Stream {
   const stream = openExchange(node);
   const frame = new FrameWriter();

@@ -1,4 +1,4 @@
-/** Which compression an `Accept-Encoding` gets: the service's choices, as recorded at the end of 2025. */
+/** The compression chosen for each `Accept-Encoding` must match DynamoDB's, as recorded at the end of 2025. */
 import { expect, it } from "vitest";
 import { acceptedCoding } from "../../../node/http/accepted-coding.js";
 

@@ -1,4 +1,7 @@
-/** What the DynamoDB endpoint allows: sizes, times, connections, requests in flight; and clients that go away. */
+/**
+ * Tests the DynamoDB endpoint's limits on sizes, times, connections and requests in flight, and clients that
+ * disconnect.
+ */
 import { once } from "node:events";
 import { connect } from "node:net";
 import { gzipSync } from "node:zlib";
@@ -43,7 +46,7 @@ describe.each(WAYS)("by %s", (way) => {
 
     it("a body that goes on for ever is cut off", async () => {
       const socket = connect(endpoint.port, "127.0.0.1");
-      socket.on("error", () => undefined); // The reset is what the test waits for.
+      socket.on("error", () => undefined); // The test expects a reset.
       socket.write("POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n");
       const chunk = `4000\r\n${"x".repeat(0x4000)}\r\n`;
       const pump = () => {
@@ -110,7 +113,7 @@ describe.each(WAYS)("by %s", (way) => {
     });
 
     it("packed bodies are unpacked only when there is room for what they become", async () => {
-      // An eighth of it is 60 KB.
+      // One eighth of this is 60 KB.
       const strict = await new Endpoint({ way, memoryBytesMax: 480_000 }).start();
       const send = (body: Buffer): ReturnType<Endpoint["send"]> =>
         strict.send({ headers: { ...signedRequest("GetItem"), "content-encoding": "gzip" }, body });

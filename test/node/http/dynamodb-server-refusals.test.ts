@@ -1,4 +1,4 @@
-/** What gets an error in answer: no request of the protocol, wrong credentials, and what the database refuses. */
+/** Tests error responses for malformed requests, bad credentials and database errors. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { CoveyError, type ErrorCode } from "../../../core/errors.js";
 import { Endpoint, SIGNED, WAYS, signedRequest } from "./endpoint.js";

@@ -1,4 +1,4 @@
-/** What the DynamoDB endpoint answers to what it understands, beside the protocol too, and how it starts and stops. */
+/** Tests the DynamoDB endpoint's responses to valid requests, its non-DynamoDB routes, and startup and shutdown. */
 import { once } from "node:events";
 import { connect, createServer as createTcpServer, type AddressInfo } from "node:net";
 import { crc32, deflateSync, gunzipSync, gzipSync, inflateSync } from "node:zlib";

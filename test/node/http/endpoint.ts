@@ -1,4 +1,4 @@
-/** A DynamoDB endpoint on a port of its own with a scripted database behind it, and a plain client that speaks to it. */
+/** A DynamoDB endpoint on its own port, backed by a scripted database, plus a plain HTTP client for it. */
 import { request as httpRequest, type IncomingHttpHeaders } from "node:http";
 import { SystemClock } from "../../../core/system.js";
 import type { Database, RequestContext } from "../../../database/database.js";
@@ -22,7 +22,7 @@ export const LIMITS: HttpLimits = {
   shutdownGraceMs: 5_000,
 };
 
-/** Its pages may use the endpoint; the host name `a` is known. */
+/** Pages from this origin may use the endpoint. The host name `a` is also allowed. */
 export const ALLOWED_ORIGIN = "https://app.example";
 
 export const SIGNED = {
@@ -45,7 +45,7 @@ export interface Call {
   readonly context: RequestContext;
 }
 
-/** Answers every operation with what `answer` returns, and remembers what it was asked. */
+/** Responds to every operation with the result of `answer`, and records the calls. */
 export class ScriptedDatabase implements Pick<Database, "operations" | "execute"> {
   readonly operations = new Set([
     "GetItem",
@@ -68,8 +68,8 @@ export class ScriptedDatabase implements Pick<Database, "operations" | "execute"
 }
 
 /**
- * How a request is served: as an SDK's, on a connection that is kept alive (node/http/fast-path/fast-connection.ts), or by
- * `node:http`, as one that says `Connection: close`.
+ * The code path that serves a request. SDK-style keep-alive requests take the fast path
+ * (node/http/fast-path/fast-connection.ts), and requests with `Connection: close` go to `node:http`.
  */
 export type Way = "fast path" | "node:http";
 export const WAYS: readonly Way[] = ["fast path", "node:http"];
@@ -129,18 +129,18 @@ export class Endpoint {
     return this.#server.stop();
   }
 
-  /** The value of a metric that has no labels. */
+  /** Returns the value of an unlabeled metric. */
   async figure(name: string): Promise<number> {
     const metric = await this.metrics.registry.getSingleMetric(name)!.get();
     return metric.values[0]!.value;
   }
 
-  /** How many connections `node:http` has got. */
+  /** Returns the number of connections handed over to `node:http`. */
   handedOver(): Promise<number> {
     return this.figure("covey_http_connections_handed_over_total");
   }
 
-  /** One request on a connection of its own. */
+  /** Sends one request on a new connection. */
   send(options: {
     method?: string;
     path?: string;

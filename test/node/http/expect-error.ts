@@ -2,7 +2,10 @@ import { crc32 } from "node:zlib";
 import { expect } from "vitest";
 import type { Reply } from "./endpoint.js";
 
-/** A reply is an error as DynamoDB writes it: `member` is where this type of error has its text, if it has one. */
+/**
+ * Asserts that a reply is a DynamoDB-style error. `member` names the field that holds this error type's message, if
+ * any.
+ */
 export function expectError(
   reply: Reply,
   status: number,

@@ -1,4 +1,4 @@
-/** Random request bodies, each with the name of its operation. */
+/** Generates random request bodies, each with its operation name. */
 import fc from "fast-check";
 import { VALID } from "./fuzz-samples.js";
 
@@ -98,7 +98,7 @@ export const body = fc
     for (const one of mutations) mutate(request, one);
     return { operation, text: JSON.stringify(request.input) ?? "" };
   });
-/** The same with one character replaced, so that it may not be JSON. */
+/** Like `body`, with one character replaced, so it may be invalid JSON. */
 export const broken = fc
   .tuple(body, fc.nat(), fc.string({ unit: "binary", maxLength: 3 }))
   .map(([one, at, text]) => ({
@@ -107,7 +107,7 @@ export const broken = fc
       one.text.slice(0, at % (one.text.length + 1)) + text + one.text.slice((at % (one.text.length + 1)) + 1),
   }));
 
-/** Changes one place in a request; `at` counts through all of its members and elements. */
+/** Applies one mutation to a request. `at` indexes into all of its members and array elements. */
 function mutate(request: { input: unknown }, change: Mutation): void {
   const places: [holder: Record<string, unknown>, name: string][] = [];
   const visit = (holder: object, depth: number): void => {
@@ -117,7 +117,7 @@ function mutate(request: { input: unknown }, change: Mutation): void {
     }
   };
   visit(request, 0);
-  // What a number may do, a count of anything, is worth trying more often than its share of the members is.
+  // Numbers often control counts and sizes, so mutate them more often than other members.
   const chosen =
     change.kind === "number" ? places.filter(([holder, key]) => typeof holder[key] === "number") : places;
   const place = chosen[change.at % chosen.length];

@@ -10,11 +10,11 @@ const ITEM = {
 };
 const VALUES = { ":n": { N: "1" }, ":s": { SS: ["y"] } };
 export const TableName = "Fuzzed";
-/** Tests begin at this time. */
+/** The timestamp is the tests' start time. */
 const STREAM_ARN = "arn:aws:dynamodb:us-east-1:000000000000:table/Fuzzed/stream/2026-11-22T00:00:00.000";
 const SHARD_ID = `shardId-${String(Date.UTC(2026, 10, 22)).padStart(20, "0")}-00000000`;
 
-/** One valid request of every kind, as the mutations' beginning. */
+/** One valid request of each kind, used as seeds for mutation. */
 export const VALID: readonly (readonly [operation: string, input: object])[] = [
   ["PutItem", { TableName, Item: ITEM, ReturnValues: "ALL_OLD", ReturnConsumedCapacity: "INDEXES" }],
   [

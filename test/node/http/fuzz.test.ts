@@ -15,9 +15,9 @@ import { Endpoint, LIMITS, SIGNED, WAYS, type Reply } from "./endpoint.js";
 import { body, broken } from "./fuzz-bodies.js";
 import { TableName } from "./fuzz-samples.js";
 
-/** When no time is given: by number, so that a slow machine does as much. */
+/** Number of runs when no duration is set, so that slow machines get the same coverage. */
 const RUNS = 150;
-/** Requests at the same time. */
+/** Number of concurrent requests. */
 const ABREAST = 8;
 const ANSWER_TIMEOUT_MS = 60_000;
 
@@ -87,7 +87,7 @@ describe("fuzzing the DynamoDB endpoint", () => {
         sent += requests.length;
         const replies = await Promise.all(requests.map((one) => send(endpoint, one)));
         for (const [i, reply] of replies.entries()) {
-          // A body that cannot be unpacked gets status 500 from the service too.
+          // DynamoDB also returns status 500 for a body that it cannot decompress.
           const isBroken = /is not valid gzip/.test(reply.text) && requests[i]!.gzip !== "no";
           expect([200, 400, 404, 413, 417, ...(isBroken ? [500] : [])], reply.text).toContain(reply.status);
           answered[reply.status === 200 ? "ok" : "refused"]++;
@@ -177,12 +177,12 @@ async function send(endpoint: Endpoint, one: Request): Promise<Reply> {
   }
 }
 
-/** Null, but for one time in `times`. */
+/** Generates a value once in `times`, and null otherwise. */
 function rarely<T>(arbitrary: fc.Arbitrary<T>, times: number): fc.Arbitrary<T | null> {
   return fc.oneof({ weight: times - 1, arbitrary: fc.constant(null) }, { weight: 1, arbitrary });
 }
 
-/** The first as often as three times the others. */
+/** Picks `first` three times as often as all the others combined. */
 function often<const T extends string>(first: T, ...others: readonly T[]): fc.Arbitrary<T> {
   return fc.oneof(
     { weight: 3, arbitrary: fc.constant(first) },
@@ -195,13 +195,13 @@ function headOf(operation: string): Record<string, string> {
   return { "content-type": "application/x-amz-json-1.0", "x-amz-target": `${service}_20120810.${operation}` };
 }
 
-/** Sends text as it is, stops sending, and resolves to what came back. */
+/** Sends raw text, half-closes the connection, and resolves to the response. */
 function exchange(port: number, text: string): Promise<string> {
   return new Promise((resolve) => {
     let answer = "";
     const socket = connect(port, "127.0.0.1", () => socket.end(Buffer.from(text, "latin1")));
     socket.on("data", (chunk) => (answer += chunk.toString("latin1")));
-    // A connection that is cut off is an answer too.
+    // A reset counts as a valid response.
     socket.on("error", () => undefined);
     socket.on("close", () => resolve(answer));
   });

@@ -1,4 +1,4 @@
-/** A client that writes bytes as they are given, and reads what comes back as a row of answers. */
+/** A client that writes raw bytes and parses the incoming data as a sequence of responses. */
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { signedRequest } from "./endpoint.js";
@@ -11,7 +11,7 @@ export interface RawAnswer {
   readonly text: string;
 }
 
-/** A request as SDKs write it, with `headers` after its own. */
+/** Builds an SDK-style request, with `headers` added after the standard ones. */
 export function rawRequest(
   body: string | Buffer,
   headers: Record<string, string> = {},
@@ -23,14 +23,14 @@ export function rawRequest(
   return Buffer.concat([Buffer.from(`${line}\r\n${lines.join("")}\r\n`), Buffer.from(body)]);
 }
 
-/** Lets the server, which is in this process, read what was written before. */
+/** Yields to the event loop so that the in-process server can read pending data. */
 export async function turns(count = 2): Promise<void> {
   for (let i = 0; i < count; i++) await new Promise((resolve) => setImmediate(resolve));
 }
 
 export class RawClient {
   readonly socket: Socket;
-  /** Settles when the connection is closed, by whichever side, with or without a reset. */
+  /** Resolves when either side closes or resets the connection. */
   readonly closed: Promise<void>;
   #isClosed = false;
   #received: Buffer[] = [];
@@ -45,7 +45,7 @@ export class RawClient {
 
   private constructor(socket: Socket) {
     this.socket = socket;
-    socket.on("error", () => undefined); // `close` follows.
+    socket.on("error", () => undefined); // A `close` event follows.
     socket.on("data", (chunk: Buffer) => {
       this.#received.push(chunk);
       this.#heard();
@@ -67,7 +67,7 @@ export class RawClient {
     this.socket.write(bytes);
   }
 
-  /** Writes in pieces that arrive as such. */
+  /** Writes the bytes in pieces that the server receives separately. */
   async writePieces(bytes: Buffer, ends: readonly number[]): Promise<void> {
     let from = 0;
     for (const end of [...ends, bytes.length]) {
@@ -78,7 +78,7 @@ export class RawClient {
     }
   }
 
-  /** The next answer. Rejects when the connection ends before it is complete. */
+  /** Returns the next response. Rejects if the connection closes before it is complete. */
   async answer(): Promise<RawAnswer> {
     for (;;) {
       const answer = this.#take();
@@ -88,7 +88,7 @@ export class RawClient {
     }
   }
 
-  /** What came and is no answer yet. */
+  /** Returns the received data that has not been parsed as a response yet. */
   unread(): string {
     return Buffer.concat(this.#received).toString("latin1");
   }

@@ -1,4 +1,6 @@
-/** Refusals of writes that SDKs repeat: what the next attempt is taken for, and what its client is told. */
+/**
+ * Tests SDK retries of rejected writes: whether the next attempt counts as a retry, and which error the client gets.
+ */
 import { describe, expect, it } from "vitest";
 import { CoveyError, throttled } from "../../../core/errors.js";
 import { noHeaders } from "../../../node/http/request-headers.js";
@@ -31,7 +33,7 @@ describe("an SDK's attempt at a write", () => {
       expect(attempt.retry).toBe(false);
       expect(attempts.failed(attempt, throttled("writes"))).toMatchObject(THROTTLED);
     }
-    // The fourth was made elsewhere.
+    // The fourth attempt went to another node.
     const fifth = begin(attempts, "attempt=5; max=9");
     expect(fifth.retry).toBe(true);
     expect(attempts.failed(fifth, throttled("writes"))).toMatchObject(UNKNOWN);

@@ -1,6 +1,6 @@
 import { SystemClock } from "../../../core/system.js";
 
-/** A clock that can be put forward: what is done at intervals is done then, and only then. */
+/** A clock that can be advanced manually. Interval callbacks run only when it is advanced. */
 export class SteppedClock extends SystemClock {
   #aheadMs = 0;
   readonly #regular = new Set<() => void>();
@@ -19,7 +19,7 @@ export class SteppedClock extends SystemClock {
     for (const callback of this.#regular) callback();
   }
 
-  /** How many things are done at intervals. */
+  /** Number of active intervals. */
   get regular(): number {
     return this.#regular.size;
   }

@@ -1,4 +1,7 @@
-/** What web pages can do at the DynamoDB endpoint, by the headers that browsers send. In a real one: test/end-to-end/security/web-page.test.ts. */
+/**
+ * Tests web page access to the DynamoDB endpoint, using the headers that browsers send. See
+ * test/end-to-end/security/web-page.test.ts for a real browser.
+ */
 import { DynamoDBClient, GetItemCommand } from "@aws-sdk/client-dynamodb";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { PageGuard } from "../../../node/page-guard.js";

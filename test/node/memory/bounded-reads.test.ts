@@ -9,7 +9,7 @@ let clock: ManualClock;
 let memory: MemoryShare;
 let answers: MemoryShare;
 let reads: BoundedReads;
-/** Those under way, in the order of their beginning. */
+/** Reads in progress, in start order. */
 let begun: { readonly operation: string; readonly finish: () => void }[];
 
 beforeEach(() => {

@@ -7,7 +7,7 @@ it("refuses what does not fit, and keeps an eighth for small pieces", () => {
   const share = new MemoryShare("things", 800_000);
   share.take(600_000);
   expect(() => share.take(150_000)).toThrow("too many requests in flight (limit: memory for things)");
-  // Not by parts either.
+  // Splitting a large piece into parts does not get around the limit.
   expect(share.fits(10_000, 100_000)).toBe(true);
   expect(share.fits(110_000, 150_000) || share.fits(150_000)).toBe(false);
   for (let i = 0; i < 4; i++) share.take(50_000);

@@ -1,4 +1,3 @@
-/** What a scrape says of a disk that does not respond. */
 import { tmpdir } from "node:os";
 import { Registry } from "prom-client";
 import { expect, it } from "vitest";

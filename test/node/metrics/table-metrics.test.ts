@@ -16,7 +16,7 @@ describe("metrics by table", () => {
     metrics = new TableMetrics(registry, () => nowMs);
   });
 
-  /** The values of a metric by its labels. */
+  /** Returns a metric's values, keyed by labels. */
   async function figures(name: string): Promise<Record<string, number>> {
     const lines = (await registry.metrics()).split("\n").filter((line) => line.startsWith(`${name}{`));
     return Object.fromEntries(

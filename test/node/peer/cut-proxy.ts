@@ -1,6 +1,4 @@
-/**
- * A TCP proxy that can do what a cut network does: hold established connections open and carry nothing.
- */
+/** A TCP proxy that simulates a network partition by keeping connections open without forwarding data. */
 import { connect, createServer, type AddressInfo, type Server, type Socket } from "node:net";
 
 export class CutProxy {
@@ -31,7 +29,7 @@ export class CutProxy {
     return `127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** Connections made so far, beginning with number `from`, carry nothing any more, and stay. New ones work. */
+  /** Stops forwarding on existing connections from index `from` on, but keeps them open. New connections still work. */
   hang(from = 0): void {
     for (const { client, upstream } of [...this.#pairs].slice(from)) {
       client.unpipe();
@@ -41,7 +39,7 @@ export class CutProxy {
     }
   }
 
-  /** The side that dialled loses its connections; the other side keeps them and hears nothing. */
+  /** Closes the dialing side's connections. The other side's stay open and go silent. */
   dropClients(): void {
     for (const { client, upstream } of this.#pairs) {
       client.unpipe();
@@ -50,7 +48,7 @@ export class CutProxy {
     }
   }
 
-  /** Both sides lose their connections, as when a process is killed. */
+  /** Closes both sides' connections, as when a process is killed. */
   drop(): void {
     for (const { client, upstream } of this.#pairs) {
       client.destroy();

@@ -1,4 +1,4 @@
-/** Frames written and read by our own code, held against the contract in peer.proto as protobufjs understands it. */
+/** Checks our frame encoder and decoder against protobufjs's reading of peer.proto. */
 import fc from "fast-check";
 import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
@@ -159,7 +159,7 @@ describe("frames", () => {
     const bytes = write([{ kind: "control", topic: "t", bytes: Uint8Array.of(1, 2, 3) }]);
     const [message] = read(bytes).messages as [ControlMessage];
     expect(message.bytes.buffer).toBe(bytes.buffer);
-    // A plain Uint8Array: `slice` of a Buffer would be one more view, where its users expect a copy.
+    // It must be a plain Uint8Array, because callers expect `slice` to copy and a Buffer's returns a view.
     expect(Buffer.isBuffer(message.bytes)).toBe(false);
   });
 
@@ -188,7 +188,7 @@ describe("frames", () => {
   });
 
   it("with a field out of order are refused: its value would be missed", () => {
-    // A Digest whose position names its epoch before its partition.
+    // A Digest whose position has the epoch field before the partition field.
     const bytes = Buffer.from([(6 << 3) | 2, 8, (8 << 3) | 2, 6, (1 << 3) | 2, 4, 2 << 3, 1, 1 << 3, 1]);
     expect(readFrame(bytes, new RememberedStrings())).toEqual({
       kind: "refused",
@@ -242,14 +242,14 @@ describe("frames", () => {
   });
 });
 
-/** The contract's names for fields that are called otherwise in the code. */
+/** Maps field names in the code to their .proto names, where they differ. */
 const CONTRACT_NAMES: Readonly<Record<string, string>> = {
   matchedEverywhere: "matchIndex",
   command: "payload",
   question: "round",
 };
 
-/** The numbers that a schema gives to its fields. */
+/** Returns a schema's field numbers. */
 function fieldsOf(
   schema: Schema<object>,
   onNested: (name: string, schema: Schema<object>) => void,

@@ -1,4 +1,4 @@
-/** Peer streams are gRPC, although no gRPC library makes them (docs/adr/0012). */
+/** Peer streams must be valid gRPC, even though they do not use a gRPC library (docs/adr/0012). */
 import {
   Client,
   credentials,
@@ -22,7 +22,7 @@ const { path, requestSerialize, responseDeserialize } = PEER_SERVICE.exchange;
 const peers = new PeerGroup();
 afterEach(() => peers.stop());
 
-/** Resolves to the address of a server of grpc-js. */
+/** Starts a grpc-js server and resolves to its address. */
 async function serve(exchange: (call: ServerDuplexStream<Buffer, Buffer>) => void): Promise<string> {
   const server = new Server();
   onTestFinished(() => server.forceShutdown());
@@ -66,7 +66,7 @@ it("links two nodes through a server and a client of grpc-js, and ends the call 
   expect(b.linkTo(a).exchange.lastGoodbye).toBe("stopping");
 });
 
-/** Why a node says that its stream to `address` has closed. */
+/** Returns the log entry in which a node reports why its stream to `address` closed. */
 async function failureAt(address: string): Promise<string> {
   const a = await peers.node("a");
   a.transport.setPeers(new Map([["b", { address }]]));

@@ -1,4 +1,4 @@
-/** The Peer service as grpc-js needs it, with frames as the bytes they are. */
+/** The Peer service definition for grpc-js, with frames passed as raw bytes. */
 import type { MethodDefinition } from "@grpc/grpc-js";
 
 export const PEER_SERVICE = { exchange: streamMethod("Exchange"), bulk: streamMethod("Bulk") };

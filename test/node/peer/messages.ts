@@ -1,4 +1,3 @@
-/** Arbitrary peer messages, for property tests. */
 import fc from "fast-check";
 import type { Ballot } from "../../../core/ballot.js";
 import type { LogEntry, PeerMessage } from "../../../replication/messages.js";
@@ -26,10 +25,10 @@ const pair = fc.oneof(
 
 const rows = fc.array(fc.record({ key: bytes, value: bytes }), { maxLength: 5 });
 
-/** Most requests have none. */
+/** Most requests are not traced. */
 const trace = fc.option(fc.string({ minLength: 1, maxLength: 60 }), { nil: undefined });
 
-/** What every message between replicas has. */
+/** Fields common to all messages between replicas. */
 const replica = { partition: small, epoch: count };
 
 export const messagesByKind = {

@@ -1,4 +1,4 @@
-/** The nodes of one test, and the proxies between them; all stop with it. */
+/** Tracks a test's nodes and proxies so that they can be stopped together. */
 import { CutProxy } from "./cut-proxy.js";
 import { linked, PeerNode, type PeerNodeOptions } from "./peer-node.js";
 
@@ -15,7 +15,7 @@ export class PeerGroup {
     return started;
   }
 
-  /** Two nodes that know each other and are linked; `a` opens. */
+  /** Starts two linked nodes. `a` dials `b`. */
   async pair(options: PeerNodeOptions = {}): Promise<[a: PeerNode, b: PeerNode]> {
     const [a, b] = [await this.node("a", options), await this.node("b", options)];
     a.setPeers([b]);
@@ -24,7 +24,7 @@ export class PeerGroup {
     return [a, b];
   }
 
-  /** Like `pair`, with the opener's connections passing a proxy. */
+  /** Like `pair`, but `a` connects through a proxy. */
   async pairThroughProxy(
     options: PeerNodeOptions = {},
   ): Promise<[a: PeerNode, b: PeerNode, proxy: CutProxy]> {

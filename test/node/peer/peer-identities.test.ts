@@ -1,4 +1,4 @@
-/** Who gets a link and who is refused: nodes of other clusters, other stores, and strangers. */
+/** Tests which peers get a link, and that other clusters, wrong stores and unknown callers are rejected. */
 import { Client, credentials } from "@grpc/grpc-js";
 import { afterEach, describe, expect, it } from "vitest";
 import { readFrame } from "../../../node/peer/frame-reader.js";
@@ -17,7 +17,7 @@ const peers = new PeerGroup();
 afterEach(() => peers.stop());
 
 describe("identities", () => {
-  /** Why `a` has no link to `b`, once it was told. */
+  /** Waits for `a` to receive a goodbye from `b`, and returns the reason. */
   async function refusal(a: PeerNode, b: PeerNode): Promise<string> {
     a.setPeers([b]);
     b.setPeers([a]);
@@ -56,7 +56,7 @@ describe("identities", () => {
     a.transport.setPeers(new Map([["b", { address: b.address }]]));
     b.transport.setPeers(new Map([["a", { address: a.address }]]));
     await linked(a, b);
-    // Learning the right one changes nothing, learning that it is another ends the link.
+    // Learning the correct store id keeps the link. Learning a different one closes it.
     a.setPeers([b]);
     expect(a.isLinked(b)).toBe(true);
     a.transport.setPeers(new Map([["b", { storeId: "another", address: b.address }]]));
@@ -126,7 +126,7 @@ describe("nodes without a cluster", () => {
 });
 
 describe("a stranger", () => {
-  /** Opens a stream by hand, sends `frames`, and answers the goodbye. */
+  /** Opens a raw stream, sends `frames`, and returns the goodbye. */
   async function goodbyeTo(target: PeerNode, frames: readonly Buffer[]): Promise<Goodbye | undefined> {
     const client = new Client(target.address, credentials.createInsecure());
     const { path, requestSerialize, responseDeserialize } = PEER_SERVICE.exchange;
@@ -187,7 +187,7 @@ describe("a stranger", () => {
     frame.message(CATCH_UP);
     const known = frame.take();
     frame.goodbye({ reason: "stopping", detail: "" });
-    // A Record whose only field is an empty message of number 77.
+    // A Record containing only field 77, an empty message.
     const unknown = Buffer.from([(6 << 3) | 2, 3, 0xea, 0x04, 0]);
     await goodbyeTo(b, [
       hello(PROTOCOL_VERSION),

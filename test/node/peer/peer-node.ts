@@ -1,4 +1,4 @@
-/** One end of peer links for tests: a transport, the gRPC server it hangs on, and what its listener was told. */
+/** One end of a peer link for tests: a transport, its gRPC server, and a record of its listener's events. */
 import { Server, ServerCredentials } from "@grpc/grpc-js";
 import { pino } from "pino";
 import { vi } from "vitest";
@@ -18,7 +18,7 @@ import { TlsAcceptor } from "../../../node/tls/tls-acceptor.js";
 
 export const CLUSTER = "c1";
 
-/** The system's clock, but repeated calls come when the test says so. */
+/** The system clock, except that interval callbacks only run on `beat`. */
 export class BeatClock extends SystemClock {
   readonly #callbacks = new Set<() => void>();
 
@@ -35,12 +35,12 @@ export class BeatClock extends SystemClock {
 export interface PeerNodeOptions {
   readonly storeId?: string;
   readonly bootCount?: number;
-  /** With them, the node uses TLS. */
+  /** Enables TLS. */
   readonly certificates?: NodeCertificates;
   readonly operator?: OperatorCertificate;
   readonly clusterId?: string;
   readonly limits?: Partial<PeerLimits>;
-  /** What watches over the node's server. */
+  /** Creates the intake that enforces limits on the node's server. */
   readonly intake?: (transport: PeerTransport) => GrpcIntake;
 }
 
@@ -100,7 +100,7 @@ export class PeerNode {
     if (clusterId !== "") this.transport.setClusterId(clusterId);
   }
 
-  /** Binds a server, to a new port. */
+  /** Binds a new server to a new port. */
   async listen(): Promise<void> {
     this.#server = new Server();
     const port = await new Promise<number>((resolve, reject) => {
@@ -115,12 +115,12 @@ export class PeerNode {
     this.address = `127.0.0.1:${port}`;
   }
 
-  /** Cuts every connection that was made to this node. */
+  /** Drops all incoming connections. */
   breakServer(): void {
     this.#server.forceShutdown();
   }
 
-  /** `through` replaces the address of a peer. */
+  /** `through` overrides the addresses of individual peers. */
   setPeers(peers: readonly PeerNode[], through: ReadonlyMap<PeerNode, string> = new Map()): void {
     this.transport.setPeers(
       new Map(
@@ -161,7 +161,7 @@ export function numbered(number: number, bytes = new Uint8Array(0)): ControlMess
   return { kind: "control", topic: String(number), bytes };
 }
 
-/** Waits for the network to bring about what must come. */
+/** Polls until the condition holds. */
 export function until(what: () => boolean): Promise<void> {
   return vi.waitFor(
     () => {

@@ -1,4 +1,7 @@
-/** The links between nodes: order, breaks, the bulk stream, stopping. Who gets one: peer-identities.test.ts. */
+/**
+ * Tests links between nodes: ordering, failures, the bulk stream and shutdown. See peer-identities.test.ts for
+ * admission.
+ */
 import { afterEach, describe, expect, it } from "vitest";
 import { bulkLimits, DEFAULT_PEER_LIMITS } from "../../../node/peer/peer-limits.js";
 import type { ControlMessage, PeerMessage } from "../../../replication/messages.js";
@@ -14,7 +17,7 @@ function beat(...nodes: PeerNode[]): void {
   for (const one of nodes) one.clock.beat();
 }
 
-/** One heartbeat of both, which both exchanges hear. */
+/** Triggers a heartbeat on both nodes and waits until each has received the other's. */
 async function beatAndHear(a: PeerNode, b: PeerNode): Promise<void> {
   const seen = b.linkTo(a).exchange.framesReceived;
   const heard = a.linkTo(b).exchange.framesReceived;
@@ -203,7 +206,7 @@ describe("a link that breaks", () => {
     await until(() => a.isLinked(b));
     a.sendNumber(b, sent);
     await until(() => b.numbers.at(-1) === sent);
-    // What arrived is a beginning of what was sent, and then what came after the reset.
+    // Apart from the message sent after the reset, the received messages must be a prefix of those sent.
     const numbers = b.numbers.slice(0, -1);
     expect(numbers).toEqual(numbers.map((_, i) => i));
   });

@@ -20,7 +20,7 @@ it("replaces a connection that has gone silent", async () => {
   await expect.poll(ask, { timeout: 5_000 }).toMatchObject({ own });
 
   proxy.hang();
-  // Shortens the deadline of each question.
+  // Shorten each request's deadline.
   const early = vi.spyOn(clock, "wallMs").mockImplementation(() => Date.now() - 980);
   for (let i = 0; i < 5; i++) expect(await ask()).toBe("later");
   early.mockRestore();

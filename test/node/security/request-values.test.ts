@@ -1,4 +1,4 @@
-/** What a request may hold before it is authorized (W8). */
+/** Tests the limits on a request's contents before it is authorized (W8). */
 import { expect, it, onTestFinished } from "vitest";
 import { batchGetItem } from "../../../database/operations/items/batch-get-item.js";
 import { batchWriteItem } from "../../../database/operations/items/batch-write-item.js";

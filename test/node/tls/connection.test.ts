@@ -1,4 +1,4 @@
-/** How commands and the client library reach a node that uses TLS, and one that does not. */
+/** Tests how CLI commands and the client library connect to nodes with and without TLS. */
 import { Client } from "@grpc/grpc-js";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
@@ -21,7 +21,7 @@ import { operatorFiles, SILENT, temporaryFile, tlsOf } from "./fixture.js";
 
 const [OLD, NEW] = [new ClusterSecret(), new ClusterSecret()];
 
-/** The returned function tells by which access key a request was signed. */
+/** Starts a server. The returned function sends a request and resolves to the access key that signed it. */
 async function serve(tls?: NodeTls): Promise<(connection: Connection, host?: string) => Promise<string>> {
   const server = createServer(({ headers }, response) =>
     response.end(/Credential=(\w+)/.exec(headers.authorization ?? "")?.[1]),
@@ -40,7 +40,10 @@ function fileWith(content: string): string {
   return file;
 }
 
-/** Of a node without services. The returned function gives the error of a call: UNIMPLEMENTED if it got through. */
+/**
+ * Starts a gRPC server without services. The returned function resolves to a call's error, which is UNIMPLEMENTED if
+ * the call reached the server.
+ */
 async function grpcCaller(
   secret: ClusterSecret,
   options: boolean | TlsOptions | undefined,

@@ -1,4 +1,3 @@
-/** Certificates and files for the tests of TLS. */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,7 +12,7 @@ import type { NodeTls } from "../../../node/tls/node-tls.js";
 export const DAY_MS = 24 * 3_600_000;
 export const SILENT = pino({ level: "silent" });
 
-/** For the store that a PeerNode with this id has. */
+/** Returns certificates that match the store id of a `PeerNode` with this id. */
 export function certificatesOf(
   nodeId: string,
   secrets: ClusterSecrets,
@@ -29,7 +28,7 @@ export function certificatesOf(
   });
 }
 
-/** Of the node "b". Its handshakes have longer than any test. */
+/** Returns TLS settings for node "b", with a handshake timeout longer than any test. */
 export function tlsOf(secrets: ClusterSecrets, more: Partial<NodeTls> = {}): NodeTls {
   return {
     certificates: certificatesOf("b", secrets),
@@ -47,7 +46,7 @@ export function temporaryFile(name: string): string {
   return join(directory, name);
 }
 
-/** A self-signed RSA certificate for 127.0.0.1, made by OpenSSL. */
+/** Generates a self-signed RSA certificate for 127.0.0.1 with OpenSSL. */
 export function operatorFiles(): { tlsCertFile: string; tlsKeyFile: string } {
   const files = { tlsCertFile: temporaryFile("cert.pem"), tlsKeyFile: temporaryFile("key.pem") };
   const request = "req -x509 -newkey rsa:2048 -nodes -subj /CN=operator -addext subjectAltName=IP:127.0.0.1";

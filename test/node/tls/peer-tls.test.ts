@@ -21,7 +21,7 @@ import { certificatesOf, DAY_MS, operatorFiles, SILENT, tlsOf } from "./fixture.
 const [OLD, NEW] = [new ClusterSecret(), new ClusterSecret()];
 const ours = (): ClusterSecrets => new ClusterSecrets([OLD]);
 
-/** "a" opens the streams. Certificates that are not given are the right ones. */
+/** Starts two nodes, with valid certificates unless overridden. "a" opens the streams. */
 async function pair(
   options: Partial<Record<string, PeerNodeOptions>> = {},
 ): Promise<Record<"a" | "b", PeerNode>> {
@@ -36,7 +36,7 @@ async function pair(
   return { a, b };
 }
 
-/** One heartbeat of each, and a message behind it. */
+/** Sends a heartbeat from each node, followed by a message. */
 async function beat(a: PeerNode, b: PeerNode): Promise<void> {
   for (const [from, to] of [
     [a, b],

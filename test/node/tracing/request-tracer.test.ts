@@ -47,7 +47,7 @@ describe("a request tracer", () => {
   });
 });
 
-/** As much of an SDK as is asked for. */
+/** A minimal stub of a tracing SDK. */
 function sdkTracer(
   isRecording: boolean,
   started: { kind: SpanKind | undefined; parent: string | undefined }[],

@@ -20,7 +20,7 @@ import {
 } from "../../simulator/world/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-/** So little log that a short absence needs a snapshot, in many chunks. */
+/** Keeps so little log that even a short outage requires a snapshot, sent in many chunks. */
 const SHORT_LOG: Partial<ReplicationSettings> = {
   logBytesKept: 500,
   hintBytesMax: 1_000,
@@ -28,7 +28,7 @@ const SHORT_LOG: Partial<ReplicationSettings> = {
   consensus: { ...DEFAULT_REPLICA_SETTINGS, tailBytesMax: 500 },
 };
 
-/** Three nodes with one partition; the third one goes away and comes back. */
+/** Three nodes with one partition. The third node goes down and comes back. */
 class Scene {
   readonly world = new World(1);
   readonly cluster: SimulatedCluster;
@@ -46,7 +46,7 @@ class Scene {
     return this.cluster.nodes[2]!;
   }
 
-  /** What the third node's disk holds under one of its own keys. */
+  /** Whether the third node's disk has this local key. */
   local(key: Uint8Array): boolean {
     return this.away.disk.rowsNow(0, { gte: key, lt: Uint8Array.of(...key, 0), limit: 1 }).length > 0;
   }
@@ -69,13 +69,15 @@ class Scene {
     for (let i = 0; i < count; i++) await this.write({ kind: "put", key: `k${i}`, value: value + i });
   }
 
-  /** What the third node itself holds. */
+  /** Reads from the third node's own replica. */
   async read(...keys: string[]): Promise<(number | null)[]> {
     const read = this.away.driver.read(0, encodeRead(keys), { consistency: "eventual" });
     return decodeRead(await this.world.within(2_000, read));
   }
 
-  /** Passes until the third node is given the first part of a copy, which `change` may change before. */
+  /**
+   * Runs until the third node receives the first chunk of a transfer. `change` can modify the chunk before delivery.
+   */
   async firstChunk(change: (chunk: TransferChunk) => void = () => undefined): Promise<void> {
     let given = false;
     this.cluster.network.tap = (_from, to, message): void => {
@@ -88,7 +90,7 @@ class Scene {
     if (!given) throw new Error("no transfer began");
   }
 
-  /** The third node misses so much that only a snapshot helps. */
+  /** Makes the third node fall so far behind that it needs a snapshot. */
   async missMuch(): Promise<void> {
     await this.put(20);
     await this.pass(1_000);
@@ -250,7 +252,7 @@ describe("a transfer", () => {
     await scene.world.run(scene.world.nowMs + 1_000, () => scene.local(INSTALLING_KEY));
     scene.away.crash({ powerCut: false });
     await scene.cluster.startNode(scene.away);
-    // Now only a copy that ends one entry below that one is to be had.
+    // From now on, every available copy ends one entry earlier than the interrupted one.
     scene.cluster.network.tap = (_from, to, message): void => {
       if (message.kind === "transferChunk" && to === scene.away.nodeId)
         (message as { appliedIndex: number }).appliedIndex = lastIndex - 1;
@@ -324,7 +326,7 @@ describe("a transfer", () => {
   it("that one peer refuses is asked of another one", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.missMuch();
-    // Whoever is asked first goes on refusing.
+    // The first peer to be asked keeps refusing.
     let refusing: string | undefined;
     scene.cluster.network.tap = (from, _to, message): void => {
       if (message.kind !== "transferChunk") return;
@@ -375,7 +377,10 @@ describe("a transfer", () => {
 });
 
 describe("a replica without a vote that had promised itself more than its peers reach", () => {
-  /** It may have accepted entries under a ballot of its own, and waits for a copy that ends under a greater one. */
+  /**
+   * Quarantines the replica as if it had accepted entries under its own ballot, so that it needs a copy with a higher
+   * ballot.
+   */
   function loseVote(node: SimulatedNode, round: number): void {
     const replica = node.driver.replicaOf(0)!;
     const ballot: Ballot = { round, nodeId: node.nodeId, boot: 1 };
@@ -383,7 +388,7 @@ describe("a replica without a vote that had promised itself more than its peers 
     replica.quarantine(new Error("for a test"));
   }
 
-  /** Nobody but the first node tells how far it is: so that one, which leads, is asked for copies. */
+  /** Hides all progress reports except the leader's (n1), so that copies are requested from it. */
   function onlyFirstTells(cluster: SimulatedCluster): void {
     cluster.network.tap = (from, _to, message): void => {
       if (message.kind === "digest" && from !== "n1")
@@ -408,7 +413,7 @@ describe("a replica without a vote that had promised itself more than its peers 
     await scene.world.run(scene.world.nowMs + 20_000, () => asks);
     expect(asks).toBe(true);
 
-    /** Whom it asks to take a ballot when `from` says whose it has promised. */
+    /** Returns the nodes that are asked to take over after `from` reports its promise to `promisedTo`. */
     const asked = async (from: string, promisedTo: string, ballot = question): Promise<string[]> => {
       const promised: Ballot = { round: 77, nodeId: promisedTo, boot: 1 };
       const askedNodes: string[] = [];
@@ -462,7 +467,7 @@ describe("a replica without a vote that had promised itself more than its peers 
     onlyFirstTells(cluster);
     const { promised, isLeading } = n1!.driver.replicaOf(0)!.consensus;
     expect(isLeading).toBe(true);
-    // Each of them is the first that the other one would ask.
+    // Each of these two would ask the other first.
     for (const node of [n2!, n3!]) loseVote(node, promised.round);
     await world.run(world.nowMs + 40_000);
     expect(cluster.nodes.map(({ driver }) => driver.replicaOf(0)!.consensus.canVote)).toEqual(

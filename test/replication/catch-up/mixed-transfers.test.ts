@@ -1,6 +1,7 @@
 /**
- * Goal: a replica's copy is all of one snapshot and nothing else (R18). Method: n3 gets a copy of one row per chunk, while
- * its disk stalls, its replica is reopened, or messages come late or twice. Then its rows are compared with its source's.
+ * Goal: a replica's copy consists of exactly one snapshot (R18). Method: n3 receives a copy at one row per chunk while
+ * its disk stalls, its replica is reopened, or messages are delayed or duplicated. Its rows are then compared with the
+ * source's.
  */
 import { beforeEach, expect, test } from "vitest";
 import { SCRUBBED_RANGES } from "../../../replication/log/records.js";
@@ -46,7 +47,7 @@ function putAll(value: number): Promise<unknown> {
   return world.within(8_000, n1.driver.write(0, command, {}));
 }
 
-/** Runs until such a message arrives. */
+/** Runs until a matching message arrives. */
 async function next(isWanted: (message: PeerMessage) => boolean): Promise<Envelope> {
   let found: Envelope | undefined;
   cluster.network.tap = (from, to, message) => {
@@ -57,7 +58,7 @@ async function next(isWanted: (message: PeerMessage) => boolean): Promise<Envelo
   return found;
 }
 
-/** Holds the sync that begins the next transfer for six seconds, and changes all rows meanwhile. */
+/** Stalls the next transfer's first sync for six seconds, and changes all rows in the meantime. */
 async function stallFirstChunk(): Promise<Envelope> {
   const request = await next(isRequest);
   n3.disk.slowness = 6_000;
@@ -68,7 +69,7 @@ async function stallFirstChunk(): Promise<Envelope> {
   return request;
 }
 
-/** At the moment when it gets its vote, n3 has the rows that belong to its applied index: `before`, or those of now. */
+/** Asserts that when n3 regains its vote, its rows match its applied index: either `before` or the current rows. */
 async function expectOneSnapshot(before = rowsOf(n1)): Promise<void> {
   await world.run(world.nowMs + 60_000, () => replica().consensus.canVote);
   expect(replica().consensus.canVote).toBe(true);
@@ -138,7 +139,7 @@ test("the last chunk for a replica that was closed does not finish its successor
   await world.within(1_000, n3.driver.dropData(0));
   await reconfigure(3, ["n3"]);
   const { to: source } = await next(isRequest);
-  // A chunk has the epoch at which its rows had been read, not that of its request.
+  // A chunk carries the epoch in effect after its rows were read, not the epoch of its request.
   n3.driver.onMessage(source, { ...message, ...replica().consensus.header });
   await expectOneSnapshot();
 });

@@ -1,4 +1,4 @@
-/** A partition with replicas on n1, n2 and n3 in a cluster of four: n4 is the one that can stand in. */
+/** A four-node cluster with one partition on n1, n2 and n3, which leaves n4 as the stand-in. */
 import { describe, expect, it } from "vitest";
 import type { HintsAnswer, PartitionMessage } from "../../../replication/messages.js";
 import { hintOf, HINTS_END, HINTS_START } from "../../../replication/log/records.js";
@@ -53,7 +53,7 @@ class Scene {
     }
   }
 
-  /** The third node goes away and misses ten writes, the last of which is 109. */
+  /** Crashes the third node so that it misses ten writes. The last one writes 109. */
   async missTen(): Promise<void> {
     await this.cluster.start();
     await this.pass(200);
@@ -112,15 +112,15 @@ describe("a stand-in", () => {
     expect(await scene.read(third, "k9")).toBe(109);
     const { entriesCaughtUp, transfersBegun } = third.driver.handoff;
     expect(transfersBegun).toBe(0);
-    // It may have missed entries of the system group too.
+    // The node may also have missed system group entries.
     expect(entriesCaughtUp).toBeGreaterThanOrEqual(10);
     expect(scene.standIn.driver.handoff.entriesHandedOver).toBe(entriesCaughtUp);
-    // A replica and its stand-in are no majority.
+    // A replica and its stand-in do not form a majority.
     const command = encodeCommand({ kind: "put", key: "x", value: 1 });
     const deadlineMs = third.clock.monotonicMs() + 3_000;
     const write = third.driver.write(0, command, { deadlineMs });
     await expect(scene.world.within(6_000, write)).rejects.toMatchObject({ code: "ServiceUnavailable" });
-    // It stays the last copy as long as nobody says otherwise.
+    // The stand-in keeps its entries until another replica says they can be dropped.
     expect(scene.kept).toBe(10);
   });
 
@@ -178,7 +178,7 @@ describe("a stand-in", () => {
   it("drops what it has when the partition's configuration changes: a recovery may have given it up (R33)", async () => {
     const scene = new Scene();
     await scene.missTen();
-    // Nobody can give it anything under the new epoch.
+    // Crash the other replicas, so that the stand-in receives nothing under the new epoch.
     scene.nodes[0].crash({ powerCut: false });
     scene.nodes[1].crash({ powerCut: false });
     const [partition, system] = scene.cluster.configurations;

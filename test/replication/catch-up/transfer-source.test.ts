@@ -1,4 +1,7 @@
-/** A source serves two snapshots at once. Here two receivers ask for their first chunk and fall silent, and a third asks. */
+/**
+ * A source serves at most two snapshots concurrently. Here two receivers request their first chunk and go silent, and
+ * then a third one asks.
+ */
 import { beforeEach, expect, test } from "vitest";
 import { SimulatedCluster } from "../../simulator/cluster.js";
 import { encodeCommand } from "../../simulator/world/register-machine.js";
@@ -24,7 +27,7 @@ async function configureSource(epoch: number, learners: readonly string[]): Prom
   await world.within(1_000, cluster.nodeOf("n1").driver.reconfigure(configurations));
 }
 
-/** Asks n1 for a first chunk, which never arrives. */
+/** Requests a first chunk from n1, drops the reply, and returns whether the request was accepted. */
 async function isServed(receiver: string): Promise<boolean | undefined> {
   let served: boolean | undefined;
   cluster.network.intercept = ({ to, message }) => {

@@ -77,7 +77,7 @@ describe("a transfer", () => {
       const transferId = firstIdOf(bootIdOf(node.identity.startId)) + transfer;
       const about = { partition: 0, epoch: 1, transferId, appliedIndex, appliedBallot: lastBallot };
       const chunk = { kind: "transferChunk", ...about, rows: [], checksum: 0, last, refused: false } as const;
-      // It asks one peer or the other.
+      // The replica may have asked either peer, so reply from both.
       for (const peer of ["n1", "n2"]) catchUp.receive(peer, chunk);
       await world.run(world.nowMs + 5_500);
     };
@@ -96,7 +96,7 @@ describe("a transfer", () => {
       consensus: { ...DEFAULT_REPLICA_SETTINGS, tailBytesMax: 100 },
     });
     const [a, , away] = nodes;
-    // Rows that are transferred before the one that is read.
+    // These rows are transferred before the one that the test reads.
     const keys = Array.from({ length: 20 }, (_, i) => `a${i}`);
     const others = encodeCommand({ kind: "putAll", keys, value: 0 });
     await world.within(8_000, a.driver.write(0, others, {}));
@@ -131,7 +131,7 @@ test("an entry that was replaced while it was read for a peer is not handed over
     }
   };
   cut(true);
-  // It logs an entry that nobody else gets; meanwhile the others commit another one at its index.
+  // The old leader logs an entry that no other node receives, while the others commit a different entry at that index.
   const lost = old.driver.write(0, encodeCommand({ kind: "put", key: "x", value: 2 }), {});
   lost.catch(() => undefined);
   await world.run(world.nowMs + 4_000);

@@ -17,7 +17,7 @@ describe("a follower's progress", () => {
     for (let i = 0; i < count; i++)
       tail.append({ index: tail.lastIndex + 1, ballot, bytes: new Uint8Array(ENTRY_BYTES) });
   };
-  /** Takes what is to be sent now: for each Accept its previous index and its last one. */
+  /** Takes the pending Accepts and returns each one's previous and last index. */
   const sent = (nowMs = 0): [number, number][] =>
     follower
       .next(tail, BOUNDS, nowMs, { commitIndex, tell: true })
@@ -183,7 +183,7 @@ describe("a follower's progress", () => {
     append(9);
     tail.release(3, 0);
     follower = new FollowerProgress(10, 0);
-    // It ends at 7, and what it has from 2 on is of another ballot.
+    // The follower's log ends at 7, and its entries from 2 on have a different ballot.
     const answers = { 9: 8, 7: 2, 3: 2 } as Record<number, number>;
     const asked: number[] = [];
     for (let spans = sent(); spans.length > 0 && asked.length < 20; spans = sent()) {

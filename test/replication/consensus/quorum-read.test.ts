@@ -10,7 +10,10 @@ import { World } from "../../simulator/world/world.js";
 
 const THREE: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] };
 
-/** Answers as "who applied/last", in the order in which they come; the result names who read. */
+/**
+ * Feeds in replies written as "<node><applied>/<last>", in arrival order. Returns the node whose result is used, or
+ * else the outcome's kind.
+ */
 function outcomeOf(answers: string, configuration = THREE): QuorumReadOutcome["kind"] | string {
   const read = new QuorumRead(configuration);
   for (const answer of answers.split(" ").filter((word) => word !== "")) {
@@ -36,7 +39,7 @@ describe("a quorum read (R8)", () => {
   });
 
   it("does not answer from below an entry that may be committed", () => {
-    // 7 may be acknowledged: a and c would be its majority, and c alone knows.
+    // Entry 7 may have been acknowledged, with a and c as its majority and only c knowing it.
     expect(outcomeOf("a6/7 b6/6")).toBe("open");
     expect(outcomeOf("a6/7 b6/7")).toBe("open");
     expect(outcomeOf("a6/7 b6/7 c6/6")).toBe("pending");
@@ -47,7 +50,7 @@ describe("a quorum read (R8)", () => {
   });
 
   it("never shows the new value and then the old one", () => {
-    // c has applied 7, and who asks c and b reads it. Whoever asks a and b afterwards must not read 6.
+    // c has applied 7, so a read from c and b sees it. A later read from a and b must not see 6.
     expect(outcomeOf("c7/7 b6/7")).toBe("c");
     expect(outcomeOf("a6/6 b6/7")).toBe("open");
     expect(outcomeOf("a6/6 b6/7 c7/7")).toBe("c");
@@ -129,7 +132,7 @@ describe("a strong read whose proposer is frozen", () => {
   it("waits for a proposer while the outcome of an entry is not known", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [proposer, replica, third] = scene.nodes;
-    // The entry reaches both, and nobody learns whether it is committed.
+    // The entry reaches both followers, but neither learns whether it was committed.
     scene.cluster.network.tap = (from, _to, message): void => {
       if (message.kind === "accepted" && from !== proposer.nodeId)
         proposer.clock.pauseUntil(scene.world.nowMs + 60_000);
@@ -141,7 +144,7 @@ describe("a strong read whose proposer is frozen", () => {
     const { lastIndex, commitIndex } = replica.driver.replicaOf(0)!.consensus;
     expect(lastIndex).toBe(commitIndex + 1);
     expect(third.driver.replicaOf(0)!.consensus.lastIndex).toBe(lastIndex);
-    // Only when the link to the proposer is seen to be broken does somebody decide.
+    // No replica takes over until the link to the leader is seen to break.
     scene.world.after(1_000, () => proposer.crash({ powerCut: false }));
     const { value, tookMs } = await scene.read(replica);
     expect(value).toBe(2);
@@ -199,7 +202,7 @@ describe("strong reads whose answers are more than the links carry", () => {
     }
     expect(lost).toBe(true);
     expect(replica.driver.quorumReads.begun).toBe(0);
-    // The proposer may be cut off from the voters of this partition only.
+    // The leader could be cut off from just this partition's voters.
     expect(decodeRead(await scene.world.within(500, late))).toEqual([1]);
     expect(replica.driver.quorumReads).toMatchObject({ begun: 1, answered: 1 });
   });

@@ -1,7 +1,7 @@
 /**
- * A random schedule of one partition's replicas: messages arrive late, twice or never, disks take their time, processes
- * restart, nodes are cut off, everybody tries to lead, and the configuration changes step by step. A list of all
- * committed entries is the slow obvious model that they are compared with.
+ * Runs one partition's replicas under a random schedule. Messages are delayed, duplicated or lost, disks are slow,
+ * processes restart, nodes are cut off, every replica tries to lead, and the configuration changes step by step. The
+ * reference model is a plain list of all committed entries.
  */
 import { BALLOT_NONE, compareBallots, type Ballot } from "../../../core/ballot.js";
 import { nextInteger, SeededRandom, type Random } from "../../../core/random.js";
@@ -13,22 +13,22 @@ export class RandomSchedule {
   readonly #steps: readonly Configuration[];
   readonly #group: ReplicaGroup;
   readonly #random: Random;
-  /** What was ever committed, by index. */
+  /** All entries committed so far, in log order. */
   readonly #committed: string[] = [];
-  /** How many entries were committed when each read was asked for. */
+  /** Number of committed entries at the time each read was requested. */
   readonly #committedAt = new Map<number, number>();
-  /** How many of each member's applied entries were compared. */
+  /** Number of applied entries already checked, per member. */
   readonly #checked = new Map<Member, number>();
-  /** What each disk last promised. */
+  /** The last promise seen on each disk. */
   readonly #promised = new Map<string, Ballot>();
-  /** Which of the configurations is the newest. */
+  /** Index of the newest configuration. */
   #step = 0;
   #proposals = 0;
   #released = 0;
 
   /**
-   * Replicas begin with the first configuration, and go on to the next when the rules allow it (R30). Every node takes part
-   * in the first one, with or without a vote.
+   * Replicas start in the first configuration and advance to the next when R30 allows. The first configuration must
+   * include every node, as a voter or learner.
    */
   constructor(steps: readonly Configuration[], seed: number) {
     this.#steps = steps;
@@ -40,7 +40,7 @@ export class RandomSchedule {
     return this.#committed.length;
   }
 
-  /** The last entry that anybody has let go from memory. */
+  /** The highest index that any replica has evicted from memory. */
   get released(): number {
     return this.#released;
   }
@@ -53,7 +53,10 @@ export class RandomSchedule {
     }
   }
 
-  /** All is well for a while: somebody leads, and everybody lets go of what nobody else lacks. */
+  /**
+   * Runs without faults for some rounds, so that a leader is elected and replicas evict the entries that all of them
+   * have.
+   */
   calm(rounds: number): void {
     this.#group.isolate();
     for (let i = 0; i < rounds; i++) {
@@ -72,8 +75,9 @@ export class RandomSchedule {
   }
 
   /**
-   * The last configuration is reached, and there all have applied in the end what was ever committed. Throws when not. As
-   * long as the configuration never changes nobody but a candidate needs another's log from disk for that.
+   * Advances to the last configuration, and throws unless every replica then applies all committed entries. If the
+   * configuration never changes, this must work without catch-up: only a candidate may need another replica's log from
+   * disk.
    */
   heal(): void {
     for (let i = 0; this.#step + 1 < this.#steps.length; i++) {
@@ -113,7 +117,7 @@ export class RandomSchedule {
       group.inFlight.splice(nextInteger(this.#random, group.inFlight.length), 1);
   }
 
-  /** Mostly in order; sometimes any message, which may also stay to come again. */
+  /** Delivers a message, usually the oldest. Occasionally it picks a random one or leaves a duplicate in flight. */
   #deliverSome(): void {
     const { inFlight } = this.#group;
     if (inFlight.length === 0) return;
@@ -133,7 +137,7 @@ export class RandomSchedule {
     this.#group.at(nodeId, (replica) => replica.requestRead(id, 0));
   }
 
-  /** A few committed entries from disk (R9), which is read when it holds what was committed. */
+  /** Sends a few committed entries from disk (R9), after flushing the sender's pending writes. */
   #catchUp(from: string, to: string): void {
     this.#group.persist(from);
     const { commitIndex, configuration } = this.#group.replica(from);
@@ -157,13 +161,13 @@ export class RandomSchedule {
     return this.#steps[this.#step]!;
   }
 
-  /** A node hears of the newest configuration, which may be the next one by now. */
+  /** Gives a node the newest configuration, sometimes advancing to the next one first. */
   #configure(nodeId: string): void {
     if (this.#random.next() < 0.3) this.#goOn();
     this.#group.at(nodeId, (replica) => replica.configure(this.#newest, this.#group.nowMs));
   }
 
-  /** The next configuration begins once a quorum of this one has it on disk and its OPEN is committed (R30). */
+  /** Advances to the next configuration once a quorum has persisted the current one and its OPEN is committed (R30). */
   #goOn(): void {
     const { epoch } = this.#newest;
     const replica = (nodeId: string): Replica => this.#group.replica(nodeId);
@@ -172,7 +176,7 @@ export class RandomSchedule {
     if (isKnown && isOpened && this.#step + 1 < this.#steps.length) this.#step++;
   }
 
-  /** What is committed is applied, and let go. */
+  /** Evicts committed entries from memory, as if they had been applied. */
   #release(nodeId: string): void {
     const replica = this.#group.replica(nodeId);
     replica.releaseTail(replica.commitIndex);

@@ -1,4 +1,4 @@
-/** What a follower takes from a proposer (R4): in order, over whatever its log had there that is not committed. */
+/** Tests how a follower accepts entries (R4): in order, overwriting any uncommitted entries in its log. */
 import { describe, expect, it } from "vitest";
 import type { Ballot } from "../../../core/ballot.js";
 import type { Accept, AcceptRefused } from "../../../replication/consensus/messages.js";
@@ -9,7 +9,7 @@ describe("accepting in order (R4)", () => {
   /** The ballot that `logOf` gives to the entries of round 9. */
   const proposer: Ballot = { round: 9, nodeId: "z", boot: 1 };
 
-  /** b hears from a, which has the log `text` and sends what follows `previousIndex`. */
+  /** Delivers an Accept from a to b, with the entries of the log `text` that follow `previousIndex`. */
   function accept(
     group: ReplicaGroup,
     text: string,
@@ -62,7 +62,7 @@ describe("accepting in order (R4)", () => {
     expect(group.log("b")).toBe("1open 1x 9open");
     expect(asText(group.member("b").disk.log)).toBe("1open 1x 9open");
     expect(group.applied("b")).toBe("1open 1x");
-    // An Accept that conflicts with committed entries is neither taken nor acknowledged (R40).
+    // An Accept that conflicts with committed entries is neither applied nor acknowledged (R40).
     group.inFlight.length = 0;
     accept(group, "1open 5other 9open", { previousIndex: 0, previousRound: 0 });
     accept(group, "1open 5other 9open 9z", { previousIndex: 2, previousRound: 5 });

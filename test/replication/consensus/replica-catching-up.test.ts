@@ -1,4 +1,4 @@
-/** Replicas that lack entries (R9), or all of their data (R16). */
+/** Tests replicas that are missing entries (R9) or all of their data (R16). */
 import { describe, expect, it } from "vitest";
 import type { Accept, CaughtUp } from "../../../replication/consensus/messages.js";
 import { asText, diskOf, logOf, ReplicaGroup } from "./replica-group.js";
@@ -66,7 +66,7 @@ describe("catching up (R9)", () => {
     group.isolate("c");
     group.campaign("a");
     group.settleUntil(() => group.inFlight.some(is("fetched")));
-    // c was elected with b in the meantime, and a hears of it from c before b's part of the old log arrives.
+    // Meanwhile c was elected with b's vote. Node a learns this from c before b's old log arrives.
     group.at("a", (replica) => replica.receive("c", caughtUp("1open 1x 9open 9y 9z"), 0));
     group.deliver(is("fetched", "b", "a"));
     expect(group.replica("a").isLeading).toBe(false);

@@ -1,4 +1,4 @@
-/** How entries reach a majority whatever is lost on the way, and what is handed out to be applied (R5). */
+/** Tests that entries reach a majority despite message loss, and which entries are released for applying (R5). */
 import { describe, expect, it } from "vitest";
 import type { Accept } from "../../../replication/consensus/messages.js";
 import { asText, ReplicaGroup } from "./replica-group.js";
@@ -116,7 +116,7 @@ describe("applying (R5)", () => {
   });
 });
 
-/** a has proposed x, and not written it yet; b and c have, and their answers are on their way. */
+/** Node a has proposed x but not persisted it. Nodes b and c have, and their replies are in flight. */
 function acceptedByFollowers(): ReplicaGroup {
   const group = new ReplicaGroup(THREE);
   group.elect("a");

@@ -1,4 +1,4 @@
-/** Whose answers count: joint configurations, changes of configuration, and learners. */
+/** Tests which replies count toward a quorum with joint configurations, configuration changes and learners. */
 import { describe, expect, it } from "vitest";
 import type { NodeId } from "../../../core/ids.js";
 import type { Configuration } from "../../../ring/configuration.js";
@@ -63,7 +63,7 @@ describe("a configuration", () => {
   it("counts only what was acknowledged under it", () => {
     const group = new ReplicaGroup({ epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] });
     group.elect("b");
-    // Cut off with a learner, whose answers count for nothing.
+    // Isolate the leader with a learner, whose replies do not count.
     group.isolate("b", "d");
     group.propose("b", "x");
     group.settle();
@@ -80,7 +80,8 @@ describe("a configuration", () => {
   it("counts only what was confirmed of reads under it", () => {
     const group = new ReplicaGroup(FIVE);
     group.elect("b");
-    // One of four others confirms: the three may have elected a proposer and committed without them.
+    // Only one of the four other nodes confirms. The remaining three could have elected a leader and committed on their
+    // own.
     group.isolate("b", "c");
     group.at("b", (replica) => replica.requestRead(1, 0));
     group.settle();
@@ -146,7 +147,7 @@ describe("a configuration", () => {
   });
 });
 
-/** One of them hears of a configuration, and time passes for what it sends to be answered. */
+/** Gives one node a configuration, then advances time until its messages have been handled. */
 function configure(group: ReplicaGroup, nodeId: NodeId, configuration: Configuration): void {
   group.at(nodeId, (replica) => replica.configure(configuration, group.nowMs));
   group.advance(400);

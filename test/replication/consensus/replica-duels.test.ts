@@ -1,4 +1,4 @@
-/** Who leads when several want to (R12), when some cannot hear each other (R13), and how a ballot ends (R6, R10). */
+/** Tests competing candidates (R12), partial network partitions (R13), and losing a ballot (R6, R10). */
 import { describe, expect, it } from "vitest";
 import { ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
@@ -90,10 +90,10 @@ describe("a duel (R12)", () => {
     group.at("a", (replica) => replica.abdicate("b", group.nowMs));
     expect(group.replica("a").isLeading).toBe(false);
     expect(group.member("a").lost).toBe(1);
-    // The first time nobody hears it.
+    // Lose the first handover message.
     group.drop(is("takeOver"));
     group.at("a", (replica) => replica.abdicate("b", group.nowMs));
-    // What node a has to write is not written, and what depends on that is not sent.
+    // Node a's disk hangs, so discard its writes and the messages that depend on them.
     group.settleUntil(
       () => group.replica("b").isOpen,
       () => (group.member("a").writes.length = 0) === 0,

@@ -1,4 +1,6 @@
-/** How a candidate comes to lead: it takes over one whole log (R2), and nothing counts before its OPEN does (R3). */
+/**
+ * Tests elections. A candidate adopts one complete log (R2), and nothing counts as committed until its OPEN is (R3).
+ */
 import { describe, expect, it } from "vitest";
 import type { Fetched } from "../../../replication/consensus/messages.js";
 import { asText, diskOf, ReplicaGroup } from "./replica-group.js";
@@ -121,11 +123,11 @@ describe("opening a ballot (R3)", () => {
   it("an old entry on a majority does not count until OPEN is committed (Raft, figure 8)", () => {
     const group = new ReplicaGroup(THREE, { settings: { acceptBytesMax: 1 } });
     group.elect("a");
-    // x is on a alone.
+    // Only a has x.
     group.isolate("a");
     group.propose("a", "x");
     group.settle();
-    // c leads, and its OPEN is on c alone.
+    // c becomes leader, but its OPEN reaches no other node.
     group.advance(SILENCE_MS);
     group.campaign("c");
     group.settleUntil(() => group.replica("c").isLeading);
@@ -133,7 +135,7 @@ describe("opening a ballot (R3)", () => {
     group.persist("c");
     group.drop();
     expect(group.log("c")).toBe("1open 2open");
-    // a leads again and brings x to a majority, but not yet its OPEN.
+    // a becomes leader again and replicates x to a majority, but not its OPEN yet.
     group.isolate("c");
     group.restart("a");
     group.advance(SILENCE_MS);
@@ -146,7 +148,7 @@ describe("opening a ballot (R3)", () => {
     expect(group.replica("a").openIndex).toBe(3);
     expect(group.replica("a").commitIndex).toBeLessThan(2);
     expect(group.applied("a")).not.toContain("x");
-    // So c may lead again, and x is gone without harm.
+    // So c can become leader again and safely discard x.
     group.drop();
     group.isolate("a");
     group.restart("c");

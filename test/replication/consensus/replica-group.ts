@@ -1,6 +1,6 @@
 /**
- * A few replicas of one partition whose messages, disks and time are moved by hand. Nothing happens by itself: the test
- * says which message arrives, which is lost, and when a write has become durable.
+ * A group of replicas of one partition, with manual control of messages, disks and time. The test decides which
+ * messages arrive, which are lost, and when a write becomes durable.
  */
 import { BALLOT_NONE, type Ballot } from "../../../core/ballot.js";
 import type { LogIndex, NodeId } from "../../../core/ids.js";
@@ -22,7 +22,7 @@ export interface Envelope {
   readonly message: ConsensusMessage;
 }
 
-/** What survives a crash. */
+/** The state that survives a crash. */
 export interface Disk {
   readonly promised: Ballot;
   readonly log: readonly LogEntry[];
@@ -35,18 +35,18 @@ interface Write {
   readonly sendAfterWrite: readonly Outgoing[];
 }
 
-/** One life of a replica, and the disk that outlives it. */
+/** A replica between two restarts, and its persistent disk. */
 export class Member {
   readonly replica: Replica;
   disk: Disk;
   readonly boot: number;
-  /** Taken from the replica and not durable yet, oldest first. */
+  /** Pending writes that are not durable yet, oldest first. */
   readonly writes: Write[] = [];
-  /** Handed out to be applied in this life. */
+  /** Entries released for applying since the last restart. */
   readonly applied: LogEntry[] = [];
-  /** Reads that may be answered, in order. */
+  /** Reads that are ready to be served, in order. */
   readonly reads: { readonly id: number; readonly index: LogIndex }[] = [];
-  /** How often it said that it lost its ballot. */
+  /** Number of times the replica reported losing its ballot. */
   lost = 0;
 
   constructor(replica: Replica, disk: Disk, boot: number) {
@@ -62,11 +62,11 @@ export class Member {
 
 export class ReplicaGroup {
   nowMs = 0;
-  /** On its way, oldest first. */
+  /** Undelivered messages, oldest first. */
   inFlight: Envelope[] = [];
   readonly #members = new Map<NodeId, Member>();
   readonly #settings: ReplicaSettings;
-  /** Nothing travels from one of these to a node that is not. */
+  /** Nodes that are cut off from the rest. */
   #island: readonly NodeId[] = [];
   readonly #random: SeededRandom;
 
@@ -96,9 +96,9 @@ export class ReplicaGroup {
     return this.member(nodeId).replica;
   }
 
-  // What the test does.
+  // Actions
 
-  /** Lets `act` do something with one replica, and takes its output. */
+  /** Runs `act` on one replica and collects its output. */
   at<T>(nodeId: NodeId, act: (replica: Replica) => T): T {
     const result = act(this.replica(nodeId));
     this.#takeOutput(nodeId);
@@ -109,7 +109,7 @@ export class ReplicaGroup {
     this.at(nodeId, (replica) => replica.campaign(this.nowMs));
   }
 
-  /** Makes everything that a node has written durable. */
+  /** Makes all of a node's pending writes durable. */
   persist(nodeId: NodeId): void {
     const member = this.member(nodeId);
     for (const { write, sendAfterWrite } of member.writes.splice(0)) {
@@ -123,7 +123,7 @@ export class ReplicaGroup {
     }
   }
 
-  /** Delivers the oldest message that `which` takes; throws when there is none. */
+  /** Delivers the oldest message that matches `which`. Throws if there is none. */
   deliver(which: (envelope: Envelope) => boolean): void {
     const at = this.inFlight.findIndex(which);
     if (at < 0) throw new Error("no such message is on its way");
@@ -131,55 +131,55 @@ export class ReplicaGroup {
     this.#hand(envelope!);
   }
 
-  /** Loses every message that `which` takes. */
+  /** Drops every message that matches `which`. */
   drop(which: (envelope: Envelope) => boolean = () => true): void {
     this.inFlight = this.inFlight.filter((envelope) => !which(envelope));
   }
 
-  /** Cuts these nodes off from the others; without any, heals everything. */
+  /** Cuts these nodes off from the others. With no arguments, heals the network. */
   isolate(...nodeIds: NodeId[]): void {
     this.#island = nodeIds;
   }
 
-  /** Delivers and persists until nothing is left to do. */
+  /** Delivers messages and persists writes until the group is idle. */
   settle(): void {
     for (let step = 0; this.#step(() => true); step++)
       if (step > 10_000) throw new Error("the replicas do not come to rest");
   }
 
-  /** Delivers what `which` takes, and persists, until `done`; throws when that never comes. */
+  /** Delivers messages that match `which` and persists writes until `done` returns true. Throws if it never does. */
   settleUntil(done: () => boolean, which: (envelope: Envelope) => boolean = () => true): void {
     for (let step = 0; !done(); step++)
       if (step > 10_000 || !this.#step(which)) throw new Error("it does not come to that");
   }
 
-  /** Lets time pass everywhere. */
+  /** Advances time on all replicas. */
   advance(ms: number): void {
     this.nowMs += ms;
     for (const nodeId of this.ids) this.at(nodeId, (replica) => replica.tick(this.nowMs));
   }
 
-  /** The process dies and starts again with what was durable; messages on their way stay there. */
+  /** Restarts a node from its durable state. Messages in flight are kept. */
   restart(nodeId: NodeId): void {
     const { replica, disk, boot } = this.member(nodeId);
     this.#start(nodeId, replica.configuration, disk, boot + 1);
   }
 
-  /** Makes a node the proposer with its ballot open. */
+  /** Makes a node the leader, with its ballot open. */
   elect(nodeId: NodeId): void {
     this.campaign(nodeId);
     this.settle();
     if (!this.replica(nodeId).isOpen) throw new Error(`${nodeId} was not elected`);
   }
 
-  /** Proposes an entry; undefined when the replica may not. */
+  /** Proposes an entry and returns its index, or undefined if the replica cannot propose. */
   propose(nodeId: NodeId, content: string): LogIndex | undefined {
     return this.at(nodeId, (replica) => replica.propose(Buffer.from(content)));
   }
 
-  // What the test looks at.
+  // Inspection
 
-  /** A log as text: the round of each entry's ballot, and its content. */
+  /** Formats a node's log as each entry's ballot round and content. */
   log(nodeId: NodeId): string {
     const { tail } = this.replica(nodeId);
     return asText(tail.slice(tail.baseIndex + 1, Infinity));
@@ -189,14 +189,17 @@ export class ReplicaGroup {
     return asText(this.member(nodeId).applied);
   }
 
-  /** The kinds of the messages on their way between two nodes. */
+  /** Returns the kinds of the messages in flight from one node to another. */
   kinds(from: NodeId, to: NodeId): string[] {
     return this.inFlight
       .filter((envelope) => envelope.from === from && envelope.to === to)
       .map(({ message }) => message.kind);
   }
 
-  /** The oldest message, else a write, else a commit index that nothing has carried. False: nothing was left to do. */
+  /**
+   * Delivers the oldest message, or else persists a write, or else sends a pending commit notice. Returns false if
+   * there was nothing to do.
+   */
   #step(which: (envelope: Envelope) => boolean): boolean {
     if (this.inFlight.some(which)) {
       this.deliver(which);
@@ -227,7 +230,7 @@ export class ReplicaGroup {
   #hand({ from, to, message }: Envelope): void {
     const replica = this.#members.get(to)?.replica;
     if (replica === undefined || this.#island.includes(from) !== this.#island.includes(to)) return;
-    // Only replicas with the same configuration hear each other (R31): the driver's part.
+    // Drop messages from other epochs, as the real driver does (R31).
     if (message.epoch !== replica.configuration.epoch) return;
     this.at(to, () => replica.receive(from, message, this.nowMs));
   }
@@ -260,7 +263,7 @@ function contentOf(bytes: Uint8Array): string {
   return bytes[0] === encodeOpenEntry(BALLOT_NONE)[0] ? "open" : Buffer.from(bytes).toString();
 }
 
-/** A log written as `asText` reads it, each ballot by the same node. */
+/** Parses a log in the format of `asText`. All ballots belong to `nodeId`. */
 export function logOf(text: string, nodeId: NodeId = "z"): LogEntry[] {
   let ballot = BALLOT_NONE;
   return text.split(" ").map((word, i) => {
@@ -271,7 +274,7 @@ export function logOf(text: string, nodeId: NodeId = "z"): LogEntry[] {
   });
 }
 
-/** A disk with this log and the promise that its last entry needed. */
+/** Returns a disk with this log, promised to the ballot of its last entry. */
 export function diskOf(text: string): Disk {
   const log = logOf(text);
   return { promised: log.at(-1)!.ballot, log };

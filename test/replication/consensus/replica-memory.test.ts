@@ -1,4 +1,4 @@
-/** Which entries a replica keeps in memory: those that another one may still need from it. */
+/** A replica must keep in memory the entries that another replica may still need from it. */
 import { describe, expect, it } from "vitest";
 import type { Configuration } from "../../../ring/configuration.js";
 import { ReplicaGroup } from "./replica-group.js";
@@ -41,7 +41,7 @@ describe("the log in memory", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     propose(group, "x", "y");
-    // b alone has z, and forgets how much is committed: all of its log may be wrong.
+    // Only b has z, and it loses its commit index, so any part of its log could be wrong.
     group.isolate("a", "b");
     group.propose("a", "z");
     group.deliver(is("accept", "a", "b"));
@@ -112,7 +112,7 @@ describe("the log in memory", () => {
   });
 });
 
-/** Entries that all who are there apply, and hear of that they did. */
+/** Proposes entries and waits until all reachable replicas have applied them and heard each other's progress. */
 function propose(group: ReplicaGroup, ...contents: string[]): void {
   for (const content of contents) {
     group.propose("a", content);

@@ -1,4 +1,4 @@
-/** What a voter promises a candidate (R1): durably, to one ballot at a time, and never a lower one again. */
+/** Tests promises (R1). A voter promises durably, to one ballot at a time, and never to a lower ballot afterwards. */
 import { describe, expect, it } from "vitest";
 import { BALLOT_NONE, compareBallots, type Ballot } from "../../../core/ballot.js";
 import type { Accept } from "../../../replication/consensus/messages.js";

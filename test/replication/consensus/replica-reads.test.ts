@@ -1,4 +1,4 @@
-/** Strong reads (R7): answered only after a majority has confirmed the ballot since they were asked for. */
+/** A strong read is served only after a majority has confirmed the ballot since the read was requested (R7). */
 import { describe, expect, it } from "vitest";
 import { ReplicaGroup } from "./replica-group.js";
 import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
@@ -63,7 +63,7 @@ describe("a strong read (R7)", () => {
     group.at("a", (replica) => replica.requestRead(1, 0));
     group.deliver(is("confirm", "a", "b"));
     group.drop(is("confirm"));
-    // a loses its ballot and takes another one; the old answer is still on its way.
+    // a loses its ballot and acquires a new one while the old reply is still in flight.
     group.at("a", (replica) => replica.forget());
     group.restart("a");
     group.at("a", (replica) => replica.campaign(group.nowMs, { skipPreVote: true }));

@@ -1,7 +1,7 @@
 /**
- * What the scenarios on the pure core of a replica have in common (`replica-*.test.ts`). Each shows a rule of the
- * replication protocol (ARCHITECTURE.md, "Replication"): a few replicas, and a test that decides what arrives, what is
- * lost, and what is durable.
+ * Shared helpers for the tests of the pure replica state machine (`replica-*.test.ts`). Each test demonstrates a rule
+ * of the replication protocol (ARCHITECTURE.md, "Replication") by controlling which messages arrive and which writes
+ * are durable.
  */
 import type { ConsensusMessage } from "../../../replication/consensus/messages.js";
 import type { Configuration } from "../../../ring/configuration.js";
@@ -10,10 +10,10 @@ import type { Envelope } from "./replica-group.js";
 export const THREE: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: [] };
 export const FIVE: Configuration = { epoch: 1, voters: [["a", "b", "c", "d", "e"]], learners: [] };
 
-/** Longer than a voter stays loyal to a proposer that it does not hear. */
+/** Longer than a voter waits for a silent leader before it supports another candidate. */
 export const SILENCE_MS = 1_001;
 
-/** Matches messages of this kind, and of this sender and receiver if they are given. */
+/** Matches messages by kind, and optionally by sender and receiver. */
 export const is =
   (kind: ConsensusMessage["kind"], from?: string, to?: string) =>
   (envelope: Envelope): boolean =>

@@ -1,8 +1,8 @@
 /**
- * Any order of things at all: messages arrive late, twice or never, disks take their time, processes restart, nodes are
- * cut off, and everybody tries to lead. Goal: whatever happens, replicas agree on what is committed, no read is older than
- * what was committed when it was asked for, and nobody lacks for good what others have let go from memory. Method: the pure
- * cores, a random schedule by seed, and a list of all committed entries as the slow obvious model.
+ * Goal: under any schedule, replicas agree on the committed entries, every read sees all entries committed before it
+ * was requested, and no replica is left permanently missing entries that others have evicted. Method: run the pure
+ * state machines under a seeded random schedule, and compare them with a plain list of committed entries. Messages are
+ * delayed, duplicated or lost, disks are slow, processes restart, nodes are cut off, and every replica tries to lead.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -19,7 +19,7 @@ const JOINT: Configuration = {
   learners: [],
 };
 
-/** d takes the place of a, which comes back in the place of b. */
+/** d replaces a, and then a replaces b. */
 const MOVES: readonly Configuration[] = [
   { epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] },
   {

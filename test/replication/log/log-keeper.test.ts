@@ -53,7 +53,7 @@ class Scene {
     await this.world.run(this.world.nowMs + ms);
   }
 
-  /** Adds to a register; the value before. */
+  /** Adds to a register and returns its previous value. */
   async add(operationId: string, value = 1): Promise<number | null> {
     const command = encodeCommand({ kind: "add", key: "x", value });
     const result = this.node.driver.write(0, command, { operationId });
@@ -137,7 +137,7 @@ describe("hints", () => {
     const away = scene.cluster.nodes[2]!;
     await scene.addMany("a", 5);
     await scene.pass(8_000);
-    // All have these: they are a reserve, and no hints.
+    // Every replica has these entries, so they are kept as a reserve and do not count as hints.
     expect(scene.log.firstIndex).toBe(1);
     expect(scene.node.driver.oldestHintAgeMs()).toBe(0);
     away.crash({ powerCut: false });
@@ -244,7 +244,7 @@ describe("how much log there is", () => {
       const writes = Array.from({ length: 2_500 }, () => scene.node.driver.write(0, add, {}));
       await scene.world.within(8_000, Promise.all(writes));
     }
-    // Time for two looks at the log at the most.
+    // Long enough for at most two trim checks.
     await scene.pass(1_600);
     expect(scene.log.firstIndex).toBeGreaterThan(7_000);
     expect(scene.log.bytes).toBeLessThanOrEqual(2_000);
@@ -284,7 +284,7 @@ describe("an operation whose entry was trimmed", () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     for (const hours of [5, -9, 0]) {
       scene.node.skew.wallOffsetMs += hours * 3_600_000;
-      // After a jump a node refuses for a moment what may have waited for it.
+      // After a clock jump, a node briefly rejects requests that may have been delayed by it.
       await scene.pass(500);
       const before = await scene.add(`early ${hours}`);
       await scene.addMany(`later ${hours}`, 80);

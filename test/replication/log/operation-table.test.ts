@@ -87,9 +87,9 @@ describe("the table of operations", () => {
     table.forgetSome(3_000);
     expect(table.size).toBe(75);
     expect([25, 26, 100].map((index) => isKnown(table, index))).toEqual([false, true, true]);
-    // All that were forgotten had been received by then.
+    // Every forgotten operation had been received by 1,000 ms.
     expect([1_000, 1_001].map((beganMs) => table.mayHaveForgotten(beganMs))).toEqual([true, false]);
-    // What is on disk stays for the whole window.
+    // Records on disk are kept for the whole window.
     expect(table.expiredTo).toBe(0);
   });
 
@@ -109,7 +109,7 @@ describe("the table of operations", () => {
     expect([3, 4, 5].map((index) => isKnown(table, index))).toEqual([true, false, false]);
     table.add(operation(4, "another"));
     expect(table.find("another")?.known).toMatchObject({ operationId: "another", index: 4 });
-    // It came later than the one that it replaced.
+    // The new operation arrived later than the one it replaced, so it expires later.
     table.expire(5_000);
     table.expire(1_000 + WINDOW_MS);
     expect(table.find("another")?.index).toBe(4);
@@ -175,7 +175,7 @@ describe("the table of operations", () => {
           }
           for (const [at, { receivedMs }] of model) {
             const found = table.find(`${at} at ${receivedMs}`);
-            // Between two calls of `expire` nobody knows when an operation came: it may stay for longer.
+            // Arrival times are only known to the nearest `expire` call, so an operation may be kept longer.
             if (nowMs - receivedMs < WINDOW_MS) expect(found?.index).toBe(at);
             else if (found === undefined) expect(table.mayHaveForgotten(receivedMs)).toBe(true);
           }

@@ -25,7 +25,7 @@ const SETTINGS: ReplicationSettings = {
 };
 const ballot = (round: number): Ballot => ({ round, nodeId: "a", boot: 1 });
 
-/** A disk as a replica's life left it. */
+/** Builds the disk contents that a replica would have left behind. */
 class DiskByHand {
   readonly #store = new MemoryStore({ partitionCount: 1 });
 
@@ -34,7 +34,7 @@ class DiskByHand {
     return this;
   }
 
-  /** Entries of ballot 1 from `first` to `last`, each with an operation of its own. */
+  /** Writes entries `first` to `last` under ballot 1, each with a distinct operation id. */
   async log(first: number, last: number): Promise<this> {
     for (let index = first; index <= last; index++) {
       const bytes = encodeWriteEntry({

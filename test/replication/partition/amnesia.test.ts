@@ -1,7 +1,7 @@
 /**
- * Goal: a replica whose disk has forgotten what it had synced gets no vote until it has learned from all the others how much
- * that was, and holds it (R16). Method: rows are taken from a node's disk while it is down; each situation is also tried
- * with a node that does not know of its loss, which must lose a write that was acknowledged.
+ * Goal: a replica whose disk lost synced data has no vote until it has asked all other replicas how much it may have
+ * lost, and has recovered that much (R16). Method: remove rows from a node's disk while it is down. As a control, each
+ * scenario also runs with a node that is unaware of the loss, which must lose an acknowledged write.
  */
 import { describe, expect, test } from "vitest";
 import { BALLOT_NONE, type Ballot } from "../../../core/ballot.js";
@@ -19,7 +19,7 @@ import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 const WRITES = 20;
 const replicaOf = (node: SimulatedNode) => node.driver.replicaOf(0)!.consensus;
 
-/** n1 has committed one more write with n3, which n2 never heard of; then both end, and n3's disk forgets it. */
+/** n1 and n3 commit a write that n2 never sees. Then both stop, and n3's disk loses the write. */
 async function forgottenWrite(seed: number, options: { readonly distrusted: boolean }) {
   const world = new World(seed);
   const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 2, replicationFactor: 3 });
@@ -58,7 +58,7 @@ describe("a replica that forgot a write which was committed with its help", () =
     expect(replicaOf(n3).canVote).toBe(true);
     expect(replicaOf(n3).lastIndex).toBeGreaterThanOrEqual(lastIndex);
     expect(await read(n3)).toBe(1_000);
-    // Now it may be counted on again.
+    // n3 can now be part of a majority again.
     n1.crash({ powerCut: true });
     n3.distrusted = false;
     await world.run(world.nowMs + 3_000);
@@ -78,7 +78,8 @@ describe("a replica that forgot a write which was committed with its help", () =
     await cluster.startNode(n1);
     await cluster.startNode(n2);
     await world.run(world.nowMs + 20_000);
-    // Two of three do not know what they have promised: nobody can tell whether the third is alone with it.
+    // Two of the three have lost their promises. They form a majority, so the third may never have seen what they
+    // promised.
     expect([n1, n2, n3].map((node) => replicaOf(node).canVote)).toEqual([true, false, false]);
     await expect(read(n1)).rejects.toThrow();
   });
@@ -93,7 +94,7 @@ test("a proposer that has forgotten something gives way, though its links are up
   const put = (through: SimulatedNode, value: number): Promise<Uint8Array> =>
     through.driver.write(0, encodeCommand({ kind: "put", key: "k", value }), {});
   for (let i = 0; i < WRITES; i++) await world.within(8_000, put(n1, i));
-  // The others accept one more, and n1 never learns of that: it is committed only when one of them leads.
+  // The others accept one more entry, but n1 never gets their replies. It commits only once one of them leads.
   for (const other of ["n2", "n3"]) cluster.network.cut(other, "n1", true);
   put(n1, 1_000).catch(() => undefined);
   await world.run(world.nowMs + 100);
@@ -126,7 +127,7 @@ test("two replicas of five that have forgotten what they promised do not wait fo
   );
 });
 
-/** A replica on node a that has lost its memory, and the messages that it has sent. */
+/** A replica on node a that has lost its state, and the messages it has sent. */
 class Forgetful {
   readonly sent: { readonly to: string; readonly message: PeerMessage }[] = [];
   voters: readonly string[] = ["a", "b", "c"];
@@ -158,14 +159,14 @@ class Forgetful {
     return this.#memory.recover();
   }
 
-  /** A voter answers what it was asked, or `question`. */
+  /** Delivers a voter's reply to `question`, by default the one that this replica asked. */
   hear(from: string, promised: Ballot, end: Applied, question = this.#question): void {
     const about = { kind: "promised", partition: 0, epoch: 1, ballot: question, granted: false } as const;
     const log = { lastBallot: end.ballot, lastIndex: end.index, commitIndex: 0 };
     this.#memory.heard(from, { ...about, promised, ...log });
   }
 
-  /** A voter answers that has forgotten as well. */
+  /** Delivers a message from a voter that has also lost its state. */
   hearForgetful(from: string): void {
     this.#memory.asked(from, {
       kind: "prepare",

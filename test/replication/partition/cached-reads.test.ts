@@ -5,7 +5,7 @@ import { decodeRead, encodeCommand, readCached } from "../../simulator/world/reg
 import { World } from "../../simulator/world/world.js";
 import { ROOMY_CACHE_BYTES } from "../../support/cache-budgets.js";
 
-/** Three replicas that have x = 1 on disk and in memory. */
+/** Starts three replicas with x = 1 on disk and in memory. */
 async function threeNodes() {
   const world = new World(1);
   const cluster = new SimulatedCluster(world, {

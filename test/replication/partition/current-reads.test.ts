@@ -7,7 +7,7 @@ import type { SimulatedNode } from "../../simulator/node.js";
 import { decodeRead, encodeCommand, encodeRead } from "../../simulator/world/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-/** So long that nothing but a question can bring the news in time. */
+/** Long enough that a replica can only learn of a commit in time by asking for it. */
 const settings: Partial<ReplicationSettings> = { tellCommitMs: 5_000, digestMs: 5_000 };
 
 describe("an eventual read (R37)", () => {
@@ -86,7 +86,7 @@ describe("an eventual read (R37)", () => {
     await put(1, 1);
     expect((await read(1)).value).toBe(1);
     expect(questions()).toBe(0);
-    // The entry for both followers, and one notice.
+    // One Accept per follower, plus one commit notice.
     expect(sent.filter((kind) => kind === "accept")).toHaveLength(3);
   });
 
@@ -105,7 +105,7 @@ describe("an eventual read (R37)", () => {
   });
 
   it("shows what its session has written through another node", async () => {
-    // n2 gets no entries; n4 is no replica and asks any of them.
+    // n2 receives no entries. n4 is not a replica, and may forward to any of them.
     cluster.network.cut("n1", "n2", true);
     let writtenTo = 0;
     const session: Session = { writtenTo: () => writtenTo, wrote: (_, index) => (writtenTo = index) };
@@ -146,7 +146,7 @@ describe("an eventual read (R37)", () => {
   });
 
   it("is answered by the proposer when the replica lacks what the node has acknowledged", async () => {
-    // n2 gets no entries; n4 is no replica and asks any of them.
+    // n2 receives no entries. n4 is not a replica, and may forward to any of them.
     cluster.network.cut("n1", "n2", true);
     await put(3, 1);
     for (let i = 0; i < 20; i++) expect((await read(3)).value).toBe(1);

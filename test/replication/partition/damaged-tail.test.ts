@@ -1,7 +1,7 @@
 /**
- * Goal: a damaged last journal record loses no acknowledged write (R39), and replicas that have committed different
- * entries all the same notice it and converge (R40). Method: n1 commits writes with n3 while n2 is cut off. Then both
- * stop, and n3 loses those writes.
+ * Goal: a damaged last journal record loses no acknowledged write (R39). If replicas have still committed different
+ * entries, they detect it and converge (R40). Method: n1 commits writes with n3 while n2 is cut off. Then both stop,
+ * and n3 loses those writes.
  */
 import { describe, expect, test } from "vitest";
 import { SimulatedCluster } from "../../simulator/cluster.js";
@@ -11,7 +11,7 @@ import { World } from "../../simulator/world/world.js";
 
 const [OLD, ACKNOWLEDGED, LATER] = [1, 2, 3];
 
-/** `elections`: how often n1 restarts and takes a new ballot first. n3 loses those promises too. */
+/** `elections` is how many times n1 first restarts and acquires a new ballot. n3 loses those promises too. */
 async function lostOnN3(writes: number, elections = 0) {
   const world = new World(1);
   const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });

@@ -21,7 +21,7 @@ import {
 import { writeRequest } from "./write-request.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 
-/** A pipeline before a real replica that votes alone; its disk and its store do nothing until they are told. */
+/** A write pipeline on top of a real single-voter replica. The test controls when its disk and store make progress. */
 export class Proposer {
   readonly consensus = new Replica({
     partition: 0,
@@ -41,16 +41,15 @@ export class Proposer {
     },
   });
   readonly pipeline: WritePipeline;
-  /** Operations that only the log holds. */
+  /** Operations that are only available from the log. */
   readonly logged = new Map<string, KnownOperation>();
   nowMs = 0;
-  /** While set, reads of the store wait for `load`. */
+  /** While true, store reads block until `load` is called. */
   holdsLoads = false;
-  /** While set, all rows are in memory. */
+  /** While true, every row is a cache hit. */
   isCached = false;
-  /** Keys that were read from the store. */
   loadedKeys = 0;
-  /** How often the pipeline has asked for a turn. */
+  /** Number of times the pipeline has requested a turn. */
   wakes = 0;
   readonly bugs: unknown[] = [];
   readonly #store = new Map<string, Uint8Array>();
@@ -83,7 +82,7 @@ export class Proposer {
     );
   }
 
-  /** Takes the ballot, opens it and makes that visible. */
+  /** Acquires the ballot, commits its OPEN and makes it visible. */
   async open(): Promise<void> {
     this.consensus.campaign(0, { skipPreVote: true });
     await this.turn();
@@ -109,7 +108,7 @@ export class Proposer {
     return this.submit({ kind: "add", key, value: 1 }, options);
   }
 
-  /** The end of an event-loop turn, as the driver makes it. */
+  /** Runs the driver's end-of-turn processing. */
   async turn(): Promise<void> {
     await new Promise<void>((resolve) => setImmediate(resolve));
     this.pipeline.evaluate(this.nowMs, 0);
@@ -139,7 +138,7 @@ export class Proposer {
     this.pipeline.visible(this.#appliedIndex);
   }
 
-  /** Evaluates, commits and applies whatever there is. */
+  /** Evaluates, commits and applies all pending writes. */
   async finish(): Promise<void> {
     await this.turn();
     this.persist();
@@ -164,7 +163,7 @@ export class Proposer {
   }
 }
 
-/** Of a command that was executed when the register was `before`. */
+/** Expected results of a command that ran when the register held `before`. */
 export const done = (before: number | null, applied = true): unknown[] => [{ applied, before }];
 export const results = (ends: readonly AttemptResult[]): unknown[] =>
   ends.map((end) => (end.kind === "done" ? decodeResult(end.result) : end.kind));

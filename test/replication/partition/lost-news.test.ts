@@ -41,11 +41,12 @@ test("a node whose own replica is incomplete, and knows only a proposer that is 
   const [a, b] = cluster.nodes as [never, never] as unknown as typeof cluster.nodes;
   await world.within(2_000, a!.driver.write(1, put(1), {}));
   expect(a!.driver.proposerOf(1)).toBe("n2");
-  // The third replica applies it too: less than the first may have accepted would not give it back its vote.
+  // Let the third replica apply the write. The first only regains its vote from a copy that covers everything it may
+  // have accepted.
   await world.run(world.nowMs + 3_000);
   a!.crash({ powerCut: false });
   b!.crash({ powerCut: false });
-  // As a crash in the middle of a transfer leaves it.
+  // Recreate the disk state left by a crash in the middle of a transfer.
   const disk = a!.disk.open(new SimulatedClock(world, a!.skew));
   const installing = encodeApplied({ index: 2, ballot: BALLOT_NONE });
   const left = [

@@ -19,7 +19,7 @@ it("entries keep the era in which they were made, and those after an unsafe reco
   expect(positions.at(9)).toEqual({ era: 0, index: 9 });
   recover(4, 7);
   expect([7, 8].map((index) => positions.at(index).era)).toEqual([0, 4]);
-  // Another epoch of the same era.
+  // A new configuration epoch within the same recovery epoch.
   Object.assign(consensus, { configuration: configuration(5, 4), lastIndex: 20 });
   positions.configured();
   expect([7, 8].map((index) => positions.at(index).era)).toEqual([0, 4]);

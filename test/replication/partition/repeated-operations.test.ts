@@ -1,4 +1,4 @@
-/** Operations that reach the proposer more than once, or may have (R11). */
+/** Tests operations that reach, or may have reached, the leader more than once (R11). */
 import { crc32 } from "node:zlib";
 import { beforeEach, describe, expect, it } from "vitest";
 import { decodeResult, encodeCommand, type RegisterCommand } from "../../simulator/world/register-machine.js";

@@ -3,7 +3,7 @@ import { SimulatedCluster } from "../../simulator/cluster.js";
 import { encodeCommand } from "../../simulator/world/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-/** Simulated time: two rounds of maintenance, and an election. */
+/** Enough simulated time for two maintenance rounds and an election. */
 const COMMITTED_MS = 2_300;
 
 const CASES = [1, 2, 3, 4, 5, 6].flatMap((seed) => [true, false].map((powerCut) => ({ seed, powerCut })));

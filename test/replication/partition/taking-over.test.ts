@@ -31,7 +31,7 @@ test("a candidate whose source has trimmed what it asked for does not lead witho
   const log = { lastBallot: old, lastIndex: 9, commitIndex: 9 };
   candidate.receive("n2", { kind: "promised", ...about, granted: true, promised: ballot, ...log }, 0);
   expect(candidate.takeOutput().send.map(({ message }) => message.kind)).toEqual(["fetch"]);
-  // Read from disk while the log was trimmed: nothing was found, and nothing was said to be missing.
+  // Simulate a disk read that raced with trimming. It finds no entries but does not report them as trimmed.
   candidate.receive("n2", { kind: "fetched", ...about, entries: [], lastIndex: 9, trimmed: false }, 0);
   expect(candidate.isLeading).toBe(false);
   expect(candidate.takeOutput().send.map(({ message }) => message.kind)).toEqual(["takeOver"]);

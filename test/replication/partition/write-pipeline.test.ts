@@ -58,7 +58,7 @@ describe("a write at the proposer", () => {
     await proposer.finish();
     const third = proposer.add("x");
     await proposer.turn();
-    // The fourth is admitted on what the third has read; by then the third is applied.
+    // The fourth write reuses the third's store read, and the third has been applied by then.
     const fourth = proposer.add("x");
     proposer.load();
     await proposer.finish();

@@ -1,6 +1,6 @@
 import type { Request } from "../../../replication/partition/request.js";
 
-/** A write to partition 0 without a deadline; `options` says what is different. */
+/** Builds a write request for partition 0 without a deadline. `options` overrides the defaults. */
 export function writeRequest(command: Uint8Array, options: Partial<Request> = {}): Request {
   return {
     partition: 0,

@@ -1,6 +1,6 @@
 /**
- * Goal: every request is answered: by its deadline while the node serves, and soon once it has stopped. Method: a request of
- * each kind is left without what it waits for, at the node that leads the partition and took the request itself.
+ * Goal: every request settles, by its deadline while the node is running and promptly once it stops. Method: send each
+ * kind of request directly to the partition's leader, and withhold whatever the request is waiting for.
  */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
@@ -9,7 +9,7 @@ import { encodeCommand, encodeRead } from "../../simulator/world/register-machin
 import { World } from "../../simulator/world/world.js";
 
 const put = (value: number): Uint8Array => encodeCommand({ kind: "put", key: "x", value });
-/** Its condition never holds. */
+/** A command whose condition always fails. */
 const failing = encodeCommand({ kind: "compareAndSet", key: "x", expected: -1, value: 9 });
 
 describe("a request at the proposer", () => {
@@ -28,7 +28,7 @@ describe("a request at the proposer", () => {
     expect(n1.replicaOf(0)!.consensus.isLeading).toBe(true);
   });
 
-  /** The others answer, and nothing that they take becomes durable: their disks hang. */
+  /** Simulates hung disks on the followers. They still reply, but never acknowledge an entry. */
   function hangDisksOfOthers(): void {
     const onMessage = n1.onMessage.bind(n1);
     n1.onMessage = (from, message) => {
@@ -36,7 +36,7 @@ describe("a request at the proposer", () => {
     };
   }
 
-  /** `undefined`: it never settles. */
+  /** Returns how the request ended, or undefined if it did not settle in time. */
   async function endOf(request: Promise<unknown>, withinMs: number): Promise<string | undefined> {
     let end: string | undefined;
     request.then(
@@ -57,7 +57,7 @@ describe("a request at the proposer", () => {
       n1.write(0, put(2), { operationId: "op" }).catch(() => undefined);
       await world.run(world.nowMs + 5);
       const request = n1.write(0, command, options);
-      // Strong reads go on, so the proposer hears from a majority and does not step down.
+      // Keep strong reads running, so that the leader still reaches a majority and does not step down.
       const reading = setReads();
       expect(await endOf(request, 60_000)).toBeDefined();
       expect(reading.answered).toBeGreaterThan(0);
@@ -85,7 +85,7 @@ describe("a request at the proposer", () => {
     for (const other of ["n2", "n3"]) cluster.network.cut(other, "n1", true);
     const requests = [begin()];
     await world.run(world.nowMs + 20);
-    // Of the turn that does not end any more.
+    // This request arrives in the last turn, which never completes.
     requests.push(begin());
     const ends = endOf(Promise.allSettled(requests), 60_000);
     await n1.stop();

@@ -5,7 +5,7 @@ import type { AttemptResult, Request } from "../../../replication/partition/requ
 import { Forwarding, replyOf } from "../../../replication/requests/forwarding.js";
 import { writeRequest } from "../partition/write-request.js";
 
-/** A node without replicas, which passes on all that it is asked. */
+/** A node without replicas, which forwards every request. */
 class Asking {
   readonly forwarding: Forwarding;
   readonly #sent: PeerMessage[] = [];

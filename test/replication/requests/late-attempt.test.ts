@@ -26,7 +26,7 @@ test("an attempt that was left behind somewhere does not write after its operati
   await cluster.startNode(n1);
   await world.run(world.nowMs + 200);
 
-  // The restarted proposer takes the request, and is cut off while it tries to get its ballot back.
+  // The restarted leader receives the request, and is cut off while trying to regain its ballot.
   const cutOff = (cut: boolean): void => {
     for (const other of ["n2", "n3"]) {
       cluster.network.cut("n1", other, cut);

@@ -1,4 +1,4 @@
-/** Writes that are refused because of the moment, and what that says to a client that has sent them before (R11). */
+/** Tests writes rejected for a transient reason, and the error that a retrying client gets (R11). */
 import { describe, expect, it, test } from "vitest";
 import { CoveyError } from "../../../core/errors.js";
 import type { WriteOptions } from "../../../replication/partitions.js";
@@ -31,7 +31,7 @@ interface Refusing {
   readonly options?: WriteOptions;
 }
 
-/** Each refuses the next write, whatever it is. */
+/** Setups that each make the next write fail. */
 const REFUSALS: readonly (readonly [string, string, () => Promise<Refusing>])[] = [
   [
     "a full write queue",
@@ -117,7 +117,7 @@ test("a retry that the partition's machine refuses for now is answered at once",
     },
   });
   const answered = driver.write(0, put(2), RETRY).catch((error: unknown) => error);
-  // Whoever waited would hold one of the few requests that a node takes at once.
+  // Waiting would tie up one of the node's limited request slots.
   expect(await world.within(500, answered)).toMatchObject({
     code: "InternalServerError",
     outcome: "unknown",

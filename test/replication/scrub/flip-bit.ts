@@ -1,10 +1,10 @@
-/** Corruption as a disk makes it: one bit of one stored value changes, and nobody is told. */
+/** Simulates silent disk corruption by flipping one bit of a stored value. */
 import type { Family, Range, Row } from "../../../storage/store.js";
 import { SimulatedClock } from "../../simulator/world/clock.js";
 import type { SimulatedNode } from "../../simulator/node.js";
 import type { World } from "../../simulator/world/world.js";
 
-/** Flips a bit of the value under `key`; the node may be up or down. */
+/** Flips a bit in the value under `key`. The node may be up or down. */
 export async function flipBit(
   world: World,
   node: SimulatedNode,
@@ -16,7 +16,7 @@ export async function flipBit(
   await replaceRow(world, node, { family, key, value });
 }
 
-/** Without a value: the row is lost. */
+/** Overwrites a row on disk, or deletes it if no value is given. */
 export async function replaceRow(
   world: World,
   node: SimulatedNode,

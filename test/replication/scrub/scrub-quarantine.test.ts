@@ -1,6 +1,6 @@
 /**
- * Replication's own records, corrupted on one node's disk while it is down or up: the replica must lose its vote, be
- * copied anew from a peer that has everything it may have accepted, and only then vote again.
+ * Corrupts replication's own records on one node's disk, while the node is up or down. The replica must lose its vote,
+ * and may only regain it after copying from a peer that has everything it may have accepted.
  */
 import { describe, expect, test, vi } from "vitest";
 import { BALLOT_NONE } from "../../../core/ballot.js";
@@ -107,7 +107,7 @@ describe("a corrupt record, found when its node starts", () => {
     const fixture = await threeNodes(2);
     const { world, cluster, network } = { ...fixture, network: fixture.cluster.network };
     const { nodes } = fixture;
-    // n1 proposes and reaches nobody but n3, which accepts; nobody learns that it is committed.
+    // n1's proposal reaches only n3. It is accepted there, but no node learns that it is committed.
     network.cut("n1", "n2", true);
     network.cut("n3", "n1", true);
     const lost = nodes[0].driver.write(0, encodeCommand({ kind: "put", key: "k0", value: 7 }), {});
@@ -119,7 +119,7 @@ describe("a corrupt record, found when its node starts", () => {
     await flipBit(world, nodes[2], { family: 0, key: logKey(12), bit: 37 });
     await cluster.startNode(nodes[2]);
     await world.run(world.nowMs + 10_000);
-    // n2 has applied one entry less than n3 may have accepted: n3 must not vote with it.
+    // n2 has applied one entry less than n3 may have accepted, so a copy from n2 must not restore n3's vote.
     expect(replicaOf(nodes[1]).commitIndex).toBe(COUNT + 1);
     expect(replicaOf(nodes[2]).canVote).toBe(false);
     await cluster.startNode(nodes[0]);
@@ -196,7 +196,7 @@ test("a proposer that lost its vote is not waited for: the partition serves, and
   const { world, nodes } = fixture;
   const leader = nodes.find((node) => replicaOf(node).isLeading)!;
   const others = [0, 1, 2].filter((i) => nodes[i] !== leader);
-  // What it has accepted, as far as it can tell, nobody has yet: only writes can help it.
+  // The replica believes it accepted entries that no other node has, so only new writes can unblock it.
   const { lastIndex, lastBallot } = replicaOf(leader);
   leader.driver.replicaOf(0)!.catchUp.needTransfer({ index: lastIndex + 2, ballot: lastBallot });
   leader.driver.replicaOf(0)!.quarantine(new Error("for a test"));
@@ -246,7 +246,7 @@ test("a replica without its data, with a longer and older log than its peers, ta
   await world.run(world.nowMs + 8_000);
   expect(replicaOf(leader).canVote).toBe(true);
   expect(replicaOf(leader).lastIndex).toBeLessThan(lastIndex);
-  // Nobody had to take another ballot for it.
+  // The recovery did not require a new ballot.
   expect(replicaOf(others[0]!).promised).toEqual(before);
 });
 
@@ -257,7 +257,7 @@ test("a replica that loses its vote while it catches up goes on to a transfer", 
   victim.crash({ powerCut: false });
   await world.run(world.nowMs + 1_000);
   for (let i = 0; i < COUNT; i++) await put(fixture, i, i);
-  // No proposer brings it up to date: it has to ask.
+  // Keep the leader from updating the replica, so that it has to request the entries itself.
   for (const { nodeId } of nodes.slice(0, 2)) cluster.network.cut(nodeId, victim.nodeId, true);
   await cluster.startNode(victim);
   for (const node of nodes) if (node !== victim) node.crash({ powerCut: false });

@@ -1,6 +1,6 @@
 /**
- * Scrubs in whole simulated clusters. Corruption is written into a node's disk behind its back; what a run must show is
- * that it is found, counted and put right, and that nothing else ever is.
+ * Tests scrubs in simulated clusters, with corruption written directly to a node's disk. A scrub must find, count and
+ * repair the corruption, and never report a false positive.
  */
 import { describe, expect, test, vi } from "vitest";
 import { LOG_START } from "../../../replication/log/records.js";
@@ -52,7 +52,7 @@ function scrub({ world }: Fixture, node: SimulatedNode): Promise<ScrubReport | u
   return world.within(60_000, node.driver.scrub(0));
 }
 
-/** The state of partition 0 on a node, as text. */
+/** Returns a node's rows of partition 0 as text. */
 function stateOf(node: SimulatedNode): string[] {
   return rowsOf(node, 0, STATE).map(({ key, value }) =>
     [key, value].map((bytes) => Buffer.from(bytes).toString("hex")).join("="),
@@ -223,12 +223,12 @@ describe("a row that one replica holds wrong", () => {
   });
 
   test("is left as it is when it was written again since it was compared", async () => {
-    // So slow that there is time between the comparison and the healing.
+    // Slow enough to leave time between the comparison and the repair.
     const fixture = await threeNodes(21, { scrubBytesPerSecond: 50 });
     const { world, nodes } = fixture;
     await fill(fixture, 30);
     await replaceRow(world, nodes[1], { family: 0, key: keyOf("k3") });
-    // The scrub sees the row; before it heals, the row is deleted everywhere.
+    // Delete the row everywhere after the scrub has compared it, but before the repair.
     const scrubbing = nodes[0].driver.scrub(0);
     await world.run(world.nowMs + 30_000, () => nodes[1].driver.counters.rowsHashed > 0);
     await write(fixture, { kind: "delete", key: "k3" });

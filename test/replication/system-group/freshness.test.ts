@@ -5,7 +5,7 @@ import { ManualClock } from "../../support/single-node.js";
 
 let clock: ManualClock;
 let freshness: Freshness;
-/** The refreshes that have begun and not ended. */
+/** Refreshes in progress. */
 let running: { resolve: () => void; reject: (error: CoveyError) => void }[];
 
 beforeEach(() => {

@@ -12,14 +12,14 @@ import {
 import type { SystemChange } from "../../../replication/system-group/system-group.js";
 import { MemoryStore } from "../../support/memory-store.js";
 
-/** A machine over a store, with the log's part played by a counter. */
+/** Runs the state machine on a store, with a counter in place of the log. */
 class SystemGroupByHand {
   readonly machine = new SystemMachine();
   readonly #store = new MemoryStore({ partitionCount: 0 });
   readonly view: PartitionView = partitionView(this.#store, 0);
   #index = 0;
 
-  /** The index of the change, or undefined when it was refused. */
+  /** Returns the change's index, or undefined if it was rejected. */
   async change(...changes: SystemChange[]): Promise<number | undefined> {
     const command = this.machine.decodeWrite(encodeChanges(changes));
     const values = await this.view.getMany(command.keys);

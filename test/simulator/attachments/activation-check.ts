@@ -1,4 +1,4 @@
-/** An index that has just become active has the rows of all items that were there before it (X10). */
+/** Checks that a newly active index has rows for all items that existed before it was created (X10). */
 import { decodeKeyValue } from "../../../core/items/key-encoding.js";
 import { RecordKind } from "../../../core/record-kind.js";
 import { encodeReadRequest } from "../../../database/commands/read-request.js";
@@ -15,16 +15,16 @@ import { INDEX_KINDS, QUIET_KEYS, THINGS } from "./things.js";
 
 export class ActivationCheck {
   readonly #cluster: DatabaseCluster;
-  /** Numbers of indexes that were active before; the first ones have been from the beginning. */
+  /** Ids of indexes already seen as active, including the table's initial indexes. */
   readonly #known = new Set(INDEX_KINDS.map((_, i) => FIRST_ATTACHMENT + i));
-  /** Indexes that were seen to become active. */
+  /** Number of index activations checked. */
   count = 0;
 
   constructor(cluster: DatabaseCluster) {
     this.#cluster = cluster;
   }
 
-  /** To be called often. */
+  /** Polls for newly active indexes. Call this often. */
   look(): void {
     const { world } = this.#cluster;
     for (const node of this.#cluster.nodesUp) {
@@ -56,7 +56,7 @@ export class ActivationCheck {
           ).S!,
         );
     }
-    // A deleted index loses its rows, and a log that has lost its end may have taken some with it.
+    // Rows may legitimately be missing if the index was deleted or an unsafe recovery discarded log entries.
     const { table } = this.#cluster.databaseOf(node).tables.byName(THINGS) ?? {};
     const isThere =
       table !== undefined &&

@@ -1,7 +1,7 @@
 /**
- * One seeded run like that of chaos.ts, with the same faults, in which clients write to a table that has global indexes, a
- * stream and an expiry attribute. When everything is healed and has arrived, each index must be the projection of the
- * table (I9), and the stream must have told every change once (I10).
+ * A seeded run with the same faults as `chaos.ts`, in which clients write to a table with global indexes, a stream and
+ * a TTL attribute. After the faults heal and all changes have propagated, each index must match the table (I9) and the
+ * stream must contain every change exactly once (I10).
  */
 import { checkIndexProjection } from "../../checkers/index-projection.js";
 import { textOfItem, textOfKey } from "../../checkers/item-text.js";
@@ -33,9 +33,9 @@ import { newTable, THINGS } from "./things.js";
 
 export interface AttachmentsOptions {
   readonly seed: number;
-  /** Numbers of faults that do not happen. */
+  /** Numbers of the faults to skip. */
   readonly without?: ReadonlySet<number>;
-  /** Prints what happens. */
+  /** Receives a log of the run's events. */
   readonly log?: (line: string) => void;
 }
 
@@ -44,18 +44,18 @@ const CALM_MS = 1_500;
 const CLIENTS = 5;
 const RECOVERED_SHARE = 0.4;
 const RECOVERIES = 2;
-/** Of clusters with recoveries. */
+/** Applies only to runs that have unsafe recoveries. */
 const QUIET_RECOVERY_SHARE = 0.5;
 const LAST_WRITE_MS = 30_000;
 const HANDED_OVER_MS = 1_000;
 const LOOK_MS = 25;
 const CREATED_MS = 15_000;
-/** By then all items are gone that were to expire soon. */
+/** Long enough for all items with a short TTL to expire. */
 const EXPIRED_MS = 14_000;
-/** By then everything has arrived, and another node has finished what one left behind when it crashed. */
+/** Long enough for all changes to propagate, and for another node to finish the work of a crashed one. */
 const ARRIVED_MS = 120_000;
 
-/** Throws InvariantViolation, or the assertion of the product that failed. */
+/** Runs one seed. Throws InvariantViolation, or the error from a failed assertion in Covey itself. */
 export async function runAttachmentsChaos(options: AttachmentsOptions): Promise<SeedReport> {
   return await new AttachmentsChaos(options).run();
 }
@@ -70,7 +70,7 @@ class AttachmentsChaos {
   readonly #chain = new StreamChain();
   readonly #reader: StreamReader;
   readonly #operator: TableOperator;
-  /** In some clusters, and never together with disks that are wrong. */
+  /** Set only in some runs, and never in runs with disk corruption. */
   readonly #lostEnds: LostEnds | undefined;
   readonly #changeFaults: ChangeFaults;
   readonly #log: (line: string) => void;
@@ -107,7 +107,7 @@ class AttachmentsChaos {
   async run(): Promise<SeedReport> {
     const world = this.#world;
     await this.#cluster.start();
-    // Until there are links.
+    // Wait for the nodes to connect.
     await world.run(world.nowMs + 1_000);
     await world.within(CREATED_MS, this.#createTable());
     await world.within(CREATED_MS, this.#reader.start());
@@ -131,7 +131,7 @@ class AttachmentsChaos {
     this.#reader.stop();
     this.#operator.stop();
     await new Recovery(this.#cluster, this.#clients).complete();
-    // Whatever is due expires, and nothing is left to change.
+    // Let due items expire, so that nothing changes afterward.
     await world.run(world.nowMs + EXPIRED_MS);
     await this.#rest();
     await this.#feedLastWrites();
@@ -173,7 +173,9 @@ class AttachmentsChaos {
     await tables.create(newTable());
   }
 
-  /** The last write to each partition arrives without another one (X7). */
+  /**
+   * Checks that the last write to each partition reaches its indexes without a later write to trigger the feed (X7).
+   */
   async #feedLastWrites(): Promise<void> {
     const world = this.#world;
     const things = new StoredThings(this.#cluster);
@@ -186,7 +188,7 @@ class AttachmentsChaos {
         await write(partition);
         await this.#restartProposer(partition);
       } else {
-        // Whoever proposes again has not heard of what another one has proposed meanwhile.
+        // When the original leader takes over again, it has not seen the write that the interim leader proposed.
         const other = this.#cluster.partitions[partition]!.replicas.find(({ node }) => node !== before)!;
         await this.#handOver(partition, other.node);
         await write(partition);
@@ -198,7 +200,7 @@ class AttachmentsChaos {
           "X7",
           `the last write to partition ${partition} does not reach its indexes`,
         );
-      // It tells the other replicas what is committed.
+      // This extra write carries the commit index to the other replicas.
       await write(partition);
     }
   }
@@ -223,7 +225,7 @@ class AttachmentsChaos {
     return isFed && this.#operator.isSettled && hasConverged(this.#cluster);
   }
 
-  /** Items still expire now and then: at some moment nothing is under way. */
+  /** Waits until the cluster is idle. Items still expire occasionally, so it may not stay idle. */
   async #rest(): Promise<void> {
     const deadlineMs = this.#world.nowMs + ARRIVED_MS;
     while (!this.#isAtRest && this.#world.nowMs < deadlineMs) await this.#world.run(this.#world.nowMs + 20);
@@ -250,7 +252,7 @@ class AttachmentsChaos {
     this.#chain.check({ items: texts, writes: this.#clients.writes });
   }
 
-  /** Global indexes, and the index of expiries, are what the items say (I9). */
+  /** Checks that the global indexes and the TTL index match the items (I9). */
   #checkIndexes(): void {
     const things = new StoredThings(this.#cluster);
     const items = things.items();
@@ -282,7 +284,10 @@ class AttachmentsChaos {
   }
 }
 
-/** The faults of a run, without those that are left out. Clocks jump on one node only: two of three would be right. */
+/**
+ * Returns a run's faults, minus the skipped ones. Clock jumps always hit the same node, because two wrong clocks out of
+ * three would be a majority.
+ */
 export function faultsOf({ seed, without }: AttachmentsOptions): Fault[] {
   const world = new World(seed);
   const { nodeCount, corruptible } = drawShape(world.stream("shape"));

@@ -6,7 +6,7 @@ const SEEDS = 16;
 
 test(`${SEEDS} seeds leave no index wrong and no stream broken`, async () => {
   const tally = await runTestSeeds("attachments", SEEDS);
-  // A run in which nothing happened would have shown nothing.
+  // Make sure that the runs did enough work to prove something.
   expect(tally.sum("operations")).toBeGreaterThan(50 * SEEDS);
   for (const name of ["index changes", "expired items"]) expect(tally.sum(name), name).toBeGreaterThan(0);
 });

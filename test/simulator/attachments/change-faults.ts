@@ -1,6 +1,8 @@
 /**
- * What happens around changes of the indexes, when few know of them: an item that nobody writes again is put just before; a
- * node learns late of the change, and then proposes; the disk of the node that fills the index is slow.
+ * Injects faults around index changes, while few nodes know about the change:
+ * - An item is written just before the change and never again.
+ * - A node learns of the change late, and then becomes the leader.
+ * - The node that backfills the index has a slow disk.
  */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import type { SimulatedNode } from "../node.js";
@@ -27,12 +29,12 @@ export class ChangeFaults {
     this.#random = cluster.world.stream("changes");
   }
 
-  /** Nothing more goes wrong. */
+  /** Stops injecting faults. */
   heal(): void {
     this.#isHealed = true;
   }
 
-  /** To be awaited before `node` is asked to change the indexes. */
+  /** Await this before asking `node` to change the indexes. */
   async before(node: SimulatedNode): Promise<void> {
     if (this.#isHealed) return;
     const { world, nodesUp } = this.#cluster;
@@ -52,7 +54,7 @@ export class ChangeFaults {
     await this.#clients.putLastingItem(late ?? node);
   }
 
-  /** To be called when the change was accepted: soon after it a proposer dies, and somebody else proposes. */
+  /** Call this after the change is accepted. It may crash a leader shortly afterward, forcing a failover. */
   after(): void {
     const { world } = this.#cluster;
     const random = this.#random;
@@ -67,7 +69,7 @@ export class ChangeFaults {
     });
   }
 
-  /** In a while `to` proposes for the partition, and later whoever did so before. */
+  /** After a delay, makes `to` the partition's leader. Later hands leadership back to the previous leader. */
   #handOver(partition: number, to: SimulatedNode): void {
     const { world } = this.#cluster;
     const turn = (next: SimulatedNode): SimulatedNode | undefined => {

@@ -1,4 +1,4 @@
-/** A simulated cluster whose nodes run the database. With even seeds, its tables are encrypted. */
+/** A simulated cluster whose nodes run the database layer. Tables are encrypted if the seed is even. */
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
 import { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { CoveyError, refusalOfRetry } from "../../../core/errors.js";
@@ -15,7 +15,7 @@ import { request } from "../request.js";
 import type { World } from "../world/world.js";
 import { DatabaseLayer, type DatabaseLayerOptions, type RunningDatabase } from "./database-layer.js";
 
-/** What is not covered by a checksum of replication's own is by that of the database. */
+/** The database's checksums cover all data that replication does not checksum itself. */
 const FLIP_PLACES: readonly FlipPlace[] = [
   { gte: Uint8Array.of(RecordKind.item), lt: LOG_START, kind: "noticed" },
   { gte: LOG_END, lt: OPERATIONS_END, kind: "noticed" },
@@ -23,13 +23,16 @@ const FLIP_PLACES: readonly FlipPlace[] = [
   { gte: PROMISE_KEY, lt: Uint8Array.of(...PROMISE_KEY, 0), kind: "silent" },
 ];
 
-/** Lives that begin later do not rotate keys: the checks at the end need partitions that get no writes. */
+/** Nodes that start after this time do not rotate keys, because the final checks need partitions without writes. */
 const ROTATING_LIVES_MS = 5_000;
 const CATALOG_LAG_MS = 2_500;
-/** What may wait for one target (X8): some dozens of rows. */
+/** Outbox limit per target (X8), enough for a few dozen rows. */
 const OUTBOX_BYTES = 4_000;
 const REAL_OUTBOX_BYTES = 4 * 1024 * 1024;
-/** Writes that are under way do not count yet, and a new proposer counts what has arrived and is not deleted. */
+/**
+ * Allows for overshoot. In-flight writes are not counted yet, and a new leader also counts changes that were delivered
+ * but not yet deleted.
+ */
 const OUTBOX_BYTES_MAX = 5 * OUTBOX_BYTES;
 
 export type Answer = Readonly<Record<string, unknown>>;
@@ -38,7 +41,7 @@ export type Outcome =
   | { readonly end: "failed" | "unknown"; readonly answer?: undefined };
 
 export class DatabaseCluster extends SimulatedCluster {
-  /** Told of every run of changes that a node feeds. */
+  /** Called for every run of changes that a node feeds. */
   onFeed: ((target: number, run: FeedCommand) => void) | undefined;
   readonly #layers: Map<SimulatedNode, DatabaseLayer>;
 
@@ -81,7 +84,7 @@ export class DatabaseCluster extends SimulatedCluster {
     this.#layers = layers;
   }
 
-  /** Grows with every unsafe recovery, as the topology's epoch does; 0: there was none. */
+  /** Increases with every unsafe recovery, like the topology epoch. 0 if there has been none. */
   get lastRecovery(): number {
     return this.configurations.reduce((sum, { era = 0 }) => sum + era, 0);
   }
@@ -91,18 +94,18 @@ export class DatabaseCluster extends SimulatedCluster {
     return this.#layers.get(node)!.running!;
   }
 
-  /** Undefined while nobody does. */
+  /** Returns the partition's leader, or undefined if it has none. */
   proposerOf(partition: number): SimulatedNode | undefined {
     const { replicas } = this.partitions[partition]!;
     return replicas.find(({ replica }) => replica.consensus.isOpen)?.node;
   }
 
-  /** For so long, a node that is up does not see what changes in the catalog. */
+  /** Hides catalog changes from a running node for `lateMs`. */
   learnsLate(node: SimulatedNode, lateMs: number): void {
     this.#layers.get(node)!.learnLate(lateMs);
   }
 
-  /** No outbox grows without limit (X8). Throws InvariantViolation. */
+  /** Checks that no outbox grows without limit (X8). Throws InvariantViolation. */
   checkOutboxes(): void {
     for (const node of this.nodesUp)
       for (const { partition, bytes } of this.databaseOf(node).feed.figures())
@@ -118,13 +121,13 @@ export class DatabaseCluster extends SimulatedCluster {
     context: RequestContext = {},
   ): Promise<Outcome> {
     const { database } = this.databaseOf(node);
-    // The database owns what it is given.
+    // The database takes ownership of its input.
     const copy = structuredClone(input);
     const ending = await request(this.world, node, async () => {
       try {
         return await database.execute(operation, copy, context);
       } catch (error) {
-        // As the endpoints of a node do (R11).
+        // Treat a refused retry the same way as a real node's endpoints (R11).
         throw context.retry === true && error instanceof CoveyError ? refusalOfRetry(error) : error;
       }
     });

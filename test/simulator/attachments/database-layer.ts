@@ -1,4 +1,7 @@
-/** What one life of a simulated node runs above replication: the database with everything that follows a table's changes. */
+/**
+ * The layers that a simulated node runs on top of replication: the database, including indexes, streams and expiry.
+ * Each restart creates a new instance.
+ */
 import type { ClusterSecrets } from "../../../access/secret/cluster-secrets.js";
 import { CoveyError } from "../../../core/errors.js";
 import type { PartitionId } from "../../../core/ids.js";
@@ -24,12 +27,12 @@ import { LateCopies } from "./late-copies.js";
 import { THINGS } from "./things.js";
 import type { SimulatedClock } from "../world/clock.js";
 
-/** More often than a real node, so that items expire amid the faults. */
+/** Shorter than on a real node, so that items expire while faults are active. */
 const EXPIRE_MS = 1_000;
 const TAKE_OVER_MS = 700;
 const ROTATE_WITHIN_MS = 8_000;
 const TAKEN_OVER = 0.3;
-/** The share of lives that split every run (X4) and every decided transaction (T17) as far as possible. */
+/** Fraction of node starts that split every feed run (X4) and every decided transaction (T17) as finely as possible. */
 const SPLITTING = 0.4;
 
 export interface DatabaseLayerOptions {
@@ -37,21 +40,20 @@ export interface DatabaseLayerOptions {
   readonly random: Random;
   readonly nodeId: string;
   readonly startId: string;
-  /** All other nodes. */
   readonly others: () => readonly string[];
-  /** Undefined: tables are not encrypted. */
+  /** Undefined if tables are not encrypted. */
   readonly secrets: ClusterSecrets | undefined;
   readonly rotatesKeys: boolean;
-  /** The other nodes that can be reached now. */
+  /** The other nodes that are currently reachable. */
   readonly peers: () => readonly string[];
-  /** The epoch of the last unsafe recovery; 0: there was none. */
+  /** Epoch of the last unsafe recovery, or 0 if there has been none. */
   readonly lastRecovery: () => number;
   readonly catalogLagMs: number;
-  /** What may wait in an outbox is so many times less than in a real node. */
+  /** Factor by which the outbox limit is smaller than on a real node. */
   readonly outboxScale: number;
-  /** Told of every run of changes that this node feeds. */
+  /** Called for every run of changes that this node feeds. */
   readonly onFeed: (target: PartitionId, run: FeedCommand) => void;
-  /** Puts more faults between the database and the partitions. */
+  /** Injects extra faults between the database and the partitions. */
   readonly disturb?: ((partitions: Partitions, clock: SimulatedClock) => Partitions) | undefined;
   readonly fail: (error: unknown) => void;
 }
@@ -93,7 +95,7 @@ export class DatabaseLayer implements NodeLayer {
     return this.#running;
   }
 
-  /** Some nodes learn late what the catalog says. */
+  /** Delays catalog updates on some nodes. */
   readonly onSystemApplied: OnApplied = (index, keys) => {
     const { clock, catalogLagMs } = this.#options;
     const lagMs = Math.max(catalogLagMs, this.#lateUntilMs - clock.monotonicMs());
@@ -136,14 +138,14 @@ export class DatabaseLayer implements NodeLayer {
       clock,
       random: new SeededRandom(nextInteger(random, 2 ** 32)),
       newUuid: () => `uuid-${nextInteger(random, 2 ** 32)}`,
-      // How long this start took: a boot count that repeats and goes back (R38).
+      // Uses the startup time as the boot count, so that it can repeat or decrease (R38).
       coordinator: { nodeId, startId: this.#options.startId, bootCount: Math.floor(clock.monotonicMs()) },
       isLinked: (id) => peers().includes(id),
     });
     const { jobs } = database;
     this.#running = { database, tables, feed: jobs.feed };
     database.start();
-    // A real node takes over after half a minute, and then too another one may still be at it.
+    // A real node takes over after 30 seconds, and the previous node may still be working at that point too.
     clock.every(TAKE_OVER_MS, () => {
       const table = tables.byName(THINGS)?.table;
       if (table !== undefined && random.next() < TAKEN_OVER) tables.onOwnChange?.(table);
@@ -156,7 +158,10 @@ export class DatabaseLayer implements NodeLayer {
       );
   }
 
-  /** Once in a life, whatever the other nodes do. Those whose catalog lags meet rows before their key (E8). */
+  /**
+   * Rotates keys once per node start, independently of other nodes. Nodes with a lagging catalog will see rows before
+   * they have the key (E8).
+   */
   async #rotate(rotation: KeyRotation, tables: TableCatalog): Promise<void> {
     for (const { name } of tables.all()) {
       try {

@@ -1,6 +1,6 @@
 /**
- * Clients that put, change and delete items through any node, and write down what they put. As real ones do, they send an
- * operation whose outcome they do not know again, with the same id.
+ * Clients that put, update and delete items through random nodes and record the values they write. Like real clients,
+ * they retry with the same operation id when the outcome is unknown.
  */
 import type { Item } from "../../../core/items/attribute-value.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
@@ -15,7 +15,7 @@ import { anyKey, anyThing, keyIn, nowSecond, QUIET_KEYS, THINGS } from "./things
 const RETRIES_MAX = 2;
 const PROBED_MS = 10_000;
 const THROTTLED_MS = 100;
-/** Less than clocks jump. */
+/** Smaller than a clock jump. */
 const FAR_SECONDS = 10_000;
 
 export class ItemClients implements Clients {
@@ -32,22 +32,22 @@ export class ItemClients implements Clients {
     this.#cluster = cluster;
   }
 
-  /** Each in every index. */
+  /** Writes the `QUIET_KEYS` items, each of which appears in every index. */
   async putQuietItems(node: SimulatedNode): Promise<void> {
     for (const pk of QUIET_KEYS) {
       const Item = { pk: { S: pk }, color: { S: "blue" }, size: { N: "1" } };
-      // A partition without a proposer may need a while.
+      // A partition without a leader may take a while to accept the write.
       while ((await this.#send(node, "PutItem", { Item })).end !== "ok");
     }
   }
 
-  /** One that nobody writes again, in every index; it is there if this resolves to true. */
+  /** Puts an item that appears in every index and is never written again. Resolves to true if the write succeeded. */
   async putLastingItem(node: SimulatedNode): Promise<boolean> {
     const Item = { pk: { S: `lasting${++this.#lasting}` }, color: { S: "blue" }, size: { N: "1" } };
     return (await this.#send(node, "PutItem", { Item })).end === "ok";
   }
 
-  /** One that has a row in every index until it is deleted. */
+  /** Puts a temporary item that appears in every index until it is deleted. */
   async putFleetingItem(node: SimulatedNode, partition: number): Promise<void> {
     const pk = { S: keyIn(partition, this.#cluster.options.partitionCount) };
     const Item = { pk, color: { S: "blue" }, size: { N: "1" }, v: { N: String(++this.#version) } };
@@ -65,12 +65,15 @@ export class ItemClients implements Clients {
       this.#client(world.stream(`client ${i}`)).catch((error: unknown) => world.fail(error));
   }
 
-  /** Nothing new is begun. */
+  /** Stops starting new operations. */
   stop(): void {
     this.#isRunning = false;
   }
 
-  /** Until it is taken: an index that has fallen behind may refuse writes for a while. */
+  /**
+   * Retries until the write succeeds or `PROBED_MS` has passed, because a lagging index can throttle writes for a
+   * while.
+   */
   async probeWrite(random: Random, node: SimulatedNode, partition: number): Promise<boolean> {
     const { world, options } = this.#cluster;
     const deadlineMs = world.nowMs + PROBED_MS;
@@ -87,7 +90,7 @@ export class ItemClients implements Clients {
     return end === "ok";
   }
 
-  /** The checks read the disks. */
+  /** Does nothing, because the checks read the disks directly. */
   async readEverything(): Promise<void> {}
 
   async #client(random: Random): Promise<void> {
@@ -109,7 +112,7 @@ export class ItemClients implements Clients {
     else if (dice < 0.7) await this.#write(random, node, "DeleteItem", { Key });
     else if (dice < 0.8) await this.#putAgain(random, node, pk);
     else if (dice < 0.9) {
-      // Whatever was to expire soon must stay.
+      // Extend the TTL. An item that was about to expire must now survive.
       const far = { N: String(nowSecond(this.#cluster.world) + FAR_SECONDS) };
       await this.#update(random, node, { Key, UpdateExpression: "SET due = :t", values: { ":t": far } });
     } else {
@@ -125,7 +128,10 @@ export class ItemClients implements Clients {
     return outcome.end === "ok";
   }
 
-  /** The same value in other bytes: nothing changes. Another client may have changed it meanwhile. */
+  /**
+   * Rewrites an item with the same value but different bytes. This is a no-op unless another client changed the item in
+   * between.
+   */
   async #putAgain(random: Random, node: SimulatedNode, pk: string): Promise<void> {
     const read = await this.#send(node, "GetItem", { Key: { pk: { S: pk } } });
     const item = read.end === "ok" ? (read.answer["Item"] as Item | undefined) : undefined;
@@ -162,7 +168,7 @@ export class ItemClients implements Clients {
     return await this.#cluster.execute(node, operation, { TableName: THINGS, ...input }, context);
   }
 
-  /** A definite refusal of a retry is one of all attempts (R11). */
+  /** Sends a write, with retries. A definite refusal of a retry applies to all attempts (R11). */
   async #write(random: Random, node: SimulatedNode, operation: string, input: object): Promise<Outcome> {
     const operationId = `op.${++this.#operation}`;
     let outcome = await this.#send(node, operation, input, { operationId });

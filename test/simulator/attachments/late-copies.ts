@@ -1,7 +1,8 @@
 /**
- * The partitions as they are to whatever works in the background, whose commands may be repeated: some arrive once more, a while
- * after their outcome was known, as when a node was frozen with a request whose sender has tried again. And for some seconds
- * a node may reach nobody who takes what it feeds, as when the targets have no majority.
+ * Wraps the partitions to inject two faults into background commands, which must be idempotent:
+ * - Some commands arrive again after their outcome is known, as if a frozen node had held on to a request that the
+ *   sender retried.
+ * - All of a node's feed commands may fail for a few seconds, as if the targets had no majority.
  */
 import { CoveyError } from "../../../core/errors.js";
 import { nextBetween, type Random } from "../../../core/random.js";
@@ -23,14 +24,14 @@ export class LateCopies implements Partitions {
   readonly #random: Random;
   readonly #onFeed: (target: number, run: FeedCommand) => void;
   readonly #fail: (error: unknown) => void;
-  /** On the monotonic clock of this life. */
+  /** Measured on the monotonic clock of the current process. */
   readonly #blockedFromMs: number;
 
   constructor(options: {
     readonly partitions: Partitions;
     readonly clock: SimulatedClock;
     readonly random: Random;
-    /** Told of every run of changes that is sent. */
+    /** Called for every run of changes that is sent. */
     readonly onFeed: (target: number, run: FeedCommand) => void;
     readonly fail: (error: unknown) => void;
   }) {

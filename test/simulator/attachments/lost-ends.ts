@@ -1,6 +1,6 @@
 /**
- * Unsafe recoveries (R33): a partition's majority is gone for good, and it goes on from a replica that had not heard of the last
- * entries. Here every replica is put back to what one of them held a little earlier, under a new epoch.
+ * Simulates unsafe recoveries (R33), in which a partition permanently loses its majority and continues from a replica
+ * that lacks the latest entries. Every replica is rolled back to a recent snapshot of one of them, under a new epoch.
  */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import type { LogAgreement } from "../../checkers/log-agreement.js";
@@ -15,7 +15,7 @@ const WHOLE_FAMILY = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff), limit: In
 export interface Survivor {
   readonly epoch: number;
   readonly rows: readonly Row[];
-  /** Everything up to here is applied, and there is no more in its log. */
+  /** The survivor's last log index. All of its entries are applied. */
   readonly index: number;
 }
 
@@ -37,7 +37,7 @@ export class LostEnds {
     this.#random = options.cluster.world.stream("lost ends");
   }
 
-  /** Some partition loses its end soon after `atMs` from now, and before `endMs`. */
+  /** Schedules an unsafe recovery of a random partition between `atMs` and `endMs` from now. */
   start(atMs: number, endMs: number): void {
     const { world, options } = this.#cluster;
     const partition = nextInteger(this.#random, options.partitionCount);
@@ -52,22 +52,22 @@ export class LostEnds {
     world.after(atMs, look);
   }
 
-  /** What some replica has now; undefined when it has not applied all of its log. */
+  /** Snapshots a random replica. Returns undefined if that replica has not applied its whole log. */
   survivorOf(partition: number): Survivor | undefined {
     const { replicas } = this.#cluster.partitions[partition]!;
     const { node, replica } = replicas[nextInteger(this.#random, Math.max(1, replicas.length))] ?? {};
     if (node === undefined || replica === undefined) return undefined;
     const { canVote, lastIndex, commitIndex } = replica.consensus;
-    // What it has not seen committed may be another entry at the others.
+    // An uncommitted entry may differ from what the other replicas have at that index.
     if (!canVote || lastIndex !== commitIndex || replica.visibleIndex !== commitIndex) return undefined;
     const { epoch } = replica.consensus.configuration;
     return { epoch, rows: node.disk.rowsNow(partition, WHOLE_FAMILY), index: commitIndex };
   }
 
-  /** The partition goes on from the survivor; all nodes begin again. */
+  /** Rolls the partition back to the survivor's state and restarts all nodes. */
   recover(partition: number, { epoch: seenEpoch, rows, index }: Survivor): void {
     const { nodes, world } = this.#cluster;
-    // Another recovery has given up what this replica had.
+    // Another recovery has already discarded this snapshot's state.
     if (this.#cluster.configurations[partition]!.epoch !== seenEpoch) return;
     this.count++;
     for (const node of nodes) node.crash({ powerCut: false });

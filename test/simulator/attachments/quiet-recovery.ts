@@ -1,6 +1,7 @@
 /**
- * An unsafe recovery in a cluster at rest, after which nothing is fed any more. An old run of changes that its receiver has lost
- * arrives when the indexes are repaired already, as from a node that was frozen with it: it must not be applied (X12).
+ * Runs an unsafe recovery in an idle cluster, with no new changes afterward. Once the indexes are repaired, it delivers
+ * an old run of changes that the receiver lost in the recovery, as a frozen node might. That run must not be applied
+ * (X12).
  */
 import type { FeedCommand } from "../../../database/commands/feed-command.js";
 import { encodeCommand } from "../../../database/commands/write-command.js";
@@ -19,7 +20,7 @@ export class QuietRecovery {
   readonly #cluster: DatabaseCluster;
   readonly #clients: ItemClients;
   readonly #lostEnds: LostEnds;
-  /** Resolves when nothing is under way. */
+  /** Resolves when the cluster is idle. */
   readonly #rest: () => Promise<void>;
 
   constructor(options: {
@@ -34,7 +35,7 @@ export class QuietRecovery {
     this.#rest = options.rest;
   }
 
-  /** The cluster must be at rest, and is so again afterwards. */
+  /** The cluster must be idle, and is idle again when this returns. */
   async run(): Promise<void> {
     const { world, partitions, nodes } = this.#cluster;
     const survivors = partitions.map(({ partition }) => this.#lostEnds.survivorOf(partition));
@@ -47,7 +48,10 @@ export class QuietRecovery {
     await this.#rest();
   }
 
-  /** A run that made a row in another partition, which a later one has deleted. Undefined: no index has such a row. */
+  /**
+   * Puts and deletes an item, and returns the run that created its index row in another partition. Returns undefined if
+   * no index row went to another partition.
+   */
   async #feedThatIsUndone(): Promise<FedRun | undefined> {
     const { world, partitions, nodes } = this.#cluster;
     for (const { partition } of partitions) {

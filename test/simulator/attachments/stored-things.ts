@@ -1,4 +1,4 @@
-/** The simulated table as the disks of a cluster at rest have it. */
+/** Reads the simulated table directly from the disks of an idle cluster. */
 import type { Item } from "../../../core/items/attribute-value.js";
 import { decodeItem } from "../../../core/items/item-codec.js";
 import { RecordKind } from "../../../core/record-kind.js";
@@ -28,7 +28,7 @@ export class StoredThings {
     return this.#rows(RecordKind.item).map((row) => this.#itemOf(row));
   }
 
-  /** Index rows by the number of their index. */
+  /** Returns the index rows, keyed by index id. */
   indexRows(): Map<number, Item[]> {
     const rows = new Map<number, Item[]>();
     for (const row of this.#rows(RecordKind.globalIndex)) {
@@ -38,7 +38,7 @@ export class StoredThings {
     return rows;
   }
 
-  /** What an index counts, in all partitions. */
+  /** Returns an index's stats, summed over all partitions. */
   figures(tableId: number, indexId: number): IndexContent["figures"] {
     const gte = indexStatisticsKey(tableId, indexId);
     const range = { gte, lt: Uint8Array.of(...gte, 0), limit: 1 };
@@ -52,7 +52,7 @@ export class StoredThings {
     );
   }
 
-  /** What the expiry index has, and what the items say; each row as text, in order. */
+  /** Returns the actual rows of the TTL index and the rows expected from the items, both as sorted text. */
   expiries(
     attachmentId: number,
     attribute: string,
@@ -70,21 +70,21 @@ export class StoredThings {
     };
   }
 
-  /** Whether any replica has a change that has not arrived at its index. */
+  /** True if any replica's outbox has undelivered changes. */
   get isAnythingWaiting(): boolean {
     return this.#cluster.partitions.some(({ partition, replicas }) =>
       replicas.some(({ node }) => node.disk.rowsNow(partition, rangeOf(RecordKind.outbox)).length > 0),
     );
   }
 
-  /** Changes that have not arrived at their index, by partition. */
+  /** Returns the number of undelivered index changes in each partition. */
   waiting(): number[] {
     return this.#cluster.partitions.map(
       ({ partition }) => this.#in(partition, rangeOf(RecordKind.outbox)).length,
     );
   }
 
-  /** Opened with the newest catalog: others may lack the row's key. */
+  /** Decrypts with the newest catalog, because older ones may lack the row's key. */
   #itemOf({ key, value }: Row): Item {
     const catalogs = this.#cluster.nodesUp.map((node) => this.#cluster.databaseOf(node).tables);
     const revisionIn = (tables: TableLookup): number => tables.byId(tableIdOfItemKey(key))?.revision ?? 0;

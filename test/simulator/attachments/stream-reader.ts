@@ -1,6 +1,6 @@
 /**
- * A consumer of the table's stream, which reads every shard through any node, and now and then from an older place once more,
- * as after a failure. What the service has deleted must have been due (X15, X16).
+ * A stream consumer that reads every shard through random nodes. It occasionally rewinds, as a real consumer would
+ * after a failure. It also checks that items deleted by TTL were actually due (X15, X16).
  */
 import type { Item } from "../../../core/items/attribute-value.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
@@ -13,7 +13,7 @@ import type { DatabaseCluster } from "./database-cluster.js";
 import { nowSecond, THINGS } from "./things.js";
 
 const PAGE_RECORDS = 4;
-/** Sound clocks are off by two seconds, and run wrong for some. */
+/** Tolerance for healthy clocks, which can be off by two seconds and drift by a few more. */
 const CLOCK_SECONDS = 6;
 const GIVEN_UP = 50;
 
@@ -27,7 +27,7 @@ interface StreamRecord {
   };
 }
 
-/** Where a reader goes on. */
+/** A position from which the reader can resume. */
 interface Place {
   readonly iterator: string;
   readonly after: string | undefined;
@@ -38,9 +38,9 @@ export class StreamReader {
   readonly #cluster: DatabaseCluster;
   readonly #chain: StreamChain;
   #arn = "";
-  /** Deletions by the service that it was shown, as often as it was. */
+  /** Number of TTL deletions seen, including repeats. */
   expiredItems = 0;
-  /** Its places in each shard, the latest last. */
+  /** The positions visited in each shard, oldest first. */
   readonly #places = new Map<string, Place[]>();
   #isRunning = true;
 
@@ -50,10 +50,10 @@ export class StreamReader {
     this.#chain = chain;
   }
 
-  /** The table must be there. */
+  /** The table must already exist. */
   async start(): Promise<void> {
     const node = this.#cluster.nodesUp[0]!;
-    // Both need a strong read of the system group, which can outlast a short request timeout.
+    // Retry, because both operations need a strong read of the system group, which can outlast a short request timeout.
     const ask = async (operation: string, input: object) => {
       for (;;) {
         const { end, answer } = await this.#cluster.execute(node, operation, input);
@@ -77,7 +77,7 @@ export class StreamReader {
     this.#isRunning = false;
   }
 
-  /** With nobody writing, every node shows the whole stream. */
+  /** Reads the whole stream from every node. Once writes have stopped, each node must return all records. */
   async readEverything(): Promise<void> {
     for (const node of this.#cluster.nodesUp) {
       for (const shard of this.#places.keys()) {
@@ -115,7 +115,7 @@ export class StreamReader {
     if (read !== undefined) {
       places.push(read.next);
     } else if (place !== undefined && random.next() < 0.3) {
-      // One clock that is wrong makes iterators that others find too old.
+      // A node with a wrong clock issues iterators that other nodes reject as expired.
       const again = await this.#begin(node, shard, place.after);
       if (again !== undefined) places.push(again);
     }

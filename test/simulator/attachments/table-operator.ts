@@ -6,13 +6,13 @@ import type { DatabaseCluster } from "./database-cluster.js";
 import { INDEX_KINDS, THINGS, type IndexKind } from "./things.js";
 
 const PAUSE_MS = [50, 700] as const;
-/** The share of indexes that are deleted before they are complete, if it comes to that. */
+/** Probability of deleting an index that is picked while it is still backfilling. */
 const DELETED_EARLY = 0.2;
 
 export class TableOperator {
   readonly #cluster: DatabaseCluster;
   readonly #faults: ChangeFaults;
-  /** Changes that were accepted. */
+  /** Number of accepted index changes. */
   changes = 0;
   #isRunning = true;
 
@@ -30,7 +30,7 @@ export class TableOperator {
     this.#isRunning = false;
   }
 
-  /** No node has anything left to do for the indexes, as far as it knows. */
+  /** True if no running node's catalog shows pending index work. */
   get isSettled(): boolean {
     return this.#cluster.nodesUp.every((node) => {
       const table = this.#cluster.databaseOf(node).tables.byName(THINGS)?.table;
@@ -48,7 +48,7 @@ export class TableOperator {
       const node = this.#cluster.anyNode(random);
       if (node === undefined) continue;
       const kind = INDEX_KINDS[nextInteger(random, INDEX_KINDS.length)]!;
-      // A node whose disk was lost has yet to hear of the table.
+      // A node that lost its disk may not know the table yet.
       const table = this.#cluster.databaseOf(node).tables.byName(THINGS)?.table;
       if (table === undefined) continue;
       const found = attachmentsOf(table).globalIndexes.find(({ name }) => name === kind.name);

@@ -1,4 +1,7 @@
-/** The table of the simulation: few items, so that writes meet, and indexes whose keys are often absent or change. */
+/**
+ * The table used by the simulation. It has few items, so that writes collide, and its index keys often change or are
+ * missing.
+ */
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
 import { encodeKeyValue } from "../../../core/items/key-encoding.js";
 import { partitionOfToken, tokenOf } from "../../../core/token.js";
@@ -10,7 +13,7 @@ import type { World } from "../world/world.js";
 
 export const THINGS = "Things";
 const KEYS = 6;
-/** Items that are written once, before everything else. */
+/** Keys of items that are written once, at the start of the run. */
 export const QUIET_KEYS: readonly string[] = Array.from({ length: 12 }, (_, i) => `quiet${i}`);
 const COLORS = ["red", "green", "blue"] as const;
 const NO_THROUGHPUT = { readUnits: 0, writeUnits: 0 };
@@ -38,7 +41,7 @@ export const INDEX_KINDS: readonly IndexKind[] = [
   },
 ];
 
-/** It has two global indexes, a stream and an expiry attribute from the beginning on. */
+/** Returns a table that starts with two global indexes, a stream and a TTL attribute. */
 export function newTable(): TableProperties {
   const id = FIRST_ATTACHMENT;
   return {
@@ -68,12 +71,12 @@ export function newTable(): TableProperties {
   };
 }
 
-/** The true time, in seconds since the epoch. */
+/** Returns the simulation's true time, in seconds since the Unix epoch. */
 export function nowSecond(world: World): number {
   return Math.floor((EPOCH_MS + world.nowMs) / 1_000);
 }
 
-/** Of an item in that partition. */
+/** Returns a key that hashes to `partition`. */
 export function keyIn(partition: number, partitionCount: number): string {
   for (let i = 0; ; i++)
     if (partitionOfToken(tokenOf(encodeKeyValue("S", `k${i}`)), partitionCount) === partition) return `k${i}`;
@@ -83,7 +86,7 @@ export function anyKey(random: Random): string {
   return `k${nextInteger(random, KEYS)}`;
 }
 
-/** `version` makes the item's value one that no other write puts. */
+/** Returns a random item. `version` makes its value unique. */
 export function anyThing(random: Random, pk: string, version: number, second: number): Item {
   const dice = (probability: number): boolean => random.next() < probability;
   const color = COLORS[nextInteger(random, COLORS.length)]!;

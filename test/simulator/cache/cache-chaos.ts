@@ -1,7 +1,7 @@
 /**
- * One cached store on a simulated disk, whose writes become visible late and whose reads are answered late. Clients read
- * and write a few collections at the same time. Whatever memory would answer is compared with what the disk holds at that
- * very moment (M1 to M5).
+ * Simulates one cached store on a disk with delayed reads and delayed write visibility. Clients read and write a few
+ * collections concurrently. Every probe that hits the cache is compared with the disk's content at that instant (M1 to
+ * M5).
  */
 import { prefixEnd } from "../../../core/bytes.js";
 import type { KeyLayout } from "../../../core/items/key-layout.js";
@@ -16,14 +16,14 @@ import { SimulatedClock, Skew } from "../world/clock.js";
 import { SimulatedDisk } from "../world/disk.js";
 import { World } from "../world/world.js";
 
-/** A key is a kind, a collection, and up to two more bytes. */
+/** A key consists of a kind byte, a collection byte and up to two more bytes. */
 const LAYOUT: KeyLayout = { kinds: [1, 2], collectionLength: (key) => (key.length < 2 ? 0 : 2) };
 const KINDS = [1, 1, 1, 1, 2, 3];
 const COLLECTIONS = [0xfe, 0xff];
 const SUFFIXES = [[], [0], [1], [1, 0], [1, 1], [2], [0xff], [0xff, 0xff]];
 const FAMILIES = [0, 0, 0, 1];
 const BUDGETS = [1_024, 3_072, 16_384];
-/** The last one is too large for the smaller budgets. */
+/** The last size is too large for the smaller budgets. */
 const VALUE_BYTES = [0, 4, 4, 4, 12, 40, 300];
 const CLIENTS = 4;
 const STEPS = 150;
@@ -72,7 +72,7 @@ class CacheChaos {
     const family = this.#pick(FAMILIES);
     const draw = this.#world.random.next();
     this.#world.trace(`${draw}`);
-    // What a read returns belongs to the caller.
+    // The caller owns the returned buffer, so overwriting it must not affect the cache.
     if (draw < 0.15) return (await store.get(family, this.#key()))?.fill(0);
     if (draw < 0.25) return store.getMany(family, [this.#key(), this.#key()]);
     if (draw < 0.7) return store.scan(family, this.#range());

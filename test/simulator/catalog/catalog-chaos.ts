@@ -1,6 +1,7 @@
 /**
- * One seeded run with the faults of chaos.ts, in which a table is deleted and created again and again, sometimes with another
- * key. Each time, one node misses it: the node is frozen, down, cut off, or slow to update its catalog.
+ * A seeded run with the faults of `chaos.ts`, in which a table is repeatedly deleted and recreated, sometimes with a
+ * different key. Each time, one node misses the change because it is frozen, down, cut off or slow to update its
+ * catalog.
  */
 import { CoveyError } from "../../../core/errors.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
@@ -18,7 +19,7 @@ import { World } from "../world/world.js";
 import { TABLE_NAME, TableClients } from "./table-clients.js";
 import { Incarnation, TableHistory } from "./table-history.js";
 
-/** With the missing node as the only fault: other faults let few deletions finish. */
+/** Initial phase in which the absent node is the only fault. Few deletions finish once other faults are active. */
 const CALM_MS = 8_000;
 const CHAOS_MS = 10_000;
 const HEALED_MS = 4_000;
@@ -28,7 +29,7 @@ const RETRY_MS = 50;
 const AWAY_MS = [1_000, 3_000] as const;
 const ABSENCES = ["lag", "lag", "pause", "crash", "isolate"] as const;
 
-/** Throws InvariantViolation, or the assertion of the product that failed. */
+/** Runs one seed. Throws InvariantViolation, or the error from a failed assertion in Covey itself. */
 export async function runCatalogChaos(options: AttachmentsOptions): Promise<SeedReport> {
   const log = options.log ?? ((): void => undefined);
   const world = new World(options.seed);
@@ -46,7 +47,7 @@ export async function runCatalogChaos(options: AttachmentsOptions): Promise<Seed
   const workload = new RecreatingWorkload(cluster, nemesis, log);
 
   await cluster.start();
-  // Until there are links.
+  // Wait for the nodes to connect.
   await world.run(world.nowMs + 1_000);
   workload.start();
   await world.run(world.nowMs + CALM_MS);
@@ -109,14 +110,14 @@ class RecreatingWorkload {
       await this.#delete(table);
       table = await this.#create();
       while (!absent.isUp) await this.#world.sleep(1);
-      // A frozen node finds these in its socket when it thaws.
+      // A frozen node receives these requests when it resumes.
       const requests = this.#clients.requests(absent, table).map((request) => request());
       await Promise.race([Promise.all(requests), this.#world.sleep(backMs - this.#world.nowMs + 1_000)]);
       requests.forEach((request) => this.#inBackground(request));
     }
   }
 
-  /** Returns about when the node is back. */
+  /** Makes the node miss the next change. Returns the approximate time at which it will be back. */
   #takeAway(node: SimulatedNode): number {
     const kind = this.#pick(ABSENCES);
     const durationMs = nextBetween(this.#random, ...AWAY_MS);
@@ -130,7 +131,7 @@ class RecreatingWorkload {
     return this.#world.nowMs + durationMs;
   }
 
-  /** Resolves when the name is free. Meanwhile, reads race with the deletion of the rows. */
+  /** Deletes the table while reads race with the deletion of its rows. Resolves when the name is free. */
   async #delete(table: Incarnation): Promise<void> {
     table.deleteSentMs = this.#world.nowMs;
     const absent = this.#absent!;
@@ -139,7 +140,7 @@ class RecreatingWorkload {
     await this.#repeat("DeleteTable", { TableName: TABLE_NAME }, "ResourceNotFoundException");
   }
 
-  /** A table's number is in its items and in its read capacity. */
+  /** Creates and populates the next table. Its number is stored in its items and as its read capacity. */
   async #create(): Promise<Incarnation> {
     const number = this.#history.all.length + 1;
     const table = new Incarnation(number, this.#random.next() < 0.25 ? "b" : "a");
@@ -162,7 +163,10 @@ class RecreatingWorkload {
     return table;
   }
 
-  /** Repeats a request until it is refused with `doneCode`, which shows that it has finished; PutItem, until it succeeds. */
+  /**
+   * Retries a request until it succeeds or fails with `doneCode`, which shows that an earlier attempt finished.
+   * DeleteTable always waits for `doneCode`.
+   */
   async #repeat(operation: string, input: object, doneCode?: string): Promise<void> {
     for (;;) {
       const node = this.#pick(this.#cluster.nodes.filter((one) => one !== this.#absent));

@@ -11,10 +11,10 @@ import type { Incarnation, TableHistory } from "./table-history.js";
 export const TABLE_NAME = "Recreated";
 const TableName = TABLE_NAME;
 const ConsistentRead = true;
-/** A node that has waited this long for the system group may count as cut off, even if its clock is fast (F5). */
+/** A node that has waited this long for the system group may consider itself cut off (F5). Allows for a fast clock. */
 const CUT_OFF_MS = 7_000;
 
-/** The members of all responses that are checked. */
+/** The response fields that the checks use. */
 interface Response {
   readonly Item?: Item;
   readonly Items?: readonly Item[];
@@ -25,7 +25,7 @@ interface Response {
 
 export class TableClients {
   readonly counts = { operations: 0, "requests to stale nodes": 0 };
-  /** The partition keys of the items that every table gets: one in each partition. */
+  /** Partition keys of the items written to every table, one per partition. */
   readonly fixedKeys: readonly string[];
   readonly #cluster: DatabaseCluster;
   readonly #history: TableHistory;
@@ -39,7 +39,7 @@ export class TableClients {
     this.fixedKeys = Array.from({ length: partitionCount }, (_, i) => keyIn(i, partitionCount));
   }
 
-  /** Waits as long as the node takes. Resolves to undefined if the node is down or dies. */
+  /** Sends a request with no timeout. Resolves to undefined if the node is down or crashes. */
   send(
     node: SimulatedNode,
     operation: string,
@@ -60,7 +60,7 @@ export class TableClients {
     });
   }
 
-  /** One function for each kind of request. They reject with InvariantViolation. */
+  /** Returns one function per kind of request. Each rejects with InvariantViolation if the response is invalid. */
   requests(node: SimulatedNode, table: Incarnation): readonly (() => Promise<void>)[] {
     const pk = this.fixedKeys[this.counts.operations % this.fixedKeys.length]!;
     const Key = { [table.keyName]: { S: pk } };
@@ -95,7 +95,8 @@ export class TableClients {
       () => this.#describe(node, table),
       write("PutItem", (Item) => ({ TableName, Item })),
       write("BatchWriteItem", (Item) => ({ RequestItems: { [TableName]: [{ PutRequest: { Item } }] } })),
-      // The second item is in the same partition or in another, so transactions have one phase or two.
+      // The second item may or may not be in the same partition, so this covers both one-phase and two-phase
+      // transactions.
       write("TransactWriteItems", (Item, id) => ({
         ClientRequestToken: id,
         TransactItems: [Item, { [table.keyName]: { S: `${id}+` } }].map((one) => ({
@@ -127,7 +128,7 @@ export class TableClients {
     cancel();
   }
 
-  /** Writes a new item, every second time marked as a retry, and reads it back. */
+  /** Writes a new item and reads it back. Every other write is marked as a retry. */
   async #write(
     node: SimulatedNode,
     table: Incarnation,
@@ -148,7 +149,7 @@ export class TableClients {
       );
   }
 
-  /** Undefined: it failed, in a way that the history allows. */
+  /** Sends a request. Returns undefined if it failed in a way that the history allows. */
   async #checked(
     node: SimulatedNode,
     table: Incarnation,

@@ -1,16 +1,19 @@
-/** The tables that had one name in turn, and which responses they allow (F1 to F5). Times are the world's. */
+/**
+ * Tracks the successive tables with one name and checks responses against them (F1 to F5). All times are simulation
+ * time.
+ */
 import type { ErrorCode } from "../../../core/errors.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 
-/** Each time is Infinity until it has happened. */
+/** One table in the sequence. Each timestamp is Infinity until its event happens. */
 export class Incarnation {
   createSentMs = Infinity;
   createdMs = Infinity;
-  /** When the writes of all its fixed items were acknowledged. */
+  /** When the last of its fixed items was acknowledged. */
   filledMs = Infinity;
   deleteSentMs = Infinity;
   readonly number: number;
-  /** The name of its partition key. */
+  /** Name of the partition key attribute. */
   readonly keyName: string;
 
   constructor(number: number, keyName: string) {
@@ -20,7 +23,7 @@ export class Incarnation {
 }
 
 export interface Observation {
-  /** The request, for messages. */
+  /** Describes the request in error messages. */
   readonly what: string;
   readonly calledMs: number;
   readonly returnedMs: number;
@@ -41,7 +44,10 @@ export class TableHistory {
     return this.all.findLast(({ createdMs }) => createdMs < Infinity);
   }
 
-  /** `numbers` has, for each fixed item that was asked for, the number of the table that it came from; undefined if it was missing. */
+  /**
+   * Checks a read. For each requested fixed item, `numbers` holds the number of the table it came from, or undefined if
+   * the item was missing.
+   */
   checkRead({ what, calledMs, returnedMs }: Observation, numbers: readonly (number | undefined)[]): void {
     const mayBeMissing = this.all.some((one) => one.createSentMs <= returnedMs && calledMs <= one.filledMs);
     for (const number of numbers) {
@@ -55,7 +61,7 @@ export class TableHistory {
     }
   }
 
-  /** For a request that is valid for `table`, which had been created when it was sent. */
+  /** Checks the rejection of a request that is valid for `table` and was sent after `table` was created. */
   checkRefusal({ what, returnedMs }: Observation, table: Incarnation, code: ErrorCode): void {
     if (NO_VERDICT.has(code) || table.deleteSentMs <= returnedMs) return;
     throw new InvariantViolation("F3", `${what} is valid, but got ${code}`);

@@ -1,9 +1,12 @@
 /**
- * The power goes just after a node has sent a message that others will rely on, and is back very soon.
+ * An ambush cuts a node's power right after it sends a message that others will rely on, and restarts it almost
+ * immediately.
  *
- * Half of the ambushes are made to hurt. One node, the absent one, is cut off first, so that it hears nothing of what the
- * others agree on. Whoever sends the message loses power, and with it what its slow disk has not synced; whoever got it, the
- * witness, is cut off in its turn; and the absent one is back, to go on with a node that may have forgotten.
+ * Half of the ambushes are staged to expose lost state:
+ * 1. One node (`absent`) is cut off, so it misses whatever the others agree on.
+ * 2. The sender loses power, along with anything that its slow disk has not synced.
+ * 3. The receiver (`witness`) is cut off.
+ * 4. The absent node returns and forms a majority with the sender, which may have lost state.
  */
 import { nextBetween, type Random } from "../../../core/random.js";
 import type { NodeId } from "../../../core/ids.js";
@@ -13,7 +16,10 @@ import type { SimulatedNode } from "../node.js";
 import type { Fault } from "./faults.js";
 import type { JournalDamage } from "../world/journal-damage.js";
 
-/** What an ambushed node has just sent, and within how many milliseconds it is hit: a transfer takes some time. */
+/**
+ * The message kinds that trigger an ambush, and the maximum delay before the crash. Transfers take longer, so they get
+ * longer delays.
+ */
 const KINDS = [
   { kind: "promised", withinMs: 2 },
   { kind: "promised", withinMs: 2 },
@@ -29,15 +35,17 @@ type AmbushKind = (typeof KINDS)[number];
 const AWAY_MS = [5, 150] as const;
 const SLOWNESS = 30;
 const SLOW_BY_MS = 100;
-/** How long the absent node waits for the message at least: whoever is to give a promise must first have given it up. */
+/**
+ * Minimum time to wait for the trigger message. The others must time out on the absent node before they send a promise.
+ */
 const WAIT_MS = 2_500;
-/** For how long the witness is out of reach: what matters happens before it gives up what it has been told. */
+/** How long the witness stays unreachable. It has to return before it discards the state it received. */
 const HIDDEN_MS = [300, 2_000] as const;
 const APART_MS = 500;
-/** By then somebody else proposes. */
+/** Long enough for another node to become the leader. */
 const REPLACED_MS = [1_500, 3_000] as const;
 
-/** What the nemesis does to nodes. */
+/** The nemesis's operations for injecting faults. */
 export interface Blows {
   crash(
     node: SimulatedNode,
@@ -47,7 +55,7 @@ export interface Blows {
       readonly damage?: JournalDamage | undefined;
     },
   ): void;
-  /** The returned function heals the links before their time. */
+  /** Cuts links. Returns a function that heals them early. */
   cut(directions: readonly Direction[], durationMs: number): () => void;
 }
 
@@ -62,7 +70,7 @@ export class Ambushes {
     this.#blows = blows;
   }
 
-  /** `nodes` are all of them, the most affected first. */
+  /** Sets up an ambush. `nodes` lists all nodes, most affected first. */
   lay(
     nodes: readonly SimulatedNode[],
     { strength, durationMs }: Pick<Fault, "strength" | "durationMs">,
@@ -71,7 +79,7 @@ export class Ambushes {
     const on = KINDS[Math.floor(place)]!;
     const node = nodes[0]!;
     if (on.kind === "transferRequest") {
-      // Whoever was away for a while needs a transfer when it is back.
+      // Take the node down for a while, so that it needs a transfer when it returns.
       this.#blows.crash(node, { powerCut: false, awayMs: durationMs });
       this.#onSending(node, on, () => this.#strike(node, false));
     } else if (on.kind !== "promised" && this.#random.next() < 0.5) {
@@ -84,8 +92,8 @@ export class Ambushes {
   }
 
   /**
-   * The power goes as a proposer hears that a follower has what its own slow disk has not. The follower is cut off, and the two
-   * that go on must not lack anything that was committed.
+   * Cuts the leader's power just as a follower acknowledges an entry that the leader's slow disk has not synced. The
+   * follower is then cut off, and the two remaining nodes must still have every committed entry.
    */
   #layForProposer(nodes: readonly SimulatedNode[], on: AmbushKind, durationMs: number): void {
     const proposer = this.#anyLeader() ?? nodes[0]!;
@@ -98,7 +106,7 @@ export class Ambushes {
       forget?.();
       proposer.disk.slowness = 1;
     };
-    // What is on its way to the disk by then is slow.
+    // Wait until the writes in flight are ones that started on the slow disk.
     const world = this.#cluster.world;
     world.after(SLOW_BY_MS, () => {
       forget = this.#onSending(follower!, on, () => {
@@ -112,7 +120,7 @@ export class Ambushes {
   }
 
   #layToHurt(nodes: readonly SimulatedNode[], on: AmbushKind, durationMs: number): void {
-    // A promise that is forgotten hurts when who led before it was given leads on.
+    // A forgotten promise only does damage if the previous leader is still leading.
     const absent = (on.kind === "promised" ? this.#anyLeader() : undefined) ?? nodes[2]!;
     const present = nodes.filter((node) => node !== absent);
     const waitMs = Math.max(durationMs, WAIT_MS);
@@ -138,7 +146,10 @@ export class Ambushes {
     };
   }
 
-  /** The witness is back a little sooner for those who may have forgotten than for the one that they have gone on with. */
+  /**
+   * Cuts off the witness. It reconnects to the nodes that may have lost state slightly before it reconnects to
+   * `absent`.
+   */
   #hide(
     witness: SimulatedNode,
     absent: SimulatedNode,

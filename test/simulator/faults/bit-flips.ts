@@ -1,7 +1,8 @@
 /**
- * Flips bits on the disks of a few nodes: in rows that the database's own checksum covers, which it then refuses to read;
- * in records of replication, which have a checksum of their own; and, past all checksums, in rows that no client reads,
- * which only a scrub can find.
+ * Flips bits on the disks of a few nodes, in three kinds of places:
+ * - rows covered by the database's checksum, which makes reads of them fail
+ * - replication records, which have their own checksum
+ * - rows that no client reads, bypassing all checksums, so that only a scrub can detect the flip
  */
 import { nextInteger, type Random } from "../../../core/random.js";
 import {
@@ -24,7 +25,7 @@ export class BitFlips {
     this.#corruptible = corruptible;
   }
 
-  /** False: there was nothing to harm. */
+  /** Flips one bit. Returns false if there was nothing to corrupt. */
   strike(random: Random): boolean {
     const { nodes, options } = this.#cluster;
     const number = this.#corruptible[nextInteger(random, Math.max(1, this.#corruptible.length))];
@@ -50,7 +51,7 @@ function placesIn(partition: number): FlipPlace[] {
     { gte: OPERATIONS_START, lt: OPERATIONS_END, kind: "noticed" },
     { gte: LOG_START, lt: LOG_END, kind: "silent" },
     { gte: PROMISE_KEY, lt: Uint8Array.of(...PROMISE_KEY, 0), kind: "silent" },
-    // Twice: what only a scrub finds.
+    // Listed twice to favor corruption that only a scrub can detect.
     { gte: unread, lt: LOG_START, kind: "silent" },
     { gte: unread, lt: LOG_START, kind: "silent" },
   ];

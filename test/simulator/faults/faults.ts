@@ -1,6 +1,6 @@
 /**
- * The faults of one run, drawn before it begins: plain data, so that any of them can be left out to find the few that
- * matter (see shrink.ts).
+ * A run's faults are generated up front as plain data, so that `shrink.ts` can skip any of them to find the few that
+ * matter.
  */
 import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
 
@@ -8,63 +8,63 @@ const LOSSES = ["lostStore", "olderStore", "olderDirectory", "damagedLastRecord"
 export type Loss = (typeof LOSSES)[number];
 
 export const FAULT_KINDS = [
-  /** A process dies and comes back. */
+  /** A process crashes and restarts. */
   "crash",
-  /** The same, and what it had not synced is gone. */
+  /** A crash that also loses unsynced writes. */
   "powerCut",
-  /** Power cuts of all nodes at once, which come back at once. */
+  /** All nodes lose power together and restart together. */
   "blackout",
-  /** A blackout that ruins a sector of the record that each node, or most of them, was writing. */
+  /** A blackout that damages a sector of the journal record being written, on all or most nodes. */
   "tornBlackout",
   "restartAll",
-  /** The power goes just after a node has sent a message that others will rely on; it is back very soon. */
+  /** A node loses power right after sending a message that others will rely on, and restarts almost immediately. */
   "ambush",
   /** One node is cut off from all others. */
   "isolate",
   "cutOneWay",
   "cutPair",
-  /** Two halves that share one node. */
+  /** The network splits into two halves, and one node can reach both. */
   "bridge",
-  /** Every node hears only its neighbours, in one direction. */
+  /** Each node can send only to the next node in a ring. */
   "ring",
-  /** A link that comes and goes. */
+  /** A link repeatedly goes down and comes back. */
   "flap",
-  /** A replica that has promised itself to a new proposer has only the old one to catch up from. */
+  /** A replica has promised a new leader, but can only catch up from the old one. */
   "oldSource",
   "pause",
   "longPause",
-  /** Frozen for longer than operations are remembered, with requests under way. */
+  /** A node with requests in flight freezes for longer than operation ids are remembered. */
   "freeze",
   /** The wall clock is off by up to a day, in either direction. */
   "clockJump",
   "clockDrift",
   "slowDisk",
-  /** One sync fails: the process must end. */
+  /** One sync fails, which must stop the process. */
   "syncFailure",
   /** Every write fails for a while. */
   "fullDisk",
-  /** Delay, loss, doubled messages and wrong order. */
+  /** Messages are delayed, lost, duplicated and reordered. */
   "badNetwork",
-  /** Messages of long ago arrive once more. */
+  /** Old messages are delivered again. */
   "oldMessages",
-  /** A bit of something stored is another one; only in clusters whose shape names the nodes. */
+  /** A bit flips on disk. Only affects nodes that the cluster's shape lists as `corruptible`. */
   "flippedBit",
-  /** What a node finds when it starts again is not what it had; only with the same nodes. */
+  /** A node restarts with a missing, outdated or damaged store. Also limited to `corruptible` nodes. */
   ...LOSSES,
 ] as const;
 
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
 export interface Fault {
-  /** Names it in one run, from 1. */
+  /** Identifies the fault within its run, starting at 1. */
   readonly number: number;
   readonly kind: FaultKind;
-  /** Since the beginning of the chaos. */
+  /** Offset from the start of the chaos phase. */
   readonly atMs: number;
   readonly durationMs: number;
-  /** All nodes by number, the most affected first. */
+  /** The numbers of all nodes, most affected first. */
   readonly nodes: readonly number[];
-  /** From 0 to 1: what it means depends on the kind. */
+  /** Between 0 and 1. Its meaning depends on `kind`. */
   readonly strength: number;
 }
 
@@ -81,7 +81,10 @@ const FREQUENT: readonly FaultKind[] = [
 const OF_BAD_DISKS: readonly FaultKind[] = ["flippedBit", "flippedBit", "flippedBit", ...LOSSES];
 const FIRST_MS = 500;
 
-/** Each run draws from its own selection of kinds, so that some runs are all about disks and some all about links. */
+/**
+ * Generates a run's faults. Each run uses a random subset of the fault kinds, so some runs focus on disks and others on
+ * links.
+ */
 export function drawFaults(
   random: Random,
   options: { readonly nodeCount: number; readonly chaosMs: number; readonly flipsBits: boolean },

@@ -1,4 +1,4 @@
-/** Links between simulated nodes, by their directions. */
+/** Helpers for listing directed links between simulated nodes. */
 import type { SimulatedNode } from "../node.js";
 
 /** One direction of a link. */
@@ -11,7 +11,7 @@ export function both(a: SimulatedNode, b: SimulatedNode): Direction[] {
   ];
 }
 
-/** Everything that joins a node of one group with one of the other. */
+/** Returns all links between two groups of nodes, in both directions. */
 export function between(ones: readonly SimulatedNode[], others: readonly SimulatedNode[]): Direction[] {
   return ones.flatMap((a) => others.filter((b) => b !== a).flatMap((b) => both(a, b)));
 }

@@ -1,6 +1,7 @@
 /**
- * Stores that are gone, have a damaged journal, or are older than they were, when their node starts again; with an older store the rest of the data
- * directory may be older too (R16). It happens to the nodes whose disks may be wrong: they are a minority of all replicas.
+ * Restarts a node with a store that is missing, outdated or has a damaged journal. The whole data directory may be
+ * rolled back along with the store (R16). Only corruptible nodes are affected, and they are a minority of each
+ * partition's replicas.
  */
 import { nextInteger, type Random } from "../../../core/random.js";
 import type { Blows } from "./ambushes.js";
@@ -10,7 +11,10 @@ import { between } from "./links.js";
 import type { SimulatedNode } from "../node.js";
 import type { JournalDamage } from "../world/journal-damage.js";
 
-/** How long the others miss what the victim accepts, at most; how long it is away; how long those that have it are. Milliseconds. */
+/**
+ * Phase durations: the longest that some nodes lag behind the victim, the victim's downtime, and how long the
+ * up-to-date nodes are then cut off.
+ */
 const BEHIND_MS_MAX = 1_500;
 const AWAY_MS = 100;
 const APART_MS = 2_500;
@@ -37,8 +41,8 @@ export class LostStores {
   }
 
   /**
-   * One half of the others is cut off while the victim and the other half go on; then the victim loses its store, and has
-   * only the first half. False: there was nothing to lose.
+   * Cuts off half of the other nodes while the victim continues with the rest. The victim then loses its store and can
+   * reach only the lagging half. Returns false if no victim is available.
    */
   strike(kind: Loss, { durationMs, nodes }: Pick<Fault, "durationMs" | "nodes">): boolean {
     const { world, network, nodes: all } = this.#cluster;
@@ -51,7 +55,7 @@ export class LostStores {
     this.#blows.cut(between(behind, [victim, ...others]), behindMs);
     world.after(behindMs, () => {
       if (!victim.isUp) return;
-      // Just before it is started again: what others remember must still be there then.
+      // Replace the store just before the restart, because peers must still remember its generation at that point.
       const damage = JOURNAL_DAMAGE[kind];
       world.after(AWAY_MS, () => {
         if (!victim.isRunning && damage === undefined) this.#lose(kind, victim);
@@ -76,7 +80,10 @@ export class LostStores {
     this.#cluster.world.trace(`${node.nodeId}: ${kind}`);
   }
 
-  /** Only then can the loss be noticed: a copy that is as new as all that others have heard is beyond the guarantee. */
+  /**
+   * Returns true if every peer remembers a later store generation. Detection is not guaranteed for a copy that is as
+   * recent as the peers' records.
+   */
   #isRemembered({ nodeId, identity }: SimulatedNode, edition: number): boolean {
     const others = this.#cluster.nodes.filter((other) => other.nodeId !== nodeId);
     const remembered = (other: SimulatedNode): number =>

@@ -1,4 +1,4 @@
-/** Carries out the faults of a run, and brings everything back afterwards. */
+/** Injects a run's faults and heals them afterward. */
 import { nextBetween, type Random } from "../../../core/random.js";
 import { Ambushes, type Blows } from "./ambushes.js";
 import { BitFlips } from "./bit-flips.js";
@@ -12,13 +12,13 @@ import type { SimulatedNode } from "../node.js";
 import { OldSource } from "./old-source.js";
 import type { World } from "../world/world.js";
 
-/** How long a process that ended itself stays away, in milliseconds. */
+/** Range of restart delays for a process that exited on its own. */
 const RESTART_MS = [50, 1_000] as const;
 
 const DAY_MS = 86_400_000;
 const PAUSES_MS = { pause: [50, 1_550], longPause: [2_000, 8_000], freeze: [10_500, 16_000] } as const;
 
-/** The share of transfers whose receiver crashes, how soon, and for how long. */
+/** The fraction of transfers whose receiver crashes, the delay before the crash, and the downtime. */
 const TRANSFER_CRASH = { share: 0.5, afterMs: [0, 10], awayMs: [5, 150] } as const;
 
 type Harm = FaultKind | "stoppedItself" | "crashInTransfer";
@@ -33,12 +33,12 @@ export class Nemesis {
   readonly #oldSource: OldSource;
   readonly #lostStores: LostStores;
   readonly #log: (line: string) => void;
-  /** How often a fault of each kind really happened. */
+  /** Number of faults of each kind that actually took effect. */
   readonly bitten: Partial<Record<Harm, number>> = {};
   readonly #cancelRestarts: (() => void)[] = [];
   #over = false;
 
-  /** `corruptible` numbers the nodes on whose disks bits flip. */
+  /** `corruptible` lists the numbers of the nodes whose disks may be corrupted. */
   constructor(cluster: SimulatedCluster, corruptible: readonly number[], log: (line: string) => void) {
     this.#world = cluster.world;
     this.#cluster = cluster;
@@ -68,14 +68,17 @@ export class Nemesis {
     }
   }
 
-  /** A node ended itself; whatever supervises it starts it again. */
+  /** Restarts a node that exited on its own, as a supervisor would. */
   nodeStopped(node: SimulatedNode): void {
     this.#count("stoppedItself");
     this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${node.nodeId} ended itself`);
     this.#restart(node, nextBetween(this.#random, ...RESTART_MS));
   }
 
-  /** A node has begun to install a transfer. That takes milliseconds, so faults at random times rarely hit it. */
+  /**
+   * May crash a node that has begun to install a transfer. Installing takes only milliseconds, so randomly timed faults
+   * rarely hit it.
+   */
   transferBegun(node: SimulatedNode): void {
     const random = this.#random;
     const { share, afterMs, awayMs } = TRANSFER_CRASH;
@@ -88,10 +91,10 @@ export class Nemesis {
     });
   }
 
-  /** Ends every fault; nodes that are down are started. */
+  /** Ends all faults and starts any nodes that are down. */
   heal(): void {
     this.#over = true;
-    // They would bring back a node that a later check has killed.
+    // A pending restart could revive a node that a later check kills on purpose.
     for (const cancel of this.#cancelRestarts) cancel();
     this.#cluster.network.healAll();
     for (const node of this.#cluster.nodes) {
@@ -106,7 +109,7 @@ export class Nemesis {
     this.bitten[kind] = (this.bitten[kind] ?? 0) + 1;
   }
 
-  /** False: there was nothing to harm. */
+  /** Injects a fault. Returns false if it had no effect. */
   #carryOut(fault: Fault): boolean {
     const { nodes: all, network } = this.#cluster;
     const nodes = fault.nodes.map((number) => all[number]!);
@@ -121,7 +124,8 @@ export class Nemesis {
       case "restartAll":
         return nodes.map((each) => this.#crash(each, fault.kind === "blackout", durationMs)).includes(true);
       case "tornBlackout": {
-        // If the only copy of an entry is corrupt and the others cannot rule out that they had it, they must wait (R39).
+        // If an entry's only copy is corrupt and the other nodes cannot rule out having had it, they must wait (R39).
+        // So spare the other nodes in clusters with corruptible disks.
         const isSpared = (i: number): boolean =>
           (i === 0 && strength < 0.3) ||
           (this.#corruptible.length > 0 && !this.#corruptible.includes(fault.nodes[i]!));
@@ -235,7 +239,7 @@ export class Nemesis {
     return !this.#over && directions.length > 0;
   }
 
-  /** The returned function heals these links before their time. */
+  /** Cuts the links. Returns a function that heals them early. */
   #cut(directions: readonly Direction[], durationMs: number): () => void {
     if (this.#over) return () => undefined;
     const { network } = this.#cluster;

@@ -1,12 +1,12 @@
 /**
- * A replica that has missed something promises itself to a new proposer, and then has only the old one to catch up from,
- * which knows nothing of that and has entries in its log that will never be committed (R9):
+ * Makes a lagging replica promise a new leader and then catch up from the old one. The old leader is unaware of the
+ * promise, and its log has entries that will never be committed (R9).
  *
- * 1. `late` is down, and the log goes on without it.
- * 2. `old`, which leads, and `heir` are cut from each other: nothing can be committed any more.
- * 3. `late` is back, but cannot reach `old`: `heir` gets its promise.
- * 4. From then on `old` can be reached, but `heir` hears no answer any more: `late` catches up from `old`.
- * 5. When it has, it is the other way round again.
+ * 1. `late` is down while the log grows.
+ * 2. The leader `old` is cut off from `heir`, so nothing more can be committed.
+ * 3. `late` returns but cannot reach `old`, so it promises `heir`.
+ * 4. `old` becomes reachable and replies to `heir` are dropped, so `late` catches up from `old`.
+ * 5. Once it has caught up, `late` is cut off from `old` and reconnected to `heir`.
  */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import type { Blows } from "./ambushes.js";
@@ -17,14 +17,14 @@ import type { SimulatedNode } from "../node.js";
 
 const MISSES_MS = [20, 250] as const;
 const APART_MS = [100, 400] as const;
-/** An answer under way arrives within so long, unless the network is slow. */
+/** Time for an in-flight reply to arrive, unless the network is slow. */
 const ANSWER_MS = 2;
-/** Everything is healed after so long, however far it went. */
+/** All links heal after this long, even if the scenario has not finished. */
 const WAIT_MS = 4_000;
-/** How long the heir has the late one for itself in the end. */
+/** How long `late` can reach only `heir` in the last step. */
 const AFTERWARDS_MS = 1_500;
 const WITHIN_MS = 2;
-/** How many replicas it takes: one in each part. */
+/** The scenario needs one replica per role. */
 const REPLICAS = 3;
 
 interface Roles {
@@ -44,7 +44,7 @@ export class OldSource {
     this.#blows = blows;
   }
 
-  /** False: nobody leads who could be the old one. */
+  /** Starts the scenario. Returns false if no partition has a suitable leader. */
   begin(): boolean {
     const roles = this.#anyRoles();
     if (roles === undefined) return false;
@@ -56,7 +56,7 @@ export class OldSource {
     this.#blows.crash(late, { powerCut: false, awayMs });
     const oldIsBack = apart(late, old);
     world.after(missesMs, () => {
-      // What the heir accepts last is committed, and it does not learn that.
+      // The last entry that `heir` accepts is committed, but `heir` never finds out.
       this.#onSending(heir, { kind: "accepted", withinMs: 0 }, () => {
         this.#blows.cut([[old, heir]], WAIT_MS);
         world.after(ANSWER_MS, () => {
@@ -67,7 +67,8 @@ export class OldSource {
     });
     this.#onSending(late, { kind: "promised", withinMs: WITHIN_MS }, (to) => {
       if (to !== heir.nodeId) return;
-      // It still hears the heir, so it stays loyal, and old cannot take a new ballot: only answers are lost.
+      // Drop only the replies. `late` still receives messages from `heir`, so it will not promise a new ballot to
+      // `old`.
       const heirIsBack = this.#blows.cut([[late, heir]], WAIT_MS);
       oldIsBack();
       this.#onSending(old, { kind: "caughtUp", withinMs: WITHIN_MS }, () => {

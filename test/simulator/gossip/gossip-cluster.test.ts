@@ -14,7 +14,7 @@ function settled(options: Partial<GossipClusterOptions> = {}): GossipCluster {
   return cluster;
 }
 
-/** How `observer` sees the node with this number. */
+/** Returns the state of node `number` as seen by `observer`. */
 function state(cluster: GossipCluster, observer: number, number: number): MemberState | undefined {
   return cluster
     .swim(observer)!

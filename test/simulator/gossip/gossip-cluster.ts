@@ -1,8 +1,9 @@
 /**
- * Many `Swim` cores in one process, under virtual time and a network that delays and loses. Same seed, same run.
+ * Runs many `Swim` instances in one process, with virtual time and a network that delays and drops packets. Runs are
+ * deterministic for a given seed.
  *
- * What it leaves out: sockets, sealing, name resolution. TCP is modelled by what loss does to it: a lost SYN costs one
- * second, another lost segment 200 ms, doubling each time, as Linux does.
+ * Sockets, sealing and name resolution are not simulated. TCP is modeled only by its retransmission delays. As on
+ * Linux, a lost SYN costs one second and any other lost segment 200 ms, doubling with each retry.
  */
 import { nextBetween, nextInteger, SeededRandom, type Random } from "../../../core/random.js";
 import type { GossipConfig } from "../../../gossip/swim/gossip-config.js";
@@ -18,18 +19,18 @@ import { Swim } from "../../../gossip/swim/swim.js";
 import { EventQueue } from "../world/event-queue.js";
 
 export type Slowness =
-  /** Timers on time, packets handled in order but up to `lateMs` late: a busy process (Lifeguard §II). */
+  /** A busy process (Lifeguard §II). Timers fire on time, and packets are handled in order but up to `lateMs` late. */
   | { readonly kind: "late"; readonly lateMs: number }
-  /** Runs for `runMs`, then stands still for `pauseMs`: a collected heap, a starved container, SIGSTOP. */
+  /** Alternates between running for `runMs` and pausing for `pauseMs`, as with GC pauses, CPU throttling or SIGSTOP. */
   | { readonly kind: "paused"; readonly runMs: number; readonly pauseMs: number };
 
 export interface GossipClusterOptions {
   readonly seed: number;
   readonly nodeCount: number;
   readonly config: GossipConfig;
-  /** Chance that a datagram, or one segment of TCP, is lost. */
+  /** Probability of losing a datagram or a TCP segment. */
   readonly loss: number;
-  /** By node number. */
+  /** Keyed by node number. */
   readonly slow?: ReadonlyMap<number, Slowness>;
 }
 
@@ -44,9 +45,9 @@ class SimulatedNode {
   readonly slowness: Slowness | undefined;
   swim: Swim | undefined;
   bootCount = 0;
-  /** The wake-up that is queued; Infinity for none. */
+  /** Time of the scheduled wake-up, or Infinity if there is none. */
   queuedWakeMs = Infinity;
-  /** Packets of a late node are handled in order. */
+  /** Keeps a late node's packets in order. */
   lastHandledMs = 0;
 
   constructor(number: number, slowness: Slowness | undefined) {
@@ -62,12 +63,15 @@ export class GossipCluster {
   readonly #nodes: SimulatedNode[];
   readonly #events = new EventQueue();
   readonly #listeners: ((observer: number, event: GossipEvent) => void)[] = [];
-  /** Directed links that carry nothing, as `from>to`. */
+  /** Directed links that are cut, as `from>to`. */
   readonly #cut = new Set<string>();
   #datagramsSent = 0;
   #datagramBytesSent = 0;
 
-  /** All nodes are started and joined by the first one; run for some seconds until they know each other. */
+  /**
+   * Starts all nodes and joins them through the first one. They need a few seconds of simulated time to discover each
+   * other.
+   */
   constructor(options: GossipClusterOptions) {
     this.#config = options.config;
     this.#random = new SeededRandom(options.seed);
@@ -87,7 +91,7 @@ export class GossipCluster {
     return { datagrams: this.#datagramsSent, bytes: this.#datagramBytesSent };
   }
 
-  /** The core of a node, if it runs. */
+  /** Returns a node's `Swim` instance, or undefined if the node is down. */
   swim(number: number): Swim | undefined {
     return this.#nodes[number]!.swim;
   }
@@ -96,7 +100,7 @@ export class GossipCluster {
     this.#listeners.push(listener);
   }
 
-  /** Starts a node that does not run, with a higher boot count, and lets it join by `seed`. */
+  /** Starts a stopped node with a higher boot count, and joins it through node number `seed`. */
   start(number: number, seed: number): void {
     const node = this.#nodes[number]!;
     node.bootCount++;
@@ -109,7 +113,7 @@ export class GossipCluster {
     this.#carryOut(node, node.swim.sync(addressOf(seed), this.nowMs));
   }
 
-  /** The node is gone at once; what is on its way to it is lost. */
+  /** Stops the node immediately. Packets in flight to it are lost. */
   crash(number: number): void {
     this.#nodes[number]!.swim = undefined;
   }
@@ -119,7 +123,7 @@ export class GossipCluster {
     this.#carryOut(node, node.swim!.leave(this.nowMs));
   }
 
-  /** Nothing passes from one node to another until `heal`; the other direction is not touched. */
+  /** Drops all traffic in one direction until `heal` is called. */
   cut(from: number, to: number): void {
     this.#cut.add(`${from}>${to}`);
   }
@@ -132,7 +136,7 @@ export class GossipCluster {
     this.#events.runUntil(this.nowMs + ms);
   }
 
-  /** Runs until `isDone`, looking after every event; false when `limitMs` pass before. */
+  /** Runs until `isDone`, which is checked after every event. Returns false if `limitMs` passes first. */
   runUntil(isDone: () => boolean, limitMs: number): boolean {
     const endMs = this.nowMs + limitMs;
     while (!isDone()) if (!this.#events.runOne(endMs)) return isDone();
@@ -169,7 +173,7 @@ export class GossipCluster {
       if (node.swim === undefined || node.bootCount !== bootCount || node.queuedWakeMs !== wakeMs) return;
       const resumesMs = this.#resumesMs(node);
       if (resumesMs > this.nowMs) {
-        // Behind everything that waits for the same moment would be kinder than Node is: timers come first.
+        // As in Node, overdue timers fire before queued packets are handled. The opposite order would be too forgiving.
         this.#events.at(resumesMs, () => this.#tick(node, bootCount));
       } else {
         this.#tick(node, bootCount);
@@ -195,7 +199,7 @@ export class GossipCluster {
   #exchange(from: SimulatedNode, to: Asked, bytes: Uint8Array, timeoutMs: number): void {
     const deadlineMs = this.nowMs + timeoutMs;
     const { bootCount } = from;
-    // The handshake takes a round trip before the request may leave.
+    // The TCP handshake takes one round trip before the request can be sent.
     const requestMs =
       this.#retriesMs(SYN_TIMEOUT_MS) + 3 * this.#latencyMs() + this.#retriesMs(SEGMENT_TIMEOUT_MS);
     this.#travel(from, to, requestMs, (target) => {
@@ -211,7 +215,7 @@ export class GossipCluster {
     });
   }
 
-  /** Brings something to a node that may be down, cut off, paused or late by then. */
+  /** Delivers a packet after `delayMs`. By then the target may be down, cut off, paused or late. */
   #travel(from: SimulatedNode, to: Address, delayMs: number, arrive: (target: SimulatedNode) => void): void {
     const target = this.#nodes[numberOf(to)]!;
     const { bootCount } = target;
@@ -228,7 +232,7 @@ export class GossipCluster {
 
   #handledMs(node: SimulatedNode): number {
     if (node.slowness?.kind !== "late") {
-      // One tick later than the timers that waited for the same moment.
+      // Handle packets just after the timers that were waiting for the same pause to end.
       const resumesMs = this.#resumesMs(node);
       return resumesMs > this.nowMs ? resumesMs + 0.01 : this.nowMs;
     }
@@ -255,7 +259,7 @@ export class GossipCluster {
   }
 }
 
-/** The number of the node that a member is. */
+/** Returns a member's node number. */
 export function numberOf(member: Address): number {
   return Number(member.host.slice("node-".length));
 }

@@ -1,10 +1,10 @@
 /**
- * The figures behind the defaults of gossip: how soon a crash is known to all, and how often a healthy node is suspected
- * or declared dead, with Lifeguard off and on.
+ * Measures the numbers that justify the gossip defaults, with and without Lifeguard: how quickly all nodes detect a
+ * crash, and how often a healthy node is suspected or declared dead.
  *
  *     node dist/test/simulator/gossip/gossip-figures.js [--quick] [--seed N]
  *
- * Output is Markdown. All of it is virtual time and comes out the same for the same seed.
+ * Prints Markdown. The measurements use virtual time and are deterministic for a given seed.
  */
 import { parseArgs } from "node:util";
 import { nextBetween, nextInteger, SeededRandom } from "../../../core/random.js";
@@ -25,7 +25,7 @@ const PLAIN_SWIM = {
   stallMs: Infinity,
 };
 
-/** The same shortest suspicion for all, so that only the mechanisms differ. */
+/** All variants use the same minimum suspicion timeout, so that only their mechanisms differ. */
 const VARIANTS: readonly Variant[] = [
   { name: "SWIM", config: gossipConfig(PLAIN_SWIM) },
   {
@@ -35,11 +35,14 @@ const VARIANTS: readonly Variant[] = [
   { name: "Covey", config: gossipConfig() },
 ];
 
-/** For everyone to know everyone, at the start and after a restart. */
+/** Time for all nodes to discover each other, at startup and after a restart. */
 const SETTLE_MS = 12_000;
 const CRASH_LIMIT_MS = 120_000;
 
-/** Milliseconds from each of `crashes` crashes until every other node held the crashed one to be dead. */
+/**
+ * Crashes a node `crashes` times. Returns the milliseconds from each crash until all other nodes considered the node
+ * dead.
+ */
 export function crashTimesMs(options: {
   seed: number;
   nodeCount: number;
@@ -72,19 +75,19 @@ export function crashTimesMs(options: {
 }
 
 export interface FalseAlarms {
-  /** Share of all probes that nobody answered. */
+  /** Fraction of probes that got no reply. */
   readonly probeFailures: number;
-  /** Distinct suspicions and deaths per node and hour; one that many nodes hear of counts once. */
+  /** Suspicions and deaths per node-hour. An event that several nodes observe counts once. */
   readonly suspicions: number;
   readonly deaths: number;
-  /** Those of them that struck nodes which were not slow. */
+  /** Like `suspicions` and `deaths`, but excluding slow nodes. */
   readonly suspicionsOfHealthy: number;
   readonly deathsOfHealthy: number;
   readonly datagramsPerSecond: number;
   readonly bytesPerSecond: number;
 }
 
-/** Runs a cluster in which nobody crashes for `minutes`, and counts who is accused all the same. */
+/** Runs a cluster without crashes for `minutes` and counts the false suspicions and deaths. */
 export function falseAlarms(options: {
   seed: number;
   nodeCount: number;
@@ -127,7 +130,7 @@ export function falseAlarms(options: {
   };
 }
 
-/** SWIM's chance that a probe of a healthy node fails, when q of all messages arrive and k members help. */
+/** Returns the probability that a probe of a healthy node fails, according to SWIM's formula. */
 export function probeFailureExpected(loss: number, relays: number): number {
   const q = 1 - loss;
   return (1 - q ** 2) * (1 - q ** 4) ** relays;
@@ -248,7 +251,7 @@ function main(): void {
 - Seed ${seed}; ${(Number(process.hrtime.bigint() - started) / 1e9).toFixed(0)} s of real time.`);
 }
 
-/** Infinity when that share of the crashes was not known to all in time. */
+/** Returns Infinity if the quantile falls on a crash that some node did not detect in time. */
 function quantile(times: readonly number[], share: number): number {
   const sorted = times.toSorted((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.ceil(share * sorted.length) - 1)]!;

@@ -1,2 +1,2 @@
-/** Simulations make much short-lived garbage, and no core is free to help V8 collect it. */
+/** Simulations produce a lot of short-lived garbage, and there is no spare core for V8's helper threads. */
 export const HEAP_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64", "--single-threaded-gc"];

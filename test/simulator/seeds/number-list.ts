@@ -1,6 +1,6 @@
-/** Lists of numbers on the command line: `1,4-7,12`. */
+/** Parses and formats command-line number lists such as `1,4-7,12`. */
 
-/** Throws an Error that says which part is no number or range. */
+/** Expands a list into its numbers. Throws an Error naming any part that is not a number or a range. */
 export function parseNumbers(text: string): number[] {
   return text
     .split(",")
@@ -13,7 +13,7 @@ export function parseNumbers(text: string): number[] {
     });
 }
 
-/** `numbers` in ascending order. */
+/** Formats a list, collapsing consecutive numbers into ranges. `numbers` must be in ascending order. */
 export function formatNumbers(numbers: readonly number[]): string {
   const parts: string[] = [];
   for (let i = 0; i < numbers.length; i++) {

@@ -1,4 +1,4 @@
-/** What the commands of the simulators are told: `--seeds 2000 --from 1 --jobs 2 --without 3,5-9 --verbose`. */
+/** Command-line options of the simulators: `--seeds 2000 --from 1 --jobs 2 --without 3,5-9 --verbose`. */
 import { randomInt } from "node:crypto";
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
@@ -8,14 +8,14 @@ import type { Simulation } from "./seed-run.js";
 export interface SeedArguments {
   readonly from: number;
   readonly seeds: number;
-  /** Threads. */
+  /** Number of worker threads. */
   readonly jobs: number;
-  /** Numbers of faults that are left out. */
+  /** Numbers of the faults to skip. */
   readonly without: readonly number[];
   readonly verbose: boolean;
 }
 
-/** Throws an Error whose message is for the person who typed them. */
+/** Parses the options. Throws an Error with a user-facing message if they are invalid. */
 export function parseSeedArguments(args: readonly string[]): SeedArguments {
   const { values } = parseArgs({
     args: [...args],

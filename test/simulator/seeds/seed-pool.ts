@@ -1,4 +1,4 @@
-/** Threads that run seeds, as many at once as there are threads. */
+/** A pool of worker threads, each running one seed at a time. */
 import { Worker } from "node:worker_threads";
 import type { SeedOutcome, SeedTask } from "./seed-run.js";
 
@@ -19,7 +19,7 @@ export class SeedPool {
     this.#idle = [...this.#workers];
   }
 
-  /** Rejects when the thread broke, which is a fault of the simulator. */
+  /** Runs a seed on the next free worker. Rejects if the worker crashes, which indicates a simulator bug. */
   run(task: SeedTask): Promise<SeedOutcome> {
     return new Promise((resolve, reject) => {
       this.#waiting.push({ task, resolve, reject });

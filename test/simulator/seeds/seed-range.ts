@@ -1,4 +1,4 @@
-/** Runs a range of seeds of one simulation on all cores, up to the first failure. */
+/** Runs a range of seeds for one simulation on all cores, stopping at the first failure. */
 import type { SeedPool } from "./seed-pool.js";
 import { runSeed, type SeedOutcome, type Simulation } from "./seed-run.js";
 import type { SeedArguments } from "./seed-arguments.js";
@@ -8,7 +8,7 @@ const PROGRESS_MS = 2_000;
 
 export type FailedSeed = Extract<SeedOutcome, { failure: object }>;
 
-/** One seed after another in this thread, telling what happens. */
+/** Runs the seeds sequentially on this thread, with verbose logging. Returns the first failure, if any. */
 export async function runAloud(
   simulation: Simulation,
   { from, seeds, without }: SeedArguments,
@@ -24,7 +24,10 @@ export async function runAloud(
   return undefined;
 }
 
-/** Prints how far it is and what the runs did. The lowest seed that failed; undefined when none did. */
+/**
+ * Runs the seeds on the pool, printing progress and a summary. Returns the lowest failing seed, or undefined if all
+ * pass.
+ */
 export async function runMany(
   simulation: Simulation,
   range: SeedArguments,
@@ -46,7 +49,9 @@ export async function runMany(
   }
 }
 
-/** The lowest seed that fails among those that were begun when the first failure was seen. */
+/**
+ * Stops starting seeds after the first failure, waits for those in progress, and returns the lowest one that failed.
+ */
 async function firstFailure(
   simulation: Simulation,
   { from, seeds, jobs, without }: SeedArguments,

@@ -1,4 +1,4 @@
-/** Runs one seed of one of the simulations and tells how it ended as plain data, which threads and processes can pass on. */
+/** Runs one seed of a simulation and returns the outcome as plain data that can cross thread and process boundaries. */
 import { InvariantViolation } from "../../checkers/violation.js";
 import { runAttachmentsChaos } from "../attachments/attachments-chaos.js";
 import { runCacheChaos } from "../cache/cache-chaos.js";
@@ -11,7 +11,7 @@ import { runTransactionsChaos } from "../transactions/transactions-chaos.js";
 import { runTransfersChaos } from "../transfers/transfers-chaos.js";
 import type { SeedReport } from "./tally.js";
 
-/** `log`: chaos.ts. `transfers`: transfers-chaos.ts. `attachments`: attachments-chaos.ts. `transactions`: transactions-chaos.ts. `topology`: topology-chaos.ts. `move`: move-faults.ts. `founding`: founding-chaos.ts. `cache`: cache-chaos.ts. `catalog`: catalog-chaos.ts. */
+/** Each simulation is implemented in `<name>-chaos.ts`, except `log` (`chaos.ts`) and `move` (`move-faults.ts`). */
 export type Simulation =
   | "log"
   | "transfers"
@@ -26,12 +26,14 @@ export type Simulation =
 export interface SeedTask {
   readonly simulation: Simulation;
   readonly seed: number;
-  /** Numbers of faults that are left out; only of `log`, `transfers`, `attachments`, `transactions` and `catalog`. */
+  /**
+   * Numbers of the faults to skip. Only `log`, `transfers`, `attachments`, `transactions` and `catalog` support this.
+   */
   readonly without: readonly number[];
 }
 
 export interface SeedFailure {
-  /** The checker that found it; `assertion` when the product itself did. */
+  /** The violated invariant, or `assertion` if Covey itself threw the error. */
   readonly invariant: string;
   readonly message: string;
 }

@@ -1,4 +1,4 @@
-/** A thread that runs seeds one after another. */
+/** Worker thread that runs the seeds sent by `SeedPool`. */
 import { parentPort } from "node:worker_threads";
 import { runSeed, type SeedTask } from "./seed-run.js";
 

@@ -1,17 +1,21 @@
 /**
- * Finds a short list of faults with which a run still fails: leaves out halves, then quarters, down to single ones.
+ * Finds a small set of faults that still makes a run fail. It tries removing halves, then quarters, and so on down to
+ * single faults.
  *
- * Source: Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (ddmin), without its guarantee of a
- * minimum: a run with fewer faults is another run, and failing by luck counts.
+ * Based on ddmin from Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input". The result is not
+ * guaranteed to be minimal, because removing faults changes the whole run, and an unrelated failure also counts.
  */
 
 export interface Shrunk {
-  /** Numbers of the faults that are left. */
+  /** Numbers of the remaining faults. */
   readonly kept: readonly number[];
   readonly runs: number;
 }
 
-/** `fails` tells whether the run fails with only these faults. It is asked at most `runsMax` times. */
+/**
+ * Shrinks a list of fault numbers. `fails` reports whether the run fails with only the given faults, and is called at
+ * most `runsMax` times.
+ */
 export async function shrinkFaults(
   numbers: readonly number[],
   fails: (kept: readonly number[]) => Promise<boolean>,

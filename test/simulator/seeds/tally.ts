@@ -1,13 +1,13 @@
-/** Adds up what many runs did, so that a reader sees whether they were hard enough. */
+/** Sums the reports of many runs, to show whether they stressed the system enough. */
 
-/** What a run did, for readers who want to know whether it was hard enough. */
+/** Summary of one run. */
 export interface SeedReport {
   readonly seed: number;
-  /** Identifies the run: the same seed gives the same hash. */
+  /** Fingerprint of the run. The same seed always gives the same hash. */
   readonly traceHash: string;
-  /** What happened, by name. Can be added up over seeds. */
+  /** Named event counts that can be summed across seeds. */
   readonly counts: Readonly<Record<string, number>>;
-  /** How often each kind of fault really happened. */
+  /** Number of faults of each kind that actually took effect. */
   readonly faults: Readonly<Record<string, number>>;
 }
 

@@ -1,8 +1,10 @@
-/** Where replicas and voters must be once a plan is complete. Written without the product's placement code. */
+/**
+ * Checks the placement of replicas and voters after a plan completes, independently of the production placement code.
+ */
 import type { NodeId } from "../../../core/ids.js";
 import { voterCountFor, type Topology } from "../../../ring/topology.js";
 
-/** What is wrong with a topology at rest, if anything. */
+/** Describes the first placement problem in a settled topology, or returns undefined if there is none. */
 export function misplacement({
   members,
   partitions,

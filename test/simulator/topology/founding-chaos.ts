@@ -1,9 +1,10 @@
 /**
- * One seeded run in which nodes that expect each other found a cluster (R34): started in any order, any of them late, with
- * crashes, cuts, lost and doubled messages, and disks that are wiped before, while and after the cluster is formed. There
- * must never be two clusters among the disks that exist; and when all are there and can talk, there must be one.
+ * One seeded run in which nodes bootstrap a cluster (R34). Nodes start in any order and may be late. Faults include
+ * crashes, cut links, lost and duplicated messages, and disks wiped before, during and after bootstrap. The existing
+ * disks must never hold two different clusters, and a cluster must form once all nodes are up and connected.
  *
- * test/ring/bootstrap.test.ts goes through every order of events in small worlds; here are larger ones, with time.
+ * `test/cluster/founding/bootstrap.test.ts` explores every event order for small clusters. This simulation covers
+ * larger clusters and timing.
  */
 import { InvariantViolation } from "../../checkers/violation.js";
 import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
@@ -25,7 +26,7 @@ class FoundingChaos implements FoundingNetwork {
   readonly #log: (line: string) => void;
   readonly #cuts = new Set<string>();
   readonly #faults: Record<string, number> = {};
-  /** Identities that have formed a cluster, and which. */
+  /** The id of the cluster that each node formed, keyed by node id. */
   readonly #formed = new Map<string, string>();
   #chaos = true;
   #lossRate = 0;
@@ -35,7 +36,7 @@ class FoundingChaos implements FoundingNetwork {
     this.#random = this.world.stream("founding");
     this.#log = (line) => log(`${this.world.nowMs.toFixed(0)} ms: ${line}`);
     const expect = 1 + nextInteger(this.#random, 5);
-    // None, all, or only the first, as when an operator writes the same line into every file.
+    // Every node gets the same seed list, as if from a shared config file: no nodes, all nodes or only the first.
     const seedCount = [0, expect, 1][nextInteger(this.#random, 3)]!;
     this.nodes = Array.from(
       { length: expect },
@@ -71,13 +72,13 @@ class FoundingChaos implements FoundingNetwork {
     };
   }
 
-  // The network between them.
+  // Network
 
   isReachable(from: FoundingNode, to: FoundingNode): boolean {
     return !this.#cuts.has(`${from.name}>${to.name}`) && !this.#cuts.has(`${to.name}>${from.name}`);
   }
 
-  /** A message may be lost, late or come twice; to the identity that it was meant for, or to none. */
+  /** Sends a message that may be lost, delayed or duplicated. Only the node with id `toId` can receive it. */
   send(from: FoundingNode, toId: string, deliver: (to: FoundingNode) => void): void {
     const copies = this.#random.next() < 0.05 ? 2 : 1;
     for (let i = 0; i < copies; i++) {
@@ -89,7 +90,7 @@ class FoundingChaos implements FoundingNetwork {
     }
   }
 
-  /** Called at every start, too: what is formed stays formed. */
+  /** Records that a node formed a cluster. Also called on every restart, to check that its cluster never changes. */
   formed(node: FoundingNode, clusterId: string): void {
     const before = this.#formed.get(node.nodeId);
     if (before !== undefined && before !== clusterId)
@@ -103,7 +104,7 @@ class FoundingChaos implements FoundingNetwork {
       this.world.fail(new InvariantViolation("R34", `there are two clusters: ${this.#describe()}`));
   }
 
-  // Faults.
+  // Faults
 
   #harm(): void {
     const node = this.nodes[nextInteger(this.#random, this.nodes.length)]!;
@@ -132,7 +133,10 @@ class FoundingChaos implements FoundingNetwork {
     this.#faults[kind] = (this.#faults[kind] ?? 0) + 1;
   }
 
-  /** Every founder of the cluster that still has its disk is in it. Who was wiped since must ask to join. */
+  /**
+   * Returns true once a cluster exists and includes every bootstrap node that still has its disk. Nodes wiped since
+   * then have to join it separately.
+   */
   #isResting(): boolean {
     const clusters = this.nodes.flatMap(({ cluster }) => cluster ?? []);
     const [cluster] = clusters;

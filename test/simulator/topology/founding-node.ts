@@ -1,4 +1,7 @@
-/** A node before there is a cluster: the bootstrap core over a disk that outlives it, and a late view of who is there. */
+/**
+ * A simulated node during bootstrap. It runs the `Bootstrap` state machine with a disk that survives restarts and a
+ * delayed view of its peers.
+ */
 import { nextBetween, type Random } from "../../../core/random.js";
 import {
   Bootstrap,
@@ -19,7 +22,7 @@ export interface FoundingNetwork {
 }
 
 const TICK_MS = 100;
-/** Gossip needs so long to see who came, and longer to see who went. */
+/** How long gossip takes to notice a new peer. Noticing a lost one takes longer. */
 const SEEN_MS = [50, 400] as const;
 const MISSED_MS = [300, 3_000] as const;
 
@@ -29,13 +32,13 @@ export class FoundingNode {
   readonly #expect: number;
   readonly #seedCount: number;
   readonly #random: Random;
-  /** Numbers the disks that it has had. */
+  /** Incremented whenever the disk is wiped. */
   #disk = 1;
   #record: BootstrapRecord = BOOTSTRAP_RECORD_NONE;
   #life = 0;
   #core: Bootstrap | undefined;
   #clusters = 0;
-  /** Who is seen, by identity. */
+  /** The peers currently visible, keyed by node id. */
   readonly #seen = new Map<string, Candidate>();
 
   constructor(
@@ -49,7 +52,7 @@ export class FoundingNode {
     this.#random = network.world.stream(options.name);
   }
 
-  /** Of the disk, not of the process. */
+  /** Tied to the disk, so it survives a restart but not a wipe. */
   get nodeId(): string {
     return `${this.name}.${this.#disk}`;
   }
@@ -58,7 +61,7 @@ export class FoundingNode {
     return this.#core !== undefined;
   }
 
-  /** What its disk says. */
+  /** The cluster recorded on disk, if any. */
   get cluster(): TopologyInputs | undefined {
     return this.#record.formed;
   }
@@ -101,14 +104,14 @@ export class FoundingNode {
     this.#life++;
   }
 
-  /** The process dies, and its disk is gone. */
+  /** Crashes the node and erases its disk. */
   wipe(): void {
     this.crash();
     this.#disk++;
     this.#record = BOOTSTRAP_RECORD_NONE;
   }
 
-  /** Gossip: what changes is seen a little later. */
+  /** Simulates gossip by reporting membership changes after a delay. */
   #look(life: number): void {
     const { world, nodes } = this.#network;
     const later = ([low, high]: readonly [number, number], run: () => void): void => {
@@ -165,7 +168,10 @@ export class FoundingNode {
     }
   }
 
-  /** On disk first, and only then told to the core; a crash in between leaves it on disk, or not. */
+  /**
+   * Writes the record and then notifies the state machine. After a crash in between, the record may or may not be on
+   * disk.
+   */
   #persist(sequence: number, record: BootstrapRecord): void {
     const { world } = this.#network;
     const life = this.#life;

@@ -1,7 +1,7 @@
 /**
- * One move that replaces all three replicas of a partition, and one death in the middle of it: of the node that carries the
- * move out, of a replica that goes, of one that comes, or of all of them, at every step and a little after it (R30). The
- * move must go on by itself, with nothing lost and never two majorities.
+ * Runs a move that replaces all three replicas of a partition, and crashes a node at or shortly after each step (R30).
+ * The victim is the node driving the move, an outgoing replica, an incoming replica, or all three. The move must finish
+ * on its own, without losing data or ever having two majorities.
  */
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { NodeId } from "../../../core/ids.js";
@@ -14,9 +14,9 @@ import { TopologyWatch } from "./topology-watch.js";
 import { World } from "../world/world.js";
 
 const VICTIMS = ["driver", "source", "target", "all three"] as const;
-/** Documents after the one that holds the plan: learners, joint, new. 0 is the plan itself. */
+/** Topology epochs relative to the plan: 0 is the plan itself, followed by the learners, joint and new phases. */
 const STEPS = [0, 1, 2, 3] as const;
-/** From when a step is first in force anywhere. Milliseconds. */
+/** Delay between the step first taking effect on any node and the crash. */
 const DELAYS_MS = [0, 4, 30, 120] as const;
 
 interface MoveFault {
@@ -25,7 +25,7 @@ interface MoveFault {
   readonly delayMs: number;
 }
 
-/** The cases, by number. */
+/** All cases, indexed by case number. */
 export const MOVE_FAULTS: readonly MoveFault[] = VICTIMS.flatMap((victim) =>
   STEPS.flatMap((step) => DELAYS_MS.map((delayMs) => ({ victim, step, delayMs }))),
 );
@@ -34,7 +34,7 @@ const AWAY_MS = 800;
 const REST_MS = 60_000;
 const COUNTER = "p0c";
 
-/** Throws InvariantViolation. Numbers beyond the last case begin anew, with other random numbers. */
+/** Runs one case. Numbers past the last case wrap around, with a different random seed. Throws InvariantViolation. */
 export async function runMoveFault(
   number: number,
   log: (line: string) => void = () => undefined,
@@ -108,7 +108,7 @@ export async function runMoveFault(
   await world.run(world.nowMs + 1_000);
   write();
   await world.run(world.nowMs + 300);
-  // The node that was asked may be the one that dies: then nobody hears the answer, and the plan is committed all the same.
+  // The node handling this request may be the victim. The response is then lost, but the plan is still committed.
   cluster.nodes[5]!.change(({ epoch }) => {
     planEpoch = epoch + 1;
     return [{ kind: "commitPlan", basedOn: epoch, targets: [{ partition: 0, replicas: after }] }];

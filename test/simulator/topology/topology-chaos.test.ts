@@ -11,7 +11,7 @@ const SEEDS: readonly (readonly [simulation: Simulation, what: string, seeds: nu
 
 test.each(SEEDS)("%s: %s, in %d seeds", async (simulation, _, seeds) => {
   const tally = await runTestSeeds(simulation, seeds);
-  // A run in which nothing happened would have shown nothing.
+  // Make sure that the runs did enough work to prove something.
   if (simulation === "founding") return expect(tally.sum("founders that formed")).toBeGreaterThan(seeds);
   expect(tally.sum("configurations")).toBeGreaterThan(10 * seeds);
   expect(tally.sum("transfers")).toBeGreaterThan(3 * seeds);

@@ -1,12 +1,15 @@
 /**
- * One seeded run in which everything happens at once: clients write and read, an operator adds, decommissions and
- * replaces nodes, changes zones and the replication factor, and cancels plans. Nodes crash, lose what was not synced, and
- * are cut off, most of all those that take part in a move. Some clusters begin with one node. Then the faults end, and
- * the run must come to rest with nothing lost.
+ * One seeded run that combines client traffic, topology changes and faults. An operator adds, decommissions and
+ * replaces nodes, changes zones and the replication factor, and cancels plans. Nodes crash, lose unsynced writes and
+ * get cut off, especially those involved in a move. Some clusters start with a single node. When the faults end, the
+ * cluster must settle without losing data.
  *
- * Checked: no epoch, of the document or of a partition, ever has two values (I11); every register is linearizable (I1);
- * no acknowledged increment is lost, none counts twice (I5); replicas hold the same (I6); all comes to rest (I14),
- * with replicas and voters where they belong.
+ * The run checks that:
+ * - no topology epoch or partition epoch ever has two values (I11)
+ * - every register is linearizable (I1)
+ * - no acknowledged increment is lost or counted twice (I5)
+ * - replicas hold identical data (I6)
+ * - the cluster settles (I14), with replicas and voters correctly placed
  */
 import { checkLinearizable } from "../../checkers/linearizability.js";
 import { InvariantViolation } from "../../checkers/violation.js";
@@ -70,10 +73,10 @@ class TopologyChaos {
     const founders = FOUNDERS[nextInteger(this.#operator, FOUNDERS.length)]!;
     this.#cluster = new TopologyCluster(this.#world, {
       founders,
-      // Small clusters may also begin with one replica, and get more by a plan.
+      // Small clusters may start with one replica and gain more through a plan.
       replicationFactor: founders < 3 && this.#operator.next() < 0.3 ? 1 : 3,
       partitionCount: this.#partitionCount,
-      // Small bounds, so that trimming and transfers happen within a run.
+      // Small limits, so that trimming and transfers happen within a run.
       settings: { logBytesKept: 4_000, requestTimeoutMs: 4_000 },
       onStarted: (node) => this.#watch.started(node),
       onWritten: (node, disk, mutations) => this.#watch.written(node, disk, mutations),
@@ -124,7 +127,7 @@ class TopologyChaos {
     task.catch((error: unknown) => this.#world.fail(error));
   }
 
-  // Clients.
+  // Clients
 
   async #client(random: Random): Promise<void> {
     this.#active++;
@@ -164,7 +167,7 @@ class TopologyChaos {
     for (let tries = 0; tries < 2 && end.kind === "unknown" && random.next() < 0.7; tries++) {
       const other = this.#anyMember(random);
       const again = other === undefined ? end : await once(other);
-      // A definite refusal of the retry says nothing about the first attempt.
+      // These retries do not set the `retry` flag, so a definite refusal says nothing about the first attempt.
       if (again.kind === "ok") end = again;
     }
     this.#history.counts[end.kind]++;
@@ -192,7 +195,7 @@ class TopologyChaos {
     this.#history.record({ key, node: node.nodeId, operation, calledMs, returnedMs, result: { value } });
   }
 
-  /** A node that dies meanwhile leaves the outcome unknown. */
+  /** Makes one attempt. The outcome is unknown if the node crashes before responding. */
   #once(node: TopologyNode, call: () => Promise<Uint8Array>): Promise<Ending> {
     if (node.parts === undefined) return Promise.resolve({ kind: "failed" });
     const died = node.parts.clock.ended.then((): Ending => ({ kind: "unknown" }));
@@ -206,7 +209,7 @@ class TopologyChaos {
     return Promise.race([died, answered]);
   }
 
-  // The operator.
+  // Operator
 
   async #operate(): Promise<void> {
     const random = this.#operator;
@@ -217,11 +220,11 @@ class TopologyChaos {
     }
   }
 
-  /** Sets another replication factor, or moves some nodes to other zones. */
+  /** Changes the replication factor or moves some nodes to other zones. */
   async #changeSettings(random: Random): Promise<void> {
     if (random.next() < 0.5) {
       const replicationFactor = FACTORS[nextInteger(random, FACTORS.length)]!;
-      // A node that is lost for good must not be needed for a majority.
+      // With fewer than three replicas, a majority could depend on the permanently lost node.
       if (replicationFactor < 3 && this.#isMemberGone()) return;
       return this.#commit([{ kind: "setReplicationFactor", replicationFactor }]);
     }
@@ -265,7 +268,10 @@ class TopologyChaos {
     return nodes.filter((node) => node.isUp && !isMember(node) && node.parts === undefined).length;
   }
 
-  /** One node loses its disk and comes back without it; the next only when that one has been replaced. */
+  /**
+   * Destroys one node's disk and starts a replacement with the same name. Does nothing while a previously lost node is
+   * still a member.
+   */
   #loseForGood(random: Random): void {
     const { newest, nodes, serving } = this.#cluster;
     const isMember = ({ nodeId }: TopologyNode): boolean =>
@@ -288,7 +294,7 @@ class TopologyChaos {
     }, changes[0]?.kind ?? "rebalance");
   }
 
-  /** Sends partitions to other replicas at random, so that two or three are replaced at once where there are enough nodes. */
+  /** Moves partitions to random nodes. With enough nodes, this replaces two or three replicas in a single move. */
   async #scatter(random: Random): Promise<void> {
     await this.#change(({ epoch, members, partitions, replicationFactor }) => {
       const staying = members.filter(({ state }) => state !== "leaving").map(({ nodeId }) => nodeId);
@@ -331,7 +337,7 @@ class TopologyChaos {
     this.#log(`operator: ${what} at ${node.nodeId}: ${end}`);
   }
 
-  // The end.
+  // Settling and final checks
 
   async #rest(): Promise<void> {
     this.#nemesis.end();
@@ -339,10 +345,10 @@ class TopologyChaos {
     for (const node of this.#cluster.nodes) this.#nemesis.restart(node);
     const untilMs = this.#world.nowMs + REST_MS;
     await this.#world.run(untilMs, () => this.#isResting());
-    // What the operator has cancelled waits for him.
+    // Canceled moves do not resume until the operator commits a new plan.
     await this.#inTime(this.#commit([]));
     await this.#untilResting();
-    // A node that joined late may begin a move only now.
+    // A node that joined late may only now start a move.
     await this.#world.run(this.#world.nowMs + 5_000);
     await this.#untilResting();
     const problem = misplacement(this.#cluster.newest);

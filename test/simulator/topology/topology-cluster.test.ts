@@ -107,7 +107,7 @@ async function founded(
   return { world, cluster };
 }
 
-/** Runs until a topology of so many members is in force on all of them, with nothing left to move. */
+/** Runs until the topology has `members` members, all of them have adopted it, and no moves remain. */
 async function settled(world: World, cluster: TopologyCluster, members: number): Promise<void> {
   const isSettled = (): boolean => {
     const { newest, serving } = cluster;
@@ -141,7 +141,7 @@ async function change(world: World, cluster: TopologyCluster, changes: Membershi
   expect((await within(world, outcome)).kind).toBe("changed");
 }
 
-/** Adds 1 to a register of every partition, so many times. */
+/** Increments one register in every partition `times` times. */
 async function addToAll(world: World, cluster: TopologyCluster, times: number): Promise<void> {
   const adds = Array.from({ length: PARTITIONS * times }, (_, i) => {
     const { serving } = cluster;

@@ -1,6 +1,6 @@
 /**
- * A simulated cluster whose topology changes: on every node the real topology driver beside the real replication driver.
- * A node that is new, or lost its disk, joins over the network as a real one does.
+ * A simulated cluster with a changing topology. Every node runs the real topology and replication drivers. New and
+ * wiped nodes join over the network, like real ones.
  */
 import type { NodeId } from "../../../core/ids.js";
 import { nextBetween, nextInteger, SeededRandom, type Random } from "../../../core/random.js";
@@ -33,11 +33,10 @@ export interface TopologyClusterOptions {
   readonly partitionCount: number;
   readonly replicationFactor?: number;
   readonly settings?: Partial<ReplicationSettings>;
-  /** A life of a node begins; its disk can be read. */
+  /** Called when a node's process starts. Its disk can be read at that point. */
   readonly onStarted?: (node: TopologyNode) => void;
-  /** A node has written to its disk. */
   readonly onWritten?: (node: TopologyNode, disk: SimulatedDisk, mutations: readonly Mutation[]) => void;
-  /** A topology is in force on a node. */
+  /** Called when a topology takes effect on a node. */
   readonly onTopology?: (node: TopologyNode, topology: Topology) => void;
 }
 
@@ -52,7 +51,7 @@ const CLUSTER_NAME = "simulated";
 export class TopologyNode {
   readonly member: MemberDescription;
   readonly disk: SimulatedDisk;
-  /** The zone in its settings, which the others see while it runs. */
+  /** The node's configured zone, which peers can see while it is running. */
   zone: string;
   readonly #cluster: TopologyCluster;
   readonly #skew: Skew;
@@ -85,17 +84,17 @@ export class TopologyNode {
     return this.member.nodeId;
   }
 
-  /** Numbers the lives of its process, from 1. */
+  /** Number of times the process has started. */
   get life(): number {
     return this.#life;
   }
 
-  /** The process runs; it need not be a member yet. */
+  /** True if the process is running, even if it has not joined yet. */
   get isUp(): boolean {
     return this.#clock !== undefined;
   }
 
-  /** Undefined while it is down or no member. */
+  /** Undefined while the node is down or not a member. */
   get parts(): RunningParts | undefined {
     return this.#parts;
   }
@@ -134,7 +133,7 @@ export class TopologyNode {
     this.disk.crash(options);
   }
 
-  /** Changes the topology through this node, which must serve. */
+  /** Changes the topology through this node, which must be serving. */
   change(decide: Decide): Promise<ChangeOutcome> {
     return this.#parts!.topology.writer.change(decide);
   }
@@ -143,7 +142,7 @@ export class TopologyNode {
     const budgetBytes = cacheBytesOf(this.#cluster.world.seed);
     const store = new CachedStore(this.disk.open(clock), { budgetBytes, layout: CACHED_KEYS });
     const stored = await readStoredTopology(store);
-    // One that was removed has nothing to serve.
+    // A removed node has nothing to serve.
     if (stored !== undefined && memberOf(stored, this.nodeId) === undefined) return;
     if (stored !== undefined) return this.#serve(clock, transport, store, stored);
     const { founding } = this.#cluster;
@@ -255,27 +254,26 @@ export class TopologyCluster {
     for (const member of members) this.nodes.push(new TopologyNode(this, member));
   }
 
-  /** Adds a node that is not started; with the name of another it is that one without its disk. */
+  /** Adds a node without starting it. Reusing a name simulates that node returning with an empty disk. */
   add(name: string): TopologyNode {
     const node = new TopologyNode(this, describe(`n${this.nodes.length + 1}`, name));
     this.nodes.push(node);
     return node;
   }
 
-  /** What gossip would say about a node. */
+  /** Returns a running node's name and zone, as gossip would report them. */
   runningAs(nodeId: NodeId): { readonly name: string; readonly zone: string } | undefined {
     const node = this.nodes.find((one) => one.nodeId === nodeId && one.isUp);
     return node && { name: node.member.name, zone: node.zone };
   }
 
-  /** Members that serve. */
   get serving(): (TopologyNode & { readonly parts: RunningParts })[] {
     return this.nodes.filter(
       (node): node is TopologyNode & { parts: RunningParts } => node.parts !== undefined,
     );
   }
 
-  /** The newest topology that any node has. */
+  /** The newest topology on any serving node. */
   get newest(): Topology {
     const topologies = this.serving.map(({ parts }) => parts.topology.topology);
     return topologies.reduce((a, b) => (b.epoch > a.epoch ? b : a), this.founding);

@@ -1,13 +1,13 @@
-/** Harms a cluster whose topology changes, most of all those that take part in a move. */
+/** Injects faults during topology changes, mainly targeting nodes involved in a move. */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { takesPart, type Topology } from "../../../ring/topology.js";
 import { CALM } from "../world/network.js";
 import type { TopologyCluster, TopologyNode } from "./topology-cluster.js";
 import type { World } from "../world/world.js";
 
-/** How long the first that is left behind waits for the second. Milliseconds. */
+/** Maximum time between cutting off the first lagging replica and the second. */
 const MOVE_MS = 4_000;
-/** How long the two have only each other: both sides must have the time to elect a proposer and to commit. */
+/** How long the two lagging replicas can reach only each other. Both sides need time to elect a leader and commit. */
 const ALONE_MS = [1_000, 4_000] as const;
 
 type SeenBy = (node: TopologyNode, topology: Topology) => void;
@@ -17,11 +17,11 @@ export class TopologyNemesis {
   readonly #cluster: TopologyCluster;
   readonly #random: Random;
   readonly #log: (line: string) => void;
-  /** Nodes that never come back. */
+  /** Permanently lost nodes. */
   readonly gone = new Set<TopologyNode>();
-  /** How often each kind of fault happened. */
+  /** Number of faults injected, by kind. */
   readonly bitten: Record<string, number> = {};
-  /** Told of every topology that a node sees. */
+  /** Listeners called whenever a node sees a topology. */
   readonly #awaitsNext = new Set<SeenBy>();
   #over = false;
 
@@ -40,7 +40,7 @@ export class TopologyNemesis {
     }
   }
 
-  /** Ends every fault; nodes that are to come back are started `afterMs` later by the caller. */
+  /** Stops injecting faults and heals the network. The caller restarts any nodes that are down. */
   end(): void {
     this.#over = true;
     this.#cluster.network.healAll();
@@ -58,7 +58,10 @@ export class TopologyNemesis {
     if (!this.gone.has(node)) node.start();
   }
 
-  /** A step of a move is the moment to kill whoever takes part in it, or to leave some of the old replicas behind. */
+  /**
+   * Called when a node sees a topology. During a move, it may crash an involved node or cut off some of the old
+   * replicas.
+   */
   saw(node: TopologyNode, topology: Topology): void {
     const random = this.#random;
     if (this.#over) return;
@@ -109,9 +112,10 @@ export class TopologyNemesis {
   }
 
   /**
-   * Two of a move's old replicas fall behind, one after the other, each with another epoch; then they have only each
-   * other, while the others go on. What they answer must be known to the others. In a move that has just begun, the
-   * second one helps until the joint configuration is over, and is cut off before it hears of the next one.
+   * Cuts off two of a move's old replicas in turn, so that they are stuck at different epochs. They can then reach only
+   * each other while the rest of the cluster continues. Anything they acknowledge must also be known to the rest. If
+   * the move has just started, the second replica takes part through the joint phase and is cut off before it learns of
+   * the next configuration.
    */
   #leaveBehind(partition: number, { replicas, phase }: Topology["partitions"][number]): void {
     const random = this.#random;
@@ -147,7 +151,7 @@ export class TopologyNemesis {
     this.#world.after(MOVE_MS, () => this.#awaitsNext.delete(seen));
   }
 
-  /** The returned function heals these links before their time. */
+  /** Cuts the links between two groups. Returns a function that heals them early. */
   #cutBetween(
     some: readonly TopologyNode[],
     others: readonly TopologyNode[],

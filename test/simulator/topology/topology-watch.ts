@@ -1,7 +1,8 @@
 /**
- * What must hold while the topology changes: no epoch, of the document or of a partition, has two values (I11); two
- * configurations of a partition never have a quorum each at one moment (R30); and at one index of a log nobody applies
- * anything else than the others (I12).
+ * Checks these invariants while the topology changes:
+ * - No topology epoch or partition epoch has two values (I11).
+ * - Two configurations of a partition never have a quorum at the same time (R30).
+ * - All nodes apply the same entry at each log index (I12).
  */
 import { LogAgreement } from "../../checkers/log-agreement.js";
 import { InvariantViolation } from "../../checkers/violation.js";
@@ -17,13 +18,13 @@ import type { World } from "../world/world.js";
 
 export class TopologyWatch {
   readonly #world: World;
-  /** What was seen of each epoch, of the document and of each partition. */
+  /** The value seen for each topology epoch and partition epoch. */
   readonly #texts = new Map<string, string>();
   readonly #configurations: Map<Epoch, PartitionConfiguration>[];
-  /** By partition and node: the epoch that is in force there, or was when it went down. */
+  /** Each node's current epoch, per partition. A node that is down keeps its last epoch. */
   readonly #epochs: Map<string, Epoch>[];
   readonly #applied: AppliedWatch<TopologyNode>;
-  /** Documents, and configurations of partitions, that were in force somewhere. */
+  /** Counts of the distinct topologies and partition configurations that took effect on any node. */
   documents = 0;
   configurations = 0;
   transfers = 0;
@@ -34,7 +35,7 @@ export class TopologyWatch {
     this.#epochs = Array.from({ length: partitionCount }, () => new Map());
     this.#applied = new AppliedWatch({
       agreement: new LogAgreement(),
-      // The last family is the system group's.
+      // The last family belongs to the system group.
       families: [...Array(partitionCount).keys(), partitionCount + 1],
       onTransfer: () => this.transfers++,
     });
@@ -48,13 +49,13 @@ export class TopologyWatch {
     this.#guard(() => this.#applied.written(node, disk, mutations));
   }
 
-  /** A topology is in force on a node, and on its disk. */
+  /** Called when a node has persisted and adopted a topology. */
   saw(node: TopologyNode, topology: Topology): void {
     this.#guard(() => {
       const text = Buffer.from(encodeTopology(topology)).toString();
       if (this.#sawEpoch(`document ${topology.epoch}`, text, node)) this.documents++;
       for (const [partition, configuration] of topology.partitions.entries()) {
-        // Targets are wishes: they change without the configuration.
+        // Ignore `target`, which can change without a new epoch.
         const { epoch, phase, replicas, next } = configuration;
         const value = JSON.stringify([phase, replicas, next]);
         if (this.#sawEpoch(`partition ${partition} ${epoch}`, value, node)) this.configurations++;
@@ -65,7 +66,7 @@ export class TopologyWatch {
     });
   }
 
-  /** True: it is new. */
+  /** Records an epoch's value and returns true if the epoch is new. Throws if it had a different value before. */
   #sawEpoch(key: string, text: string, node: TopologyNode): boolean {
     const known = this.#texts.get(key);
     if (known !== undefined && known !== text)
@@ -88,7 +89,7 @@ export class TopologyWatch {
     );
   }
 
-  /** Drivers must not see the checkers' errors. */
+  /** Fails the run directly, so that checker errors do not propagate into the drivers. */
   #guard(check: () => void): void {
     try {
       check();

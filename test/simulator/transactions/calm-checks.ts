@@ -1,4 +1,4 @@
-/** What transactions promise only while every partition has its majority. */
+/** Checks the transaction guarantees that hold only while every partition has a majority. */
 import { nextBetween, shuffle } from "../../../core/random.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { Call } from "../../support/transaction-clients.js";
@@ -11,14 +11,17 @@ import { UNDECIDED_TOKEN } from "./slow-steps.js";
 const LOCK_MS_MAX = 3_000;
 const REPLY_MS = 20_000;
 
-/** The locks on all replicas that are up. */
+/** Counts the locks on all running replicas. */
 export function lockCount(cluster: DatabaseCluster): number {
   return cluster.partitions
     .flatMap(({ replicas }) => replicas)
     .reduce((sum, { replica }) => sum + replica.locks().length, 0);
 }
 
-/** A token is refused for another request, even one that shares no partition with the first (T13). Throws InvariantViolation. */
+/**
+ * Checks that reusing a token for a different request is rejected, even if the two share no partition (T13). Throws
+ * InvariantViolation.
+ */
 export async function checkTokenMisuse(cluster: DatabaseCluster, coordinators: Coordinators): Promise<void> {
   const send = (partitions: readonly number[]) =>
     cluster.world.within(
@@ -35,8 +38,8 @@ export async function checkTokenMisuse(cluster: DatabaseCluster, coordinators: C
 }
 
 /**
- * Kills a coordinator in the middle of a transaction, while no other request could bring about a new proposer (T8). Resolves
- * to the milliseconds until the last lock was gone. Throws InvariantViolation.
+ * Kills a coordinator mid-transaction, with no other traffic that could trigger a leader election (T8). Resolves to the
+ * milliseconds until the last lock was released. Throws InvariantViolation.
  */
 export async function checkLocksOfDeadCoordinator(
   cluster: DatabaseCluster,
@@ -45,7 +48,7 @@ export async function checkLocksOfDeadCoordinator(
   const { world } = cluster;
   const random = world.stream("dead coordinator");
   const victim = cluster.anyNode(random)!;
-  // Then its last entries are on one other replica only.
+  // Cut one link, so that the victim's last entries reach only one other replica.
   const other = cluster.anyNode(random)!;
   if (other !== victim) cluster.network.cut(victim.nodeId, other.nodeId, true);
   const hangs = random.next() < 0.4;
@@ -57,7 +60,7 @@ export async function checkLocksOfDeadCoordinator(
   victim.crash({ powerCut: false });
   const diedMs = world.nowMs;
   let lockedMs = 0;
-  // A prepare that the dead node left uncommitted takes its locks later.
+  // Keep polling, because a prepare that the dead node left uncommitted takes its locks later.
   while (world.nowMs < diedMs + 3 * LOCK_MS_MAX) {
     await world.run(world.nowMs + 50);
     if (lockCount(cluster) > 0) lockedMs = Math.round(world.nowMs - diedMs);

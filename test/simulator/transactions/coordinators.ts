@@ -1,6 +1,6 @@
 /**
- * The nodes as clients of transactions reach them. It knows which calls are still running, and so which decisions could be
- * forgotten now without waiting for ten minutes.
+ * Sends the transaction clients' calls to nodes. It tracks the calls in flight, so that it can safely discard decisions
+ * without waiting the usual ten minutes.
  */
 import { CoveyError, refusalOfRetry } from "../../../core/errors.js";
 import { nextBetween, type Random } from "../../../core/random.js";
@@ -13,7 +13,7 @@ import type { DatabaseCluster } from "../attachments/database-cluster.js";
 import type { SimulatedNode } from "../node.js";
 
 const UNKNOWN: Reply = { end: "unknown" };
-/** These clients try again while their first attempt is still running (T12). */
+/** Fraction of calls for which the client retries while the first attempt is still running (T12). */
 const IMPATIENT_SHARE = 0.15;
 
 export class Coordinators {
@@ -25,12 +25,12 @@ export class Coordinators {
     this.#cluster = cluster;
   }
 
-  /** How many calls nodes are working on, whether or not a client still waits. */
+  /** Number of calls that nodes are still processing, including those whose client has given up. */
   get running(): number {
     return this.#running.size;
   }
 
-  /** Through any node, for a client that gives up at some time. */
+  /** Sends a call to a random node, with a random client timeout. */
   async send(call: Call, random: Random): Promise<Reply> {
     const { world } = this.#cluster;
     const node = this.#cluster.anyNode(random);
@@ -44,7 +44,7 @@ export class Coordinators {
     return reply;
   }
 
-  /** Resolves when the node has replied or died. */
+  /** Sends a call to `node`. Resolves when the node responds or crashes. */
   async sendTo(node: SimulatedNode, call: Call): Promise<Reply> {
     const { database } = this.#cluster.databaseOf(node);
     const { operation, input, ...context } = call;
@@ -56,7 +56,7 @@ export class Coordinators {
           (body) => resolve({ end: "ok", body: JSON.parse(Buffer.from(body).toString()) as object }),
           (error: unknown) => {
             if (!(error instanceof CoveyError)) return this.#cluster.world.fail(error);
-            // As the endpoints of a node do (R11).
+            // Treat a refused retry the same way as a real node's endpoints (R11).
             const { outcome, code, details } = call.retry === true ? refusalOfRetry(error) : error;
             resolve(outcome === "none" ? { end: "failed", code, body: details } : UNKNOWN);
           },
@@ -67,12 +67,12 @@ export class Coordinators {
     return reply;
   }
 
-  /** No client will send this token again. */
+  /** Records that no client will send this token again. */
   tokenDone(token: string): void {
     this.#doneTokens.add(token);
   }
 
-  /** Lets the proposers forget the decisions that no client or coordinator will ask for again (T10). */
+  /** Makes the leaders discard decisions that no client or coordinator will ask for again (T10). */
   forgetEarly(): void {
     const { world, partitions } = this.#cluster;
     for (const { partition } of partitions) {
@@ -81,7 +81,7 @@ export class Coordinators {
       const { clock, driver } = node;
       const forget = async (): Promise<void> => {
         const { view } = driver.localPartition(partition)!;
-        // The disk's faults are for the node's own reads to find.
+        // Ignore disk errors here and leave them for the node's own reads to detect.
         const rows = await view.scan({ ...FORGOTTEN_ROWS.record, limit: 1_000 }).catch(() => []);
         const unused = rows.filter(({ key }) => this.#isUnused(tokenOfRecordKey(key)));
         const sweeper = new TransactionSweeper({ partitions: driver, local: driver });

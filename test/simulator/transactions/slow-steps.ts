@@ -1,6 +1,6 @@
 /**
- * Faults between a coordinator and the partitions: single steps of a transaction are late, lost, or arrive once more. The network's
- * faults seldom do that, because they hit all steps that share a link.
+ * Delays, drops or duplicates individual transaction steps between a coordinator and the partitions. Network faults
+ * rarely have that effect, because they hit all steps on the same link.
  */
 import { CoveyError, unknownOutcome } from "../../../core/errors.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
@@ -10,16 +10,19 @@ import type { Partitions } from "../../../replication/partitions.js";
 import type { SimulatedClock } from "../world/clock.js";
 import type { World } from "../world/world.js";
 
-/** Longer than a prepare is left alone (T8). */
+/** Longer than the timeout for an abandoned prepare (T8). */
 const STALL_MS_MAX = 3_000;
 const COPY_MS_MAX = 1_000;
-/** The coordinator of this transaction hangs before the decision, also after `heal`. */
+/** A transaction with this token makes its coordinator hang before the decision, even after `heal`. */
 export const UNDECIDED_TOKEN = "undecided";
 
 export class SlowSteps {
   readonly #world: World;
   readonly #random: Random;
-  /** Each seed has its own mix: with all faults at once, items are locked all the time. */
+  /**
+   * Fault probabilities. Each seed gets its own mix, because enabling all faults together would keep items locked
+   * constantly.
+   */
   readonly #shares: Readonly<Record<"lateRead" | "lateWrite" | "stalled" | "copied" | "lost", number>>;
   #isOn = true;
 
@@ -36,12 +39,12 @@ export class SlowSteps {
     };
   }
 
-  /** Copies that are under way still arrive. */
+  /** Stops injecting faults. Duplicates already in flight still arrive. */
   heal(): void {
     this.#isOn = false;
   }
 
-  /** The partitions as one life of a node sees them. */
+  /** Wraps one node's partitions with these faults. */
   around(partitions: Partitions, clock: SimulatedClock): Partitions {
     const upTo = (ms: number): Promise<void> =>
       new Promise((resolve) => clock.after(nextBetween(this.#random, 0, ms), resolve));
@@ -56,7 +59,7 @@ export class SlowSteps {
       write: async (partition, bytes, options) => {
         const write = (): Promise<Uint8Array> => partitions.write(partition, bytes, options);
         const command = decodeCommand(bytes);
-        // A transaction in one entry is a client's own write: R11 bounds how late it is.
+        // Leave single-entry transactions alone. They are ordinary client writes, whose delay is bounded by R11.
         if (command.kind !== "transaction" || command.step === "transact") return await write();
         if (this.#happens(copied))
           upTo(COPY_MS_MAX)

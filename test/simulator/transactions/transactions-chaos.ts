@@ -1,6 +1,6 @@
 /**
- * One seeded run like that of chaos.ts, with the same faults and some of its own, in which clients run transactions. What they
- * saw must be strictly serializable, and no item may stay locked.
+ * A seeded run in which clients run transactions under the faults of `chaos.ts` plus a few more. The history must be
+ * strictly serializable, and no item may stay locked.
  */
 import { nextInteger } from "../../../core/random.js";
 import { LogAgreement } from "../../checkers/log-agreement.js";
@@ -21,20 +21,23 @@ import { checkLocksOfDeadCoordinator, checkTokenMisuse, lockCount } from "./calm
 import { Coordinators } from "./coordinators.js";
 import { SlowSteps } from "./slow-steps.js";
 
-/** With slow steps only: many transactions meet, which few do while nodes fail. */
+/**
+ * Initial phase in which slow steps are the only fault. Far more transactions collide here than while nodes are
+ * failing.
+ */
 const RACES_MS = 3_000;
 const CHAOS_MS = 10_000;
 const CALM_MS = 1_500;
 const CLIENTS = 6;
-/** A decider and two others. */
+/** One decider and two other partitions. */
 const PARTITIONS = 3;
 const FORGET_MS = 250;
 const CREATED_MS = 15_000;
 const READ_MS = 60_000;
-/** Since the last client was answered. */
+/** Deadline for releasing all locks after the last client has finished. */
 const FREE_MS = 10_000;
 
-/** Throws InvariantViolation, or the assertion of the product that failed. */
+/** Runs one seed. Throws InvariantViolation, or the error from a failed assertion in Covey itself. */
 export async function runTransactionsChaos(options: AttachmentsOptions): Promise<SeedReport> {
   const log = options.log ?? ((): void => undefined);
   const world = new World(options.seed);
@@ -76,7 +79,7 @@ export async function runTransactionsChaos(options: AttachmentsOptions): Promise
   };
 
   await cluster.start();
-  // Until there are links.
+  // Wait for the nodes to connect.
   await world.run(world.nowMs + 1_000);
   await world.within(CREATED_MS, cluster.databaseOf(cluster.nodesUp[0]!).tables.create(newTable()));
   for (let i = 0; i < CLIENTS; i++)
@@ -100,7 +103,7 @@ export async function runTransactionsChaos(options: AttachmentsOptions): Promise
   if (lockCount(cluster) > 0) throw new InvariantViolation("T8", "items stay locked");
   await world.within(READ_MS, transactions.check(random));
   let lockedMs = 0;
-  // A flipped bit that is found now could cost a majority.
+  // These checks need a majority, which a partition could lose if a flipped bit were detected now.
   if (shape.corruptible.length === 0) {
     await checkTokenMisuse(cluster, coordinators);
     lockedMs = await checkLocksOfDeadCoordinator(cluster, coordinators);

@@ -6,7 +6,7 @@ const SEEDS = 10;
 
 test(`${SEEDS} seeds leave no transaction half done`, async () => {
   const tally = await runTestSeeds("transactions", SEEDS);
-  // A run in which nothing happened would have shown nothing.
+  // Make sure that the runs did enough work to prove something.
   expect(tally.sum("operations")).toBeGreaterThan(20 * SEEDS);
   expect(tally.sum("reads")).toBeGreaterThan(20 * SEEDS);
 });

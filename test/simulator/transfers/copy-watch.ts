@@ -1,6 +1,6 @@
 /**
- * Checks after every write to a disk that replicas at the same applied index hold the same rows (I6, R18). At the end of a
- * run that would be too late: a scrub, the next transfer or a client's write hides the difference.
+ * Checks after every disk write that replicas at the same applied index hold the same rows (I6, R18). Checking only at
+ * the end would miss differences that a scrub, a later transfer or a client write had erased.
  */
 import { compareBytes } from "../../../core/bytes.js";
 import type { LogIndex } from "../../../core/ids.js";
@@ -32,14 +32,17 @@ import type { SimulatedDisk } from "../world/disk.js";
 import type { World } from "../world/world.js";
 import { PARTITION, replicaOn } from "./run-context.js";
 
-/** The cause of the quarantines that the simulator orders. No bit flips here, so any other finding is a failure. */
+/**
+ * The cause given for quarantines that the simulator forces. This simulation flips no bits, so any other corruption
+ * report is a failure.
+ */
 export const FALSE_ALARM = new Error("the simulator wants a transfer");
 
 export class CopyWatch extends Watch {
   readonly #agreement: LogAgreement;
-  /** Of the rows of the first replica that reached each index. */
+  /** Checksum of the rows at each index, taken from the first replica to reach it. */
   readonly #checksums = new Map<LogIndex, number>();
-  /** The most that each node has applied, also on a store that it has lost. */
+  /** The highest index that each node has applied, including on a store that it has since lost. */
   readonly #reached = new Map<SimulatedNode, LogIndex>();
 
   constructor(world: World, agreement: LogAgreement, onStopped: (node: SimulatedNode) => void) {
@@ -47,7 +50,9 @@ export class CopyWatch extends Watch {
     this.#agreement = agreement;
   }
 
-  /** A sound store may lose what it had not synced: nobody counted on that. */
+  /**
+   * Resets the high-water mark of a healthy store. It may have lost unsynced writes, but no other node relied on them.
+   */
   override ready(node: SimulatedNode): void {
     super.ready(node);
     if (!node.distrusted) this.#reached.set(node, appliedOn(node.disk, PARTITION) ?? 0);
@@ -72,7 +77,7 @@ export class CopyWatch extends Watch {
     });
   }
 
-  /** The learner's commit index goes back when its replica is reopened. */
+  /** Skips the learner, whose commit index goes back when its replica is reopened. */
   override turned(node: SimulatedNode): void {
     if (votes(node)) super.turned(node);
   }
@@ -93,7 +98,7 @@ export class CopyWatch extends Watch {
     throw new InvariantViolation("I6", `the first replica to reach index ${index} had wrong rows`);
   }
 
-  /** A copy has every operation, in the record where a retry looks for it (R11). */
+  /** Checks that a transferred copy has every operation, in the record where a retry would look it up (R11). */
   #checkOperations({ nodeId, disk }: SimulatedNode, appliedIndex: LogIndex): void {
     const records = disk
       .rowsNow(PARTITION, { gte: OPERATIONS_START, lt: OPERATIONS_END, limit: Infinity })

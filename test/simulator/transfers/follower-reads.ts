@@ -1,4 +1,7 @@
-/** A client that writes at the proposer and at once reads at a follower that holds the entry: it must see its write (R37). */
+/**
+ * A client that writes through the leader and immediately reads from a follower that has the entry. The read must see
+ * the write (R37).
+ */
 import { sameBallot } from "../../../core/ballot.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { request } from "../request.js";
@@ -6,12 +9,12 @@ import { PASSED_ON_MS } from "../workload.js";
 import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../world/register-machine.js";
 import { PARTITION, replicaOn, type RunContext } from "./run-context.js";
 
-/** After the workload's keys, so that a late chunk has a row that always changes. */
+/** Sorts after the workload's keys, so that one of a transfer's last chunks has a row that changes constantly. */
 const KEY = "tally";
 const INCREMENT = encodeCommand({ kind: "add", key: KEY, value: 1 });
 
 export class FollowerReads {
-  /** Reads that R37 applied to. */
+  /** Number of reads checked against R37. */
   checked = 0;
   readonly #context: RunContext;
 

@@ -1,6 +1,6 @@
 /**
- * Holds messages for seconds, doubles them, and repeats old ones at the worst moment: when their receiver has just asked
- * something that they could pass for the answer to. They outlive restarts of either node. None is altered or made up.
+ * Delays messages for seconds, duplicates them, and replays old ones right after their receiver sends a request that
+ * they could be mistaken as the reply to. Messages survive restarts of either node. They are never altered or forged.
  */
 import { nextBetween, nextInteger } from "../../../core/random.js";
 import type { PeerMessage } from "../../../replication/messages.js";
@@ -9,7 +9,7 @@ import { PARTITION, TROUBLE_MS_MAX, type RunContext } from "./run-context.js";
 
 type Kind = PeerMessage["kind"];
 
-/** By question: what might be taken for its answer. */
+/** For each kind of request, the message kinds that could be mistaken for its reply. */
 const ANSWERS: Partial<Record<Kind, readonly Kind[]>> = {
   transferRequest: ["transferChunk", "caughtUp"],
   catchUp: ["caughtUp", "transferChunk"],
@@ -19,7 +19,10 @@ const ANSWERS: Partial<Record<Kind, readonly Kind[]>> = {
   quorumRead: ["quorumReadReply"],
   forward: ["forwardReply"],
 };
-/** Not `forward`: a stream carries a request once, and in time (R10, R11). */
+/**
+ * Message kinds saved for replay. Excludes `forward`, because a stream delivers each request only once and within a
+ * bounded time (R10, R11).
+ */
 const KEPT = new Set<Kind>([
   ...Object.values(ANSWERS).flat(),
   "transferRequest",
@@ -30,14 +33,14 @@ const KEPT = new Set<Kind>([
 
 export class LateMessages {
   readonly #context: RunContext;
-  /** By route, oldest first. */
+  /** Saved messages, keyed by route, oldest first. */
   readonly #sent = new Map<string, Envelope[]>();
 
   constructor(context: RunContext) {
     this.#context = context;
   }
 
-  /** Returns true if it holds the message back. */
+  /** Called for every outgoing message. Returns true if the message is held back. */
   sent(envelope: Envelope): boolean {
     const { from, to, message } = envelope;
     for (const kind of ANSWERS[message.kind] ?? []) this.#answer(envelope, kind);
@@ -54,11 +57,14 @@ export class LateMessages {
     return true;
   }
 
-  /** Old answers race the real one: the latest, any, and one that bears the question's id. */
+  /**
+   * Races old replies against the real one. It may replay the latest reply, a random one, and one with the same id as
+   * the request.
+   */
   #answer({ from, to, message }: Envelope, kind: Kind): void {
     const context = this.#context;
     const route = routeOf(to, from, kind);
-    // Those of other epochs would not be looked at (R31).
+    // The receiver would ignore messages from other epochs (R31).
     const { epoch } = context.cluster.configurations[PARTITION]!;
     const old = (this.#sent.get(route) ?? []).filter(
       ({ message: m }) => !("epoch" in m) || m.epoch === epoch,
@@ -80,7 +86,8 @@ export class LateMessages {
     const { network } = this.#context.cluster;
     const route = routeOf(from, to, message.kind);
     if (message.kind === "transferRequest" && message.afterKey !== undefined) {
-      // The first request of the transfer before makes the source drop its snapshot; this one's opens another.
+      // Replaying the previous transfer's first request makes the source drop its snapshot. Replaying this transfer's
+      // first request then opens a new one.
       if (!this.#context.strikes("firstRequestsAgain", 0.03, route)) return;
       const firsts = earlier.filter(({ message: m }) => m.kind === message.kind && m.afterKey === undefined);
       for (const envelope of firsts.slice(-2)) network.deliverLater(envelope, 0);
@@ -108,7 +115,10 @@ function routeOf(from: string, to: string, kind: Kind): string {
   return `${from}>${to} ${kind}`;
 }
 
-/** What a question and its answer have in common. Of a ballot only the round, which starts may share. */
+/**
+ * Returns the id that pairs a request with its reply. For a ballot this is only the round, which can repeat across
+ * restarts.
+ */
 function idOf(message: PeerMessage): number | undefined {
   if ("transferId" in message) return message.transferId;
   if ("question" in message) return message.question;

@@ -1,15 +1,17 @@
-/** A move that is begun and canceled again and again: its learner's replica is closed and reopened in one life of the node. */
+/**
+ * Repeatedly starts and cancels a move, so that the learner's replica is closed and reopened without a node restart.
+ */
 import type { ReplicationDriver } from "../../../replication/replication-driver.js";
 import type { SimulatedNode } from "../node.js";
 import { FALSE_ALARM } from "./copy-watch.js";
 import { PARTITION, replicaOn, type RunContext } from "./run-context.js";
 
-/** How long a node may take to hear of a configuration. */
+/** Maximum delay before a node learns of a new configuration. */
 const FOLLOW_MS = 50;
 
 export class Learner {
   readonly node: SimulatedNode;
-  /** False: the move lasts for the whole run, so that no new epoch fences off old messages (R31). */
+  /** If false, the move lasts for the whole run, so no new epoch fences off old messages (R31). */
   readonly isRestless: boolean;
   readonly #context: RunContext;
   readonly #reconfiguring = new WeakSet<ReplicationDriver>();
@@ -33,7 +35,7 @@ export class Learner {
     });
   }
 
-  /** Cancels the move. Until the faults are over, it soon begins again. */
+  /** Cancels the move. It restarts shortly afterward, unless the faults have ended. */
   leave(): void {
     if (this.#isMember) this.#configure([]);
   }

@@ -1,15 +1,15 @@
-/** What the parts of a run share: the cluster, the dice, and the count of faults. */
+/** State shared by all parts of a run: the cluster, the random generator and the fault counts. */
 import { nextBetween, type Random } from "../../../core/random.js";
 import type { PartitionReplica } from "../../../replication/partition/partition-replica.js";
 import type { SimulatedCluster } from "../cluster.js";
 import type { SimulatedNode } from "../node.js";
 
-/** The only one, so that all clients and faults meet in it. */
+/** The run has a single partition, so that all clients and faults hit the same one. */
 export const PARTITION = 0;
-/** No disk stalls for longer, and no message is held for longer. */
+/** Upper bound on disk stalls and message delays. */
 export const TROUBLE_MS_MAX = 8_000;
 
-/** Undefined: the node is down, or holds none. */
+/** Returns the node's replica, or undefined if the node is down or has none. */
 export function replicaOn(node: SimulatedNode): PartitionReplica | undefined {
   return node.isUp ? node.driver.replicaOf(PARTITION) : undefined;
 }
@@ -17,9 +17,9 @@ export function replicaOn(node: SimulatedNode): PartitionReplica | undefined {
 export class RunContext {
   readonly cluster: SimulatedCluster;
   readonly random: Random;
-  /** How often a fault of each kind happened. */
+  /** Number of faults injected, by kind. */
   readonly bitten: Record<string, number> = {};
-  /** No fault begins any more. */
+  /** Once true, no new faults start. */
   isOver = false;
   readonly #log: (line: string) => void;
   readonly #weights = new Map<string, number>();
@@ -30,7 +30,10 @@ export class RunContext {
     this.#log = log;
   }
 
-  /** Whether a fault happens now. Each seed does without some kinds, as one fault often cuts short what another began. */
+  /**
+   * Randomly decides whether to inject a fault now. Each seed disables some kinds, because one fault often interrupts
+   * the scenario that another started.
+   */
   strikes(kind: string, probability: number, where: string): boolean {
     if (!this.#weights.has(kind)) this.#weights.set(kind, this.random.next() < 0.3 ? 0 : 1);
     if (this.random.next() >= probability * this.#weights.get(kind)!) return false;
@@ -43,7 +46,7 @@ export class RunContext {
     this.#log(`${this.cluster.world.nowMs.toFixed(0)} ms: ${kind} (${where})`);
   }
 
-  /** Calls `step` again and again, with pauses within these bounds, until the faults are over. */
+  /** Calls `step` repeatedly until the faults end, with a random pause in the range `pauseMs` before each call. */
   repeat(pauseMs: readonly [number, number], step: () => void | Promise<void>): void {
     const { world } = this.cluster;
     const run = async (): Promise<void> => {

@@ -1,4 +1,4 @@
-/** Makes voters need transfers, and stalls or kills the source and the receiver while one is under way. */
+/** Forces voters to need transfers, then stalls or crashes the source and the receiver mid-transfer. */
 import { nextBetween, nextInteger } from "../../../core/random.js";
 import type { TransferChunk, TransferRequest } from "../../../replication/messages.js";
 import type { FaultKind } from "../faults/faults.js";
@@ -9,11 +9,13 @@ import { FALSE_ALARM } from "./copy-watch.js";
 import type { Learner } from "./learner.js";
 import { replicaOn, TROUBLE_MS_MAX, type RunContext } from "./run-context.js";
 
-/** What a disk is asked within this time stalls. */
+/** A stall affects the disk operations issued within this window. */
 const STALL_WINDOW_MS = 30;
-/** The longest sync of a sound disk. */
+/** Maximum sync latency of a healthy disk. */
 const SYNC_MS_MAX = 2;
-/** How long one voter misses writes before a store is lost, and how long the other is silent afterwards. */
+/**
+ * How long one voter misses writes before the victim loses its store. The other voter is then silent for `SILENT_MS`.
+ */
 const BEHIND_MS = 400;
 const SILENT_MS = 3_000;
 
@@ -21,7 +23,7 @@ interface Options {
   readonly context: RunContext;
   readonly nemesis: Nemesis;
   readonly learner: Learner;
-  /** The voter with a bad disk, by number, if there is one. */
+  /** The number of the voter with a bad disk, or empty if there is none. */
   readonly corruptible: readonly number[];
 }
 
@@ -30,11 +32,14 @@ export class TransferFaults {
   readonly #nemesis: Nemesis;
   readonly #learner: Learner;
   readonly #victim: SimulatedNode | undefined;
-  /** The latest transfer of which each node was sent a chunk. */
+  /** The id of the latest transfer that sent each node a chunk. */
   readonly #receiving = new Map<SimulatedNode, number>();
-  /** The victim is about to lose its store, and nobody is to hear of its last ballot. */
+  /**
+   * True while the victim is about to lose its store. Its Prepares are withheld so that no peer learns of its last
+   * ballot.
+   */
   #isDoomed = false;
-  /** Messages to the one, and from the other, are lost. */
+  /** Messages to `#deaf` and from `#silent` are dropped. */
   #deaf: SimulatedNode | undefined;
   #silent: SimulatedNode | undefined;
 
@@ -59,7 +64,7 @@ export class TransferFaults {
     });
   }
 
-  /** Returns true if the message is not to arrive now. */
+  /** Called for every outgoing message. Returns true to withhold it. */
   sent({ from, to, message }: Envelope): boolean {
     const { cluster } = this.#context;
     const [sender, addressee] = [cluster.nodeOf(from), cluster.nodeOf(to)];
@@ -76,7 +81,7 @@ export class TransferFaults {
       this.#stall(source, "lateMs");
     const mayReopen = receiver === this.#learner.node && this.#learner.isRestless;
     if (mayReopen && context.strikes("reopenedInTransfer", 0.06, receiver.nodeId)) {
-      // The chunk leaves when the move has begun again, under the new epoch.
+      // Delay the chunk until the move has restarted, so that it is sent under the new epoch.
       this.#stall(source, "lateMs", nextBetween(context.random, 200, 1_000));
       this.#learner.leave();
     }
@@ -84,7 +89,7 @@ export class TransferFaults {
 
   #served(source: SimulatedNode, receiver: SimulatedNode, { transferId, last }: TransferChunk): void {
     const context = this.#context;
-    // The first and the last chunk are the ones that are synced.
+    // Favor the first and last chunks, which are the ones that get synced.
     const weight = last || this.#receiving.get(receiver) !== transferId ? 1 : 0.03;
     this.#receiving.set(receiver, transferId);
     if (context.strikes("syncStall", 0.2 * weight, receiver.nodeId)) this.#stall(receiver, "slowness");
@@ -94,7 +99,10 @@ export class TransferFaults {
     if (context.strikes("receiverCrash", last ? 0.25 : 0.08 * weight, receiver.nodeId)) this.#crash(receiver);
   }
 
-  /** Its next start may then take the same round, and meet this Prepare (see late-messages.ts). */
+  /**
+   * May withhold a Prepare and wipe its sender. After restarting, the node can reuse the round while the old Prepare is
+   * replayed (see `late-messages.ts`).
+   */
   #forgetsBallot(node: SimulatedNode): boolean {
     if (this.#isDoomed) return true;
     if (!this.#context.strikes("forgottenBallot", 0.4, node.nodeId)) return false;
@@ -107,8 +115,8 @@ export class TransferFaults {
   }
 
   /**
-   * The victim loses entries that only one other voter has, and that one falls silent. Its links stay up, so its answers to
-   * the victim's earlier starts still arrive (R16, R38).
+   * Makes the victim lose entries that only one other voter has, then silences that voter. Its links stay up, so
+   * replies that it sent before the victim's restart can still arrive (R16, R38).
    */
   async #silenceWitness(victim: SimulatedNode, voters: readonly SimulatedNode[]): Promise<void> {
     const { world } = this.#context.cluster;
@@ -144,7 +152,7 @@ export class TransferFaults {
     this.#inflict(random.next() < 0.5 ? "crash" : "powerCut", node, nextBetween(random, 5, 500));
   }
 
-  /** Within a few milliseconds. */
+  /** Injects a fault within the next few milliseconds. */
   #inflict(kind: FaultKind, node: SimulatedNode, durationMs: number): void {
     const { cluster, random } = this.#context;
     const nodes = [...new Set([cluster.nodes.indexOf(node), ...cluster.nodes.keys()])];

@@ -1,6 +1,6 @@
 /**
- * The run of ../chaos.ts, in a cluster that is nearly always in the middle of a transfer (R16, R18, R38). There a transfer
- * takes milliseconds and faults come at random times, so the two rarely meet. Here the messages of a transfer trigger them.
+ * A variant of `../chaos.ts` in which a transfer is almost always in progress (R16, R18, R38). In `chaos.ts`, transfers
+ * take milliseconds and randomly timed faults rarely hit one. Here, the transfer's own messages trigger the faults.
  */
 import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
 import { LogAgreement } from "../../checkers/log-agreement.js";
@@ -27,12 +27,12 @@ type Options = Pick<ChaosOptions, "seed" | "without" | "log">;
 
 const CHAOS_MS = 40_000;
 const CLIENTS = 2;
-/** One more node is the learner. */
+/** The cluster has one additional node, the learner. */
 const VOTERS = 3;
 const FAULTS: readonly FaultKind[] = ["crash", "powerCut", "isolate", "cutPair", "badNetwork", "blackout"];
 const LOSSES: readonly FaultKind[] = ["lostStore", "lostStore", "olderStore", "olderDirectory"];
 
-/** Throws InvariantViolation, or the assertion of the product that failed. */
+/** Runs one seed. Throws InvariantViolation, or the error from a failed assertion in Covey itself. */
 export async function runTransfersChaos(options: Options): Promise<SeedReport> {
   const { seed, log = (): void => undefined } = options;
   const world = new World(seed);
@@ -78,7 +78,7 @@ export async function runTransfersChaos(options: Options): Promise<SeedReport> {
   return { seed, traceHash: world.traceHash(), counts, faults: { ...nemesis.bitten, ...context.bitten } };
 }
 
-/** Voters need transfers either because the log is short or because one has a bad disk. Both would cost the majority. */
+/** Forces transfers with either a short log or one bad disk. Using both could lose the majority. */
 function shapeOf(random: Random): Shape {
   const { settings, ...shape } = drawShape(random);
   const hasBadDisk = random.next() < 0.6;
@@ -87,7 +87,7 @@ function shapeOf(random: Random): Shape {
     nodeCount: VOTERS + 1,
     replicationFactor: VOTERS,
     partitionCount: 1,
-    // Mostly the preferred proposer, which asks for a ballot whenever it is back.
+    // Usually pick the preferred leader, which campaigns whenever it comes back.
     corruptible: hasBadDisk ? [random.next() < 0.6 ? 0 : 1] : [],
     settings: {
       ...settings,
@@ -96,14 +96,14 @@ function shapeOf(random: Random): Shape {
       catchUpBytesPerSecond: random.next() < 0.5 ? 50_000 : 64_000_000,
       requestTimeoutMs: 1_000,
       handOverAfterMs: 1_500,
-      // Nothing expires, so every copy must bring every operation.
+      // Operations never expire, so every transfer must carry all of them.
       operationWindowMs: 600_000,
       operationCountMax: 1_000_000,
     },
   };
 }
 
-/** The faults that come at fixed times, without those that are left out. */
+/** Returns the faults scheduled at fixed times, minus the skipped ones. */
 export function faultsOf({ seed, without }: Options): Fault[] {
   const world = new World(seed);
   const kinds = shapeOf(world.stream("shape")).corruptible.length > 0 ? [...FAULTS, ...LOSSES] : FAULTS;

@@ -8,7 +8,7 @@ const SEEDS = [1, 2, 3, 4, 5, 6];
 test("copies are exact despite stalls, crashes and late messages", async () => {
   const tally = new ReportTally();
   for (const seed of SEEDS) tally.add(await runTransfersChaos({ seed }));
-  // A run in which nothing happened would have shown nothing.
+  // Make sure that the runs did enough work to prove something.
   expect(tally.sum("transfers")).toBeGreaterThan(4 * SEEDS.length);
   expect(tally.sum("chunks")).toBeGreaterThan(4 * tally.sum("transfers"));
   expect(tally.sum("follower reads")).toBeGreaterThan(20 * SEEDS.length);

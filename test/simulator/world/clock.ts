@@ -1,4 +1,6 @@
-/** The clocks of one life of one simulated node: wrong in every way a clock may be wrong, and stopped when the life ends. */
+/**
+ * The clocks of a simulated process. They can be offset, drift, jump and pause, and they stop when the process exits.
+ */
 import type { Clock } from "../../../core/clock.js";
 import type { Random } from "../../../core/random.js";
 import { nextBetween } from "../../../core/random.js";
@@ -6,14 +8,14 @@ import type { World } from "./world.js";
 
 export const EPOCH_MS = 1_700_000_000_000;
 
-/** How a node's clocks differ from the world's time. It outlives the node's process. */
+/** How a node's clocks differ from the simulation's true time. Persists across restarts. */
 export class Skew {
   readonly #world: World;
   #rate: number;
-  /** What the node's oscillator had counted when the rate was last changed, and when that was. */
+  /** The node's elapsed time at the last rate change, which happened at `#sinceMs`. */
   #countedMs = 0;
   #sinceMs = 0;
-  /** Added to the wall clock. A change is a jump. */
+  /** Added to the wall clock. Changing it makes the clock jump. */
   wallOffsetMs: number;
 
   constructor(world: World, options: { readonly wallOffsetMs: number; readonly rate: number }) {
@@ -22,7 +24,7 @@ export class Skew {
     this.wallOffsetMs = options.wallOffsetMs;
   }
 
-  /** How much faster the node's clocks run: 1.01 is 1 % fast. */
+  /** Speed of the node's clocks relative to true time. 1.01 means 1% fast. */
   get rate(): number {
     return this.#rate;
   }
@@ -33,7 +35,7 @@ export class Skew {
     this.#rate = rate;
   }
 
-  /** Since the world began, as this node counts it. Never goes back. */
+  /** Time since the simulation started, as measured by this node. Never decreases. */
   get elapsedMs(): number {
     return this.#countedMs + (this.#world.nowMs - this.#sinceMs) * this.#rate;
   }
@@ -42,13 +44,13 @@ export class Skew {
 export class SimulatedClock implements Clock {
   readonly #world: World;
   readonly #skew: Skew;
-  /** Turn ends are late now and then when this is given. */
+  /** If set, `atTurnEnd` callbacks are occasionally delayed. */
   readonly #lateness: Random | undefined;
   readonly #startMs: number;
   #stopped = false;
   #pausedUntilMs = 0;
   #end!: () => void;
-  /** Resolves when the life is over. */
+  /** Resolves when the process exits. */
   readonly ended: Promise<void>;
 
   constructor(world: World, skew: Skew, lateness?: Random) {
@@ -61,7 +63,7 @@ export class SimulatedClock implements Clock {
     });
   }
 
-  /** From now on nothing that this clock was asked for happens any more. */
+  /** Stops the clock. No pending or future callback will run. */
   stop(): void {
     this.#stopped = true;
     this.#end();
@@ -71,12 +73,12 @@ export class SimulatedClock implements Clock {
     return this.#stopped;
   }
 
-  /** Nothing runs until then; what was due happens afterwards (SIGSTOP). */
+  /** Pauses the process until `atMs`, like SIGSTOP. Callbacks that come due run after the pause. */
   pauseUntil(atMs: number): void {
     this.#pausedUntilMs = Math.max(this.#pausedUntilMs, atMs);
   }
 
-  /** In the world's time; in the past when it is not paused. */
+  /** End of the pause in simulation time. In the past if the clock is not paused. */
   get pausedUntilMs(): number {
     return this.#pausedUntilMs;
   }
@@ -111,12 +113,14 @@ export class SimulatedClock implements Clock {
     this.after(late ? nextBetween(this.#lateness, 0, 20) : 0, callback);
   }
 
-  /** Resolves after `delayMs`; never when the life ends before. */
+  /** Resolves after `delayMs`. Never resolves if the process exits first. */
   sleep(delayMs: number): Promise<void> {
     return new Promise((resolve) => this.after(delayMs, resolve));
   }
 
-  /** Runs `callback` in this node's life: at once, after a pause, or never when it is over. */
+  /**
+   * Runs `callback` immediately, or after the pause if the process is paused. Does nothing if the process has exited.
+   */
   deliver(callback: () => void): void {
     if (this.#stopped) return;
     if (this.#world.nowMs < this.#pausedUntilMs) {

@@ -1,6 +1,6 @@
 /**
- * A node's disk: it outlives the node's process, forgets what was not synced when the power goes, and can be slow, full
- * or broken, and a bit on it can flip. `open` gives the store of one life of the node.
+ * A simulated disk that survives restarts and loses unsynced writes in a power cut. It can be slow, full or broken, and
+ * its bits can flip. `open` returns a store for one run of the node's process.
  */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { MemoryStore } from "../../support/memory-store.js";
@@ -11,18 +11,18 @@ import { replayAfter, type JournalDamage } from "./journal-damage.js";
 import { FlippedBits, type FlipKind } from "./flipped-bits.js";
 
 export interface DiskOptions {
-  /** Whose disk it is. */
+  /** Id of the node that owns the disk. */
   readonly owner: string;
-  /** What has flipped, on this disk and on others. Default: nothing ever does. */
+  /** Record of bit flips, shared by all disks. Defaults to an empty one. */
   readonly flips?: FlippedBits;
   readonly partitionCount: number;
-  /** Bounds of the time that a sync takes, in milliseconds. */
+  /** Minimum and maximum sync latency, in milliseconds. */
   readonly syncMs: readonly [number, number];
-  /** Writes may be seen late, and reads answered late with what was true when they were made. */
+  /** If true, writes may become visible late, and reads may return late with the data from when they were issued. */
   readonly lateness: boolean;
 }
 
-/** Called after every write, in order: what it wrote can be read by `rowsNow`. */
+/** Called after every write, in order. The write is already visible to `rowsNow`. */
 export type OnWritten = (disk: SimulatedDisk, mutations: readonly Mutation[]) => void;
 
 export class SimulatedDisk {
@@ -32,16 +32,16 @@ export class SimulatedDisk {
   readonly #flips: FlippedBits;
   #memory: MemoryStore;
   #clock: SimulatedClock | undefined;
-  /** Multiplies the time that syncs take. */
+  /** Multiplier for sync latency. */
   slowness = 1;
-  /** Reads take this much longer: before what they find is determined, and after. */
+  /** Extra read latency. `readMs` applies before the data is read, and `lateMs` after. */
   readMs = 0;
   lateMs = 0;
-  /** Writes, synced or not, take this much longer to resolve. */
+  /** Extra latency for all writes, synced or not. */
   writeMs = 0;
-  /** Every write fails. */
+  /** If true, every write fails. */
   full = false;
-  /** The next sync fails, once. */
+  /** Makes only the next sync fail. */
   syncFails = false;
 
   constructor(options: DiskOptions, random: Random, onWritten: OnWritten = () => undefined) {
@@ -56,29 +56,29 @@ export class SimulatedDisk {
     return this.#memory.nodeFamily;
   }
 
-  /** What it holds now, for checkers. */
+  /** Returns the current rows synchronously, for checkers. */
   rowsNow(family: Family, range: Range): Row[] {
     return this.#memory.rowsNow(family, range);
   }
 
-  /** The same, as it was before bits flipped. */
+  /** Like `rowsNow`, but with bit flips undone. */
   rowsWritten(family: Family, range: Range): Row[] {
     const rows = this.#memory.rowsNow(family, range);
     return rows.map((row) => ({ key: row.key, value: this.#flips.originalOf(family, row) }));
   }
 
-  /** Rows of the range in which a bit has flipped. */
+  /** Returns the rows in the range that have a flipped bit. */
   flippedRows(family: Family, range: Range): Row[] {
     return this.#memory.rowsNow(family, range).filter((row) => this.#flips.isFlipped(family, row));
   }
 
-  /** A bit flips in the row, which is of this disk; `position` says which, from 0 to below 1. */
+  /** Flips a bit in one of this disk's rows. `position`, in [0, 1), selects the bit. */
   flip(family: Family, row: Row, options: { kind: FlipKind; position: number }): void {
     const value = this.#flips.flip(this.#options.owner, family, row, options);
     this.#memory.replaceStored(family, { key: row.key, value });
   }
 
-  /** Rows of the family that came here with a bit flipped are as they had been written. */
+  /** Restores the original value of every corrupted row in the family. */
   unflip(family: Family): void {
     const all = { gte: Uint8Array.of(0), lt: Uint8Array.of(0xff), limit: Infinity };
     for (const row of this.flippedRows(family, all))
@@ -96,8 +96,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * The process that had it open is gone; with `powerCut`, so is what was not synced, often but for a first part of it. A real
-   * `kill -9` can have either outcome: the store holds unsynced writes in memory for up to a second.
+   * Simulates a process crash. With `powerCut`, unsynced writes are lost, though the oldest ones often survive. A real
+   * `kill -9` can go either way, because the store buffers unsynced writes in memory for up to a second.
    */
   crash({ powerCut }: { readonly powerCut: boolean }): void {
     const unsynced = this.#memory.unsyncedWrites;
@@ -107,7 +107,10 @@ export class SimulatedDisk {
     this.#memory = this.#memory.crash(survivors, this.#memoryOptions());
   }
 
-  /** Damages the journal; to be followed at once by `crash`. Returns what the next open reports. */
+  /**
+   * Damages the journal and returns what the next open would report. The caller must call `crash` immediately
+   * afterward.
+   */
   damageJournal(damage: JournalDamage): Omit<Replay, "writes"> {
     const syncs = this.#memory.losableSyncs;
     const { writes, ...report } = replayAfter(syncs === 0 ? "tornWrite" : damage, syncs, this.#random);
@@ -116,27 +119,26 @@ export class SimulatedDisk {
     return report;
   }
 
-  /** All that it holds now, while nobody has it open. */
+  /** Returns a copy of the disk's contents. The disk must not be open. */
   copy(): MemoryStore {
     return this.#memory.copy();
   }
 
-  /** It holds what it did when that copy was made. */
+  /** Restores the contents from a copy. */
   putBack(copy: MemoryStore): void {
     this.#memory = copy.copy(this.#memoryOptions());
   }
 
-  /** A family holds these rows and no others; while nobody has the disk open. */
+  /** Replaces all rows of a family. The disk must not be open. */
   replaceFamily(family: Family, rows: readonly Row[]): void {
     this.#memory.replaceFamily(family, rows);
   }
 
-  /** It is empty, as when it was new. */
   clear(): void {
     this.#memory = new MemoryStore(this.#memoryOptions());
   }
 
-  /** A database checks what it reads. */
+  /** Simulates the database's checksum verification on reads. */
   #verify(family: Family, rows: readonly Row[]): void {
     if (rows.some((row) => this.#flips.isNoticed(this.#options.owner, family, row)))
       throw new Error("block checksum mismatch");
@@ -158,7 +160,7 @@ export class SimulatedDisk {
     const delayMs = durable
       ? nextBetween(this.#random, low, high) * this.slowness
       : nextBetween(this.#random, 0.01, 0.2);
-    // The real store resolves other writes in a microtask, unless RocksDB is behind (ADR 0011).
+    // The real store resolves unsynced writes in a microtask, unless RocksDB is behind (ADR 0011).
     if (durable || this.#options.lateness || this.writeMs > 0) await this.#sleep(delayMs + this.writeMs);
     if (full) throw new Error("no space left on device");
     if (fails) throw new Error("fdatasync: input/output error");
@@ -169,7 +171,7 @@ export class SimulatedDisk {
     if (this.lateMs + late > 0) await clock.sleep(this.lateMs + late);
   }
 
-  /** A real store gathers writes into batches; until then nobody sees them. */
+  /** Simulates the real store's write batching. A write is not visible until its batch is applied. */
   #gather(clock: SimulatedClock): Promise<void> {
     return clock.sleep(nextBetween(this.#random, 0, this.#random.next() < 0.05 ? 20 : 0.5));
   }
@@ -182,14 +184,14 @@ export class SimulatedDisk {
 
 interface LifeHooks {
   readonly late: () => Promise<void>;
-  /** What a write waits for before it is applied; undefined when it is applied at its call. */
+  /** Delay before a write is applied. If undefined, writes are applied immediately. */
   readonly gather: (() => Promise<void>) | undefined;
   readonly written: (mutations: readonly Mutation[]) => void;
-  /** Throws what RocksDB says of a row whose bytes contradict its checksum. */
+  /** Throws RocksDB's checksum error if a row is detectably corrupt. */
   readonly verify: (family: Family, rows: readonly Row[]) => void;
 }
 
-/** The store as one life of a node sees it. */
+/** The store used by one run of a node's process. */
 class LifeOfStore implements Store {
   readonly #memory: MemoryStore;
   readonly #hooks: LifeHooks;
@@ -231,7 +233,7 @@ class LifeOfStore implements Store {
   async write(mutations: readonly Mutation[], options: { readonly sync: Sync }): Promise<void> {
     const { gather } = this.#hooks;
     if (gather === undefined) return this.#apply(mutations, options);
-    // Writes are applied in the order of their calls, however long each was gathered.
+    // Apply writes in call order, regardless of their batching delays.
     const gathered = gather();
     const turn = this.#lastTurn.then(() => gathered);
     this.#lastTurn = turn;

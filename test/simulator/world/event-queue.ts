@@ -1,4 +1,4 @@
-/** Virtual time: what is to happen, in order of time, and of arrival when times are equal. A binary heap. */
+/** A binary heap of events in virtual time. Events with the same time run in insertion order. */
 
 interface Event {
   readonly atMs: number;
@@ -7,7 +7,7 @@ interface Event {
 }
 
 export class EventQueue {
-  /** Invariant: no event comes before its parent, at `(i - 1) >> 1`. */
+  /** Heap invariant: the event at `i` never precedes its parent at `(i - 1) >> 1`. */
   readonly #heap: Event[] = [];
   #nowMs = 0;
   #order = 0;
@@ -16,7 +16,7 @@ export class EventQueue {
     return this.#nowMs;
   }
 
-  /** `atMs` must not lie in the past. */
+  /** Schedules an event. `atMs` must not be in the past. */
   at(atMs: number, run: () => void): void {
     const event = { atMs, order: this.#order++, run };
     const heap = this.#heap;
@@ -30,7 +30,7 @@ export class EventQueue {
     heap[place] = event;
   }
 
-  /** Runs the next event and moves time to it. False, with time at `endMs`, when there is none up to `endMs`. */
+  /** Advances time to the next event and runs it. If none is due by `endMs`, advances to `endMs` and returns false. */
   runOne(endMs: number): boolean {
     const next = this.#heap[0];
     if (next === undefined || next.atMs > endMs) {

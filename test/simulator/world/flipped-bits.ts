@@ -1,24 +1,24 @@
 /**
- * Bits that flipped on disks. Checkers that look at a disk ask here what had been written, since what the disk says is
- * wrong by intent; and a store asks whether its own checksums would have noticed.
+ * Tracks bit flips on all disks. Checkers use it to recover the original value of a deliberately corrupted row. Stores
+ * use it to decide whether their checksums would detect a flip.
  */
 import { compareBytes } from "../../../core/bytes.js";
 import type { Family, Row } from "../../../storage/store.js";
 
 /**
- * `silent`: nobody notices at reading, as when memory was wrong before the database made its checksum. `noticed`: the
- * database refuses to read the row.
+ * A `silent` flip goes undetected on read, as if memory had been corrupted before the database computed its checksum. A
+ * `noticed` flip makes reads of the row fail.
  */
 export type FlipKind = "silent" | "noticed";
 
 interface Flip {
   readonly kind: FlipKind;
-  /** The disk on which it happened: a silent one may be copied to others. */
+  /** The node on whose disk the bit flipped. A silent flip can be copied to other disks. */
   readonly owner: string;
   readonly original: Uint8Array;
 }
 
-/** Rows in which bits may flip, and how. */
+/** A key range in which bits may flip, and the kind of flip. */
 export interface FlipPlace {
   readonly gte: Uint8Array;
   readonly lt: Uint8Array;
@@ -26,22 +26,23 @@ export interface FlipPlace {
 }
 
 export class FlippedBits {
-  /** By family, key and what stands there now: a row that was written again is whole again. */
+  /** Keyed by family, key and corrupted value, so overwriting a row clears its flip. */
   readonly #flips = new Map<string, Flip>();
 
-  /** One bit of the row flips: the value from now on. `position` is from 0 to below 1. */
+  /** Flips one bit of the row and returns the new value. `position` is in [0, 1). */
   flip(owner: string, family: Family, row: Row, options: { kind: FlipKind; position: number }): Uint8Array {
     const bit = Math.floor(options.position * row.value.length * 8);
     const flipped = Uint8Array.from(row.value);
     flipped[bit >> 3]! ^= 1 << (bit & 7);
     const original = this.originalOf(family, row);
-    // The same bit twice: the row is whole again, and what others hold of it was never wrong.
+    // Flipping the same bit twice restores the original. Recording that would mark the healthy copies on other disks as
+    // corrupt.
     if (compareBytes(flipped, original) !== 0)
       this.#flips.set(keyOf(family, row.key, flipped), { kind: options.kind, owner, original });
     return flipped;
   }
 
-  /** What was written there. */
+  /** Returns the row's value before any flips. */
   originalOf(family: Family, { key, value }: Row): Uint8Array {
     return this.#flips.size === 0 ? value : (this.#flips.get(keyOf(family, key, value))?.original ?? value);
   }
@@ -50,7 +51,7 @@ export class FlippedBits {
     return this.#flips.size > 0 && this.#flips.has(keyOf(family, key, value));
   }
 
-  /** Whether a read of the row on that disk fails. */
+  /** Returns true if reading the row from `owner`'s disk fails its checksum. */
   isNoticed(owner: string, family: Family, { key, value }: Row): boolean {
     if (this.#flips.size === 0) return false;
     const flip = this.#flips.get(keyOf(family, key, value));

@@ -1,6 +1,6 @@
 /**
- * Damage to a simulated disk's journal. The disk keeps no journal while it runs. When it is damaged, its latest syncs are
- * encoded as real records, and the real recovery code decides what is left and what it reports.
+ * Simulates journal damage. The simulated disk has no journal of its own, so its latest syncs are encoded as real
+ * records on demand. The real recovery code then decides what survives and what to report.
  */
 import { nextInteger, type Random } from "../../../core/random.js";
 import { BLOCK_BYTES, JournalRecordWriter } from "../../../storage/journal/journal-record.js";
@@ -8,16 +8,16 @@ import { replayOf, type Replay } from "../../../storage/journal/journal.js";
 import { blankSectors } from "../../../storage/journal/sectors.js";
 
 /**
- * - `lastRecord`, `anyRecord`: a bit flips in a record that was synced, or the record is zeroed.
- * - `tornWrite`: the power cut ruins a sector of the next record, which was never acknowledged.
+ * - `lastRecord`, `anyRecord`: a synced record is zeroed or has a bit flipped.
+ * - `tornWrite`: a power cut damages a sector of the next record, which was never acknowledged.
  */
 export type JournalDamage = "lastRecord" | "anyRecord" | "tornWrite";
 
 const SALT = Buffer.from("the salt");
-/** A record with one empty write. */
+/** Size of a record that holds one empty write. */
 const RECORD_BYTES = 23;
 
-/** Recovers a journal of `syncs` records after the damage. The replay has one write for each record that survives. */
+/** Builds a journal of `syncs` records, damages it and recovers it. The result has one write per surviving record. */
 export function replayAfter(damage: JournalDamage, syncs: number, random: Random): Replay {
   const file = blankSectors(2 * (syncs + 2) * BLOCK_BYTES);
   const writer = new JournalRecordWriter(SALT, Buffer.alloc(BLOCK_BYTES));

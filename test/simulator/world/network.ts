@@ -1,7 +1,7 @@
 /**
- * Links between simulated nodes. Like the real transport a link keeps its order while it is up and loses what is on its
- * way when it breaks; unlike it, messages may also be dropped, doubled or overtake each other, because the protocol
- * must not lean on more than it is promised.
+ * The simulated network. As with the real transport, a link preserves order while it is up and loses in-flight messages
+ * when it breaks. Faults can also drop, duplicate or reorder messages, because the protocol must not depend on the
+ * transport preventing that.
  */
 import type { NodeId } from "../../../core/ids.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
@@ -11,11 +11,11 @@ import type { SimulatedClock } from "./clock.js";
 import type { World } from "./world.js";
 
 export interface NetworkFaults {
-  /** Bounds of the delay of a message, in milliseconds. */
+  /** Minimum and maximum message delay, in milliseconds. */
   delayMs: readonly [number, number];
   lossRate: number;
   duplicateRate: number;
-  /** Share of messages that ignore the order. */
+  /** Fraction of messages that may be delivered out of order. */
   reorderRate: number;
 }
 
@@ -27,9 +27,9 @@ interface Endpoint {
   readonly linked: Set<NodeId>;
 }
 
-/** A node as the network knows it. */
+/** The callbacks that a node registers with the network. */
 export interface Listener extends TransportListener {
-  /** Called after each message that it was given. */
+  /** Called after each message is delivered. */
   afterMessage(): void;
 }
 
@@ -39,7 +39,7 @@ export interface Envelope {
   readonly message: PeerMessage;
 }
 
-/** Messages between replicas that are remembered, to be sent once more much later. */
+/** Number of recent replica messages saved for later replay. */
 const REMEMBERED = 256;
 
 export class Network {
@@ -53,13 +53,15 @@ export class Network {
   dropped = 0;
   /** Messages delivered, by kind. */
   readonly delivered: Record<string, number> = {};
-  /** Called once, when a node sends a message of a kind; by `nodeId kind`. */
+  /** One-shot callbacks that fire when a node sends a given kind of message. Keyed by `nodeId kind`. */
   readonly #ambushes = new Map<string, (to: NodeId) => void>();
-  /** What every node is told that waits to be sent to any other. For tests. */
+  /** The send backlog that every transport reports for every peer. Set by tests. */
   waitingBytes = 0;
-  /** Sees every message that arrives. For tests. */
+  /** Test hook called for every delivered message. */
   tap: ((from: NodeId, to: NodeId, message: PeerMessage) => void) | undefined;
-  /** Sees every message that leaves. If it returns true, it has taken the message, and may `deliverLater`. */
+  /**
+   * Called for every outgoing message. Returning true suppresses delivery, and the hook may then call `deliverLater`.
+   */
   intercept: ((envelope: Envelope) => boolean) | undefined;
   /** The latest messages between replicas, oldest first. */
   readonly #remembered: Envelope[] = [];
@@ -69,7 +71,7 @@ export class Network {
     this.#random = world.stream("network");
   }
 
-  /** A node's life begins: links to all that are up come up soon. */
+  /** Connects a node that has just started. Its links to running nodes come up after a short delay. */
   attach(nodeId: NodeId, clock: SimulatedClock, listener: Listener): Transport {
     this.#endpoints.set(nodeId, { clock, listener, linked: new Set() });
     for (const other of this.#endpoints.keys()) if (other !== nodeId) this.#connectSoon(nodeId, other);
@@ -81,13 +83,15 @@ export class Network {
     };
   }
 
-  /** A node's life ends: its peers see their links break. */
+  /** Disconnects a node that has exited. Its peers see their links to it break. */
   detach(nodeId: NodeId): void {
     this.#endpoints.delete(nodeId);
     for (const endpoint of this.#endpoints.values()) this.#seeBroken(endpoint, nodeId);
   }
 
-  /** Cuts or heals one direction. The link is seen to break after a while, as a heartbeat would show. */
+  /**
+   * Cuts or heals one direction of a link. The nodes notice a cut only after a delay, as they would with heartbeats.
+   */
   cut(from: NodeId, to: NodeId, cut: boolean): void {
     const key = `${from}>${to}`;
     if (cut === this.#cuts.has(key)) return;
@@ -102,17 +106,17 @@ export class Network {
     }
   }
 
-  /** Whether a node takes its link to a peer to be up. */
+  /** Returns true if the node believes that its link to `peer` is up. */
   isLinked(nodeId: NodeId, peer: NodeId): boolean {
     return this.#endpoints.get(nodeId)?.linked.has(peer) ?? false;
   }
 
-  /** Whether nothing gets through in one direction or the other. */
+  /** Returns true if the link is cut in either direction. */
   isCut(a: NodeId, b: NodeId): boolean {
     return this.#cuts.has(`${a}>${b}`) || this.#cuts.has(`${b}>${a}`);
   }
 
-  /** Both ends of a link, if it is cut, see that now. */
+  /** Makes both ends of a cut link notice the cut immediately. */
   breakLink(a: NodeId, b: NodeId): void {
     if (!this.isCut(a, b)) return;
     for (const [self, peer] of [
@@ -125,8 +129,8 @@ export class Network {
   }
 
   /**
-   * Calls `strike` soon after the node has sent its next message of a kind, with whom it went to. Takes the place of an
-   * earlier one for the same node and kind. The returned function takes it back.
+   * Calls `strike` with the recipient shortly after the node next sends a message of the given kind. Replaces any
+   * earlier ambush for the same node and kind. Returns a function that cancels the ambush.
    */
   ambush(
     nodeId: NodeId,
@@ -142,7 +146,7 @@ export class Network {
     };
   }
 
-  /** Some of the latest messages arrive once more, up to `lateMs` from now: maybe in another life of either node. */
+  /** Redelivers `count` random recent messages within `lateMs`. Either node may have restarted by then. */
   repeatOldMessages(count: number, lateMs: number): void {
     for (let i = 0; i < count && this.#remembered.length > 0; i++) {
       const envelope = this.#remembered[nextInteger(this.#random, this.#remembered.length)]!;
@@ -150,7 +154,10 @@ export class Network {
     }
   }
 
-  /** Out of order, to whichever life of the receiver is linked then. */
+  /**
+   * Delivers a message after `delayMs`, ignoring link order. The receiver may restart in the meantime, but must be
+   * linked on arrival.
+   */
   deliverLater({ from, to, message }: Envelope, delayMs: number): void {
     this.#world.after(delayMs, () => this.#deliver(from, to, message));
   }
@@ -195,7 +202,8 @@ export class Network {
       return;
     }
     if (this.intercept?.({ from, to, message }) === true) return;
-    // A request is never doubled: a stream carries it once, and a coordinator's "failed" must stay true (R10).
+    // Never duplicate a forwarded request. A real stream delivers it once, and a write reported as failed must not take
+    // effect later (R10).
     const isReplicas = message.kind !== "forward" && message.kind !== "forwardReply";
     if (isReplicas) this.#remember({ from, to, message });
     const copies = isReplicas && random.next() < duplicateRate ? 2 : 1;

@@ -1,4 +1,6 @@
-/** A tiny meaning for commands: named registers with put, add, compare-and-set and delete. JSON inside. */
+/**
+ * A minimal state machine of named registers with put, add, compare-and-set and delete. Commands are encoded as JSON.
+ */
 import type {
   CachedView,
   PartitionMachine,
@@ -16,13 +18,13 @@ export type RegisterCommand =
       readonly value: number;
     }
   | { readonly kind: "delete"; readonly key: string }
-  /** Several registers in one atomic write. */
+  /** Writes several registers atomically. */
   | { readonly kind: "putAll"; readonly keys: readonly string[]; readonly value: number };
 
 export interface RegisterResult {
-  /** False: the condition did not hold, and nothing was written. */
+  /** False if the condition failed and nothing was written. */
   readonly applied: boolean;
-  /** The value before. */
+  /** The register's previous value. */
   readonly before: number | null;
 }
 
@@ -37,7 +39,7 @@ export const decodeResult = (bytes: Uint8Array): RegisterResult => decode(bytes)
 export const encodeRead = (keys: readonly string[]): Uint8Array => encode(keys);
 export const decodeRead = (bytes: Uint8Array): (number | null)[] => decode(bytes) as (number | null)[];
 
-/** What a read of these registers would answer; undefined unless all are in memory. */
+/** Reads the registers from the cache. Returns undefined unless all of them are cached. */
 export function readCached(names: readonly string[], view: CachedView | undefined): Uint8Array | undefined {
   const stored = view?.getMany(names.map(keyOf));
   return stored && encode(stored.map(valueOf));

@@ -1,8 +1,8 @@
 /**
- * Virtual time for a whole cluster in one process: every timer, message and disk operation is an event on one heap, and
- * one seeded generator decides everything. Same seed, same run.
+ * Runs a whole cluster in one process under virtual time. Every timer, message and disk operation is an event on one
+ * heap. All randomness comes from the seed, so runs are reproducible.
  *
- * Promises are fine inside: after every event the microtasks are drained through a captured real `setImmediate`.
+ * Simulated code may use promises, because a real `setImmediate` drains the microtask queue after every event.
  */
 import { createHash } from "node:crypto";
 import { SeededRandom, type Random } from "../../../core/random.js";
@@ -10,13 +10,13 @@ import { tokenOf } from "../../../core/token.js";
 
 interface Event {
   readonly atMs: number;
-  /** Orders events of the same moment. */
+  /** Breaks ties between events scheduled for the same time. */
   readonly sequence: number;
   readonly run: () => void;
   cancelled: boolean;
 }
 
-/** More events than any run of a minute needs: a cluster that goes round in circles would never end. */
+/** Stops a livelocked cluster. No normal one-minute run needs this many events. */
 const EVENTS_MAX = 5_000_000;
 
 const realTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
@@ -36,7 +36,7 @@ export class World {
     this.random = new SeededRandom(seed);
   }
 
-  /** A generator of its own for one part of the run: what it draws does not depend on what other parts draw. */
+  /** Returns a separate random generator for one part of the run, unaffected by how many numbers other parts draw. */
   stream(name: string): Random {
     return new SeededRandom(tokenOf(Buffer.from(`${this.seed}/${name}`)));
   }
@@ -50,7 +50,7 @@ export class World {
     this.#trace.update(`${this.#nowMs.toFixed(3)} ${line}\n`);
   }
 
-  /** May be called once, at the end. */
+  /** Returns the hash of the trace. Call it only once, at the end of the run. */
   traceHash(): string {
     return this.#trace.digest("hex").slice(0, 16);
   }
@@ -60,7 +60,7 @@ export class World {
     this.#failure ??= error;
   }
 
-  /** Runs `callback` in `delayMs` of virtual time; the returned function cancels it. */
+  /** Runs `callback` after `delayMs` of virtual time. Returns a function that cancels it. */
   after(delayMs: number, callback: () => void): () => void {
     const event: Event = {
       atMs: this.#nowMs + Math.max(0, delayMs),
@@ -78,7 +78,7 @@ export class World {
     return new Promise((resolve) => this.after(delayMs, resolve));
   }
 
-  /** Runs events until virtual time reaches `untilMs` or `done` says so. Throws what `fail` was given. */
+  /** Runs events until virtual time reaches `untilMs` or `done` returns true. Throws any error passed to `fail`. */
   async run(untilMs: number, done: () => boolean = () => false): Promise<void> {
     for (;;) {
       await realTurn();
@@ -95,7 +95,7 @@ export class World {
     }
   }
 
-  /** Runs until `promise` settles; throws when it has not after `ms`. */
+  /** Runs events until `promise` settles. Throws if that takes more than `ms` of virtual time. */
   async within<T>(ms: number, promise: Promise<T>): Promise<T> {
     let settled = false;
     const settle = (): void => {

@@ -6,7 +6,7 @@ import { ROOMY_CACHE_BYTES, TINY_CACHE_BYTES } from "../../support/cache-budgets
 import { MemoryStore } from "../../support/memory-store.js";
 import { bytes, describeStore, PARTITION_COUNT, put, type StoreUnderTest } from "../store-contract.js";
 
-/** Every key is cached unless it begins with "L"; its first byte names its collection. */
+/** Every key is cached unless it starts with "L". The first byte identifies the key's collection. */
 const LAYOUT: KeyLayout = {
   kinds: Array.from({ length: 256 }, (_, kind) => kind).filter((kind) => kind !== "L".charCodeAt(0)),
   collectionLength: () => 1,

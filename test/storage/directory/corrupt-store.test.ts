@@ -1,4 +1,4 @@
-/** A block that RocksDB cannot read is found again by every compaction: the database must not be opened a second time. */
+/** Every compaction would hit an unreadable block again, so a corrupt database must not be reopened. */
 import { existsSync } from "node:fs";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ import { systemFileSync } from "../../../storage/directory/file-sync.js";
 import { makeDirectory, openStore, removeDirectory } from "../rocks-directory.js";
 
 const ROWS = 500;
-/** So many tables of one family make RocksDB compact them; each start leaves one. */
+/** Each start adds one SST file, and this many in one family trigger a compaction. */
 const STARTS_MAX = 12;
 
 let directory: string;
@@ -24,7 +24,7 @@ afterEach(() => removeDirectory(directory));
 
 it("is remembered when a compaction finds it, with what RocksDB said, and keeps the database from being opened", async () => {
   await fill(0);
-  // The start after a write moves it to a table.
+  // Reopening flushes the write to an SST file.
   await (await openStore(directory)).close();
   await flipInLargestTable();
   let cause: unknown;
@@ -58,7 +58,7 @@ it("that was set aside gives its place to the next one", async () => {
   expect(names).not.toContain("rocksdb");
 });
 
-/** Opens the store and writes the same rows again; resolves to why it failed, if it did within a while. */
+/** Opens the store and rewrites the same rows. Resolves to the cause if the store fails within a short time. */
 async function fill(value: number): Promise<unknown> {
   let tell: (cause: unknown) => void = () => undefined;
   const failed = new Promise<unknown>((resolve) => (tell = resolve));

@@ -4,7 +4,7 @@ import { DiskHeartbeat } from "../../../storage/directory/disk-heartbeat.js";
 import type { FileSync } from "../../../storage/directory/file-sync.js";
 import { makeDirectory, removeDirectory } from "../rocks-directory.js";
 
-/** Time and the disk are moved by hand. */
+/** The test controls time and the disk manually. */
 class Bench implements Pick<FileSync, "writeDurably"> {
   nowMs = 0;
   readonly failures: unknown[] = [];
@@ -28,7 +28,7 @@ class Bench implements Pick<FileSync, "writeDurably"> {
     return new Promise((resolve, reject) => this.#waiting.push({ resolve, reject }));
   }
 
-  /** Has the disk asked, and resolves when it was. */
+  /** Triggers a heartbeat and resolves once it has issued its disk write. */
   beat(): Promise<void> {
     return new Promise((resolve) => {
       this.#asked = resolve;

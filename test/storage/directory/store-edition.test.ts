@@ -1,6 +1,6 @@
 /**
- * Goal: a store that is not the one that its node had loses its vote, and no other, wherever the process is killed while it
- * opens the store. Method: every durable step of an open is tried as its last one.
+ * Goal: a missing or replaced store loses its vote and a healthy one never does, wherever the process is killed while
+ * opening it. Method: kill the process after each durable step of the open in turn.
  */
 import { describe, expect, it } from "vitest";
 import { MemoryStore } from "../../support/memory-store.js";
@@ -67,7 +67,7 @@ describe("a store that is opened", () => {
         await node.openUntil(steps);
         await node.open();
         expect(node.distrusted).toMatch(finding === "older" ? /older copy/ : /missing/);
-        // Once it is rebuilt it is sound.
+        // Simulate a completed rebuild, after which the store is healthy.
         node.distrusted = undefined;
         expect(await node.open()).toBe("sound");
       }
@@ -95,7 +95,7 @@ describe("a store that is opened", () => {
 
 const EVERYTHING = { gte: Uint8Array.of(0), lt: Uint8Array.of(255), limit: 10 };
 
-/** What is on stable storage, and a process that can be killed after any number of durable steps. */
+/** Models a node's stable storage, and a process that can be killed after any number of durable steps. */
 class Node implements StoreKeeper {
   readonly storeId = "mine";
   storeEdition = 0;
@@ -123,7 +123,7 @@ class Node implements StoreKeeper {
     return admitStore(this.store, this);
   }
 
-  /** Killed before the durable step after these. */
+  /** Opens the store, but kills the process after `steps` durable steps. */
   async openUntil(steps: number): Promise<void> {
     this.#stepsLeft = steps;
     await this.open().catch(() => undefined);

@@ -44,7 +44,7 @@ describe("group commit", () => {
     await disk.end("apply");
     expect(log).toEqual([]);
     await disk.end("sync");
-    // The journal must first show that the database has had it (J8).
+    // The journal must first record that the database has the write (J8).
     expect(log).toEqual([]);
     await disk.end("journal");
     expect(log).toEqual(["large"]);
@@ -74,7 +74,7 @@ describe("group commit", () => {
     const reads = Promise.all(keys.map((key) => disk.commit.behind.get(0, bytes(key))));
     await disk.endAll();
     expect(await reads).toEqual(keys.map((key) => bytes(key)));
-    // Only a collision makes these reads wait for the database.
+    // These reads only wait for the database because the hashes collide.
     expect(disk.begun.apply).toBe(1);
   });
 
@@ -101,7 +101,7 @@ describe("group commit", () => {
     runInNewContext("gc()");
     expect(held.filter((each) => each.deref() !== undefined).length).toBeLessThan(20);
 
-    // The next checkpoint begins, and a small write would fit a record.
+    // Start the next checkpoint, then make a write that is small enough for a journal record.
     await disk.end("sync");
     write("a", "durable");
     await disk.end("journal");

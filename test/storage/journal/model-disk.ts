@@ -1,4 +1,4 @@
-/** A database and a journal in memory whose operations end when a test says so, and whose power can be cut at any time. */
+/** An in-memory database and journal. The test controls when operations complete, and can cut the power at any time. */
 import { bytesToMapKey } from "../../../core/bytes.js";
 import { SeededRandom } from "../../../core/random.js";
 import { GroupCommit } from "../../../storage/journal/group-commit.js";
@@ -9,7 +9,7 @@ import type { Mutation, Range, Row } from "../../../storage/store.js";
 
 const SECTOR_BYTES = 512;
 
-/** Of one family. */
+/** The rows of a single column family. */
 export type Rows = ReadonlyMap<string, Uint8Array>;
 
 interface Database {
@@ -18,11 +18,11 @@ interface Database {
   readonly salt: Uint8Array | undefined;
 }
 
-/** What a power cut leaves. */
+/** The on-disk state after a power cut. */
 export interface Image {
   readonly database: Database;
   readonly file: Buffer;
-  /** This cut or an earlier one may have left a sector that is neither old nor new. */
+  /** Whether this or an earlier power cut may have left a sector that is neither old nor new. */
   readonly hasRuinedSector?: boolean;
 }
 
@@ -48,7 +48,7 @@ export function rowsIn(rows: Rows, { gte, lt }: Pick<Range, "gte" | "lt">): Row[
     .map((key) => ({ key: Buffer.from(key, "latin1"), value: rows.get(key)! }));
 }
 
-/** The image after its journal was replayed. Throws if that reports damage where there is none. */
+/** Replays the image's journal and returns the result. Throws if the replay falsely reports damage. */
 export function recovered({ database, file, hasRuinedSector }: Image): Image {
   const { rows, sequence, salt } = database;
   if (salt === undefined) return { database, file };
@@ -61,13 +61,12 @@ export function recovered({ database, file, hasRuinedSector }: Image): Image {
 
 export class ModelDisk {
   readonly commit: GroupCommit;
-  /** Begun and not ended. */
   readonly operations: Operation[] = [];
   readonly begun = { apply: 0, sync: 0, journal: 0 };
   readonly failures: unknown[] = [];
   readonly #random: SeededRandom;
   readonly #file: Buffer;
-  /** The state that was synced last, and each one since. */
+  /** The last synced state, followed by every later one. */
   readonly #states: Database[];
   #writing: { readonly blocks: Buffer; readonly position: number } | undefined;
 
@@ -113,12 +112,12 @@ export class ModelDisk {
     });
   }
 
-  /** What the database has applied. */
+  /** The rows that the database has applied. */
   get rows(): Rows {
     return this.#states.at(-1)!.rows;
   }
 
-  /** Ends the operation of this kind, if there is one, and lets everything follow from that. */
+  /** Completes the pending operation of this kind, if any, and lets its continuations run. */
   async end(kind: Operation["kind"], error?: Error): Promise<void> {
     await settle();
     const at = this.operations.findIndex((operation) => operation.kind === kind);
@@ -131,7 +130,10 @@ export class ModelDisk {
     while (this.operations.length > 0) await this.end(this.operations[0]!.kind);
   }
 
-  /** Some of the unsynced batches, and of a record being written each sector as it was, as it should be, or ruined. */
+  /**
+   * Returns a random crash image. Some unsynced batches survive, and each sector of a record being written is old, new
+   * or garbage.
+   */
   afterPowerCut(): Image {
     const file = Buffer.from(this.#file);
     const { blocks = Buffer.alloc(0), position = 0 } = this.#writing ?? {};

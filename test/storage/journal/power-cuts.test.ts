@@ -1,6 +1,7 @@
 /**
- * Goal: rules J1 to J6 of ADR 0011. Method: random writes, reads and checkpoints on a disk whose operations end in random
- * order. After every step the power is cut on a copy, which must recover a prefix of the writes with all durable ones.
+ * Goal: verify rules J1 to J6 of ADR 0011. Method: run random writes, reads and checkpoints on a disk whose operations
+ * complete in random order. After every step, cut the power on a copy, which must recover a prefix of the writes that
+ * includes all durable ones.
  */
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
@@ -26,7 +27,7 @@ it("recovers every durable write after a power cut at any step, and hides that w
       records += disk.begun.journal;
     }
   }
-  // More than the journal holds.
+  // Check that an average run wrote more records than the journal holds.
   expect(records / SEEDS / RUNS).toBeGreaterThan(8);
 });
 
@@ -52,12 +53,12 @@ async function work(disk: ModelDisk, random: SeededRandom): Promise<Image> {
     if (dice < 3) return { family: 0, key: key(), end: dice === 0 ? key() : undefined };
     return { family: 0, key: key(), value: Buffer.alloc(below(dice === 3 ? 9000 : 600), below(256)) };
   };
-  /** By sequence number. */
+  /** Expected states, indexed by sequence number. */
   const states: Rows[] = [];
   states[commit.sequence] = disk.rows;
   let durable = commit.sequence;
   const reads: Promise<boolean>[] = [];
-  /** A read shows some state between its call and its end. */
+  /** A read must return a state that existed between its start and its end. */
   const check = <T>(read: Promise<T>, expected: (rows: Rows) => T): void => {
     const from = commit.sequence;
     reads.push(

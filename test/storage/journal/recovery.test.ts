@@ -1,4 +1,4 @@
-/** Recovery of a real store. A copy of an open store's files is what a killed process leaves. */
+/** Tests recovery of a real store. Copying an open store's files simulates a killed process. */
 import { cp, readdir, readFile, rm, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -13,7 +13,10 @@ import { bytes, put } from "../store-contract.js";
 let directory: string;
 const pathOf = (...names: string[]): string => join(directory, ...names);
 
-/** Writes the keys one by one to the store `from`, and leaves a crashed copy in `to`. The first takes a checkpoint. */
+/**
+ * Writes the keys one by one to the store `from`, and leaves a crashed copy in `to`. The first write takes a
+ * checkpoint.
+ */
 async function crashAfter(keys: string, from: string, to: string, value = "v"): Promise<void> {
   const store = await openStore(pathOf(from), { clock: stillClock });
   for (const key of keys) await store.write([put(0, key, value)], { sync: "group" });
@@ -33,7 +36,10 @@ async function fill(path: string, byte: number): Promise<void> {
   await writeFile(path, (await readFile(path)).fill(byte));
 }
 
-/** Of the nth write after the first. The opening record and the record of the first checkpoint come before. */
+/**
+ * Journal offset of the nth write after the first. It is preceded by the opening record and the first checkpoint's
+ * record.
+ */
 const offsetOf = (write: number): number => (write + 1) * BLOCK_BYTES;
 
 async function editJournal(edit: (file: Buffer) => unknown, store = "crashed"): Promise<void> {
@@ -137,7 +143,7 @@ describe("a store after a crash", () => {
       },
       writeDurably: (...args) => systemFileSync.writeDurably(...args).then(copy),
     };
-    // Leaves a journal whose only record of the last run is the one that the next run overwrites.
+    // Leave a journal in which the last run's only record is the one that the next run overwrites.
     await crashAfter("f", "closed", "short");
     const store = await openStore(pathOf("short"), { clock: stillClock, fileSync });
     isOpen = true;

@@ -1,7 +1,7 @@
 /**
- * Goal: to know for certain that the installed version of rocksdb-native still makes one atomic batch of operations on
- * several families, which its own interface does not offer. Method: write two such batches, then cut the write-ahead log
- * at points within the second; recovery must find all of it or nothing, in every family.
+ * Goal: verify that the installed rocksdb-native still writes a batch atomically across column families, which its
+ * public API does not offer. Method: write two such batches, then truncate the write-ahead log at various points in the
+ * second. Recovery must find all of that batch or none of it.
  */
 import { cp, readdir, stat, truncate } from "node:fs/promises";
 import { join } from "node:path";
@@ -20,7 +20,7 @@ async function openDatabase(path: string): Promise<{ db: RocksDB; families: Rock
   return { db, families };
 }
 
-/** The values of `key` in each of the families, read as one batch. */
+/** Reads `key` from each family in one batch. */
 async function readEach(
   db: RocksDB,
   families: readonly RocksDB.ColumnFamily[],

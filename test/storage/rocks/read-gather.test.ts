@@ -3,7 +3,7 @@ import type { ReadRequest } from "../../../storage/rocks/native-batches.js";
 import { ReadGather } from "../../../storage/rocks/read-gather.js";
 import { bytes } from "../store-contract.js";
 
-/** Reads that are answered when the test says so: a key with itself, `!` with an error, `-` with nothing. */
+/** Reads that complete when the test says so. A key returns itself, `!` fails, and `-` is not found. */
 class SlowReads {
   readonly batches: (readonly ReadRequest[])[] = [];
   #turn: (() => void)[] = [];

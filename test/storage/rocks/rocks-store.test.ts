@@ -16,7 +16,7 @@ import { bytes, describeStore, put } from "../store-contract.js";
 
 describeStore("a RocksDB store", async () => rocksStoreUnderTest(await makeDirectory()));
 
-/** The operating system's syncs, counted, and failing from when the test says so. */
+/** Counts real syncs, and fails them once `failure` is set. */
 class WatchedSync implements FileSync {
   count = 0;
   failure: Error | undefined;
@@ -139,7 +139,7 @@ describe("a RocksDB store's write-ahead log", () => {
       names.map((name) =>
         stat(join(database, name)).then(
           (file) => file.size,
-          () => 0, // RocksDB removed it meanwhile
+          () => 0, // RocksDB deleted the file in the meantime
         ),
       ),
     );
@@ -188,7 +188,7 @@ describe("a RocksDB store's write-ahead log", () => {
     const damaged = await openStore(directory);
     expect(damaged.recoveredBelowSync).toBe(true);
     expect(await textAt(damaged, "19")).toBeUndefined();
-    // What is synced from now on is on top of the loss and must not be taken for it.
+    // Writes synced after the loss must not be mistaken for another loss.
     await damaged.write([put(0, "new", "v")], { sync: "always" });
     await damaged.close();
     const later = await openStore(directory);
@@ -236,7 +236,7 @@ describe("opening a RocksDB store", () => {
     const database = join(directory, "rocksdb");
     await trimInfoLog(database, 0);
     expect((await stat(join(database, "LOG"))).blocks).toBe(0);
-    // The bound of one byte makes the store flush, which RocksDB logs.
+    // The one-byte limit forces a flush, which RocksDB logs.
     await store.write([put(0, "a", "1")], { sync: "group" });
     await expect.poll(async () => (await stat(join(database, "LOG"))).size).toBeGreaterThan(0);
     expect(await textAt(store, "a")).toBe("1");
@@ -256,7 +256,7 @@ describe("a RocksDB store on a full disk", () => {
     });
     expect((await stat(join(directory, "ballast"))).size).toBe(3_000_000);
     fileSync.failure = Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
-    // Whoever hears of it, by this or by a write, may end the process at once.
+    // The failure callback or a failed write may exit the process immediately, so the ballast must already be gone.
     const write = store.write([put(0, "a", "1")], { sync: "group" }).catch((error: Error) => {
       expect(ballast()).toBe(false);
       return error.message;

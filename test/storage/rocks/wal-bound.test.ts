@@ -44,7 +44,7 @@ describe("the bound of the write-ahead log", () => {
     bound.written(1, 6);
     bound.written(2, 8);
     bound.written(0, 4);
-    bound.written(0, 8); // its oldest unflushed write is still in 4
+    bound.written(0, 8); // family 0's oldest unflushed write is still in file 4
     await bound.enforce();
     expect(flushed.toSorted()).toEqual([0, 1, 3]);
     expect(flushed.at(-1)).toBe(1);

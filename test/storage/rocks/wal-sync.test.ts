@@ -8,7 +8,7 @@ import { makeDirectory, removeDirectory } from "../rocks-directory.js";
 describe("syncing the write-ahead log", () => {
   let directory: string;
   let current: number;
-  /** What was synced since the last look: inode numbers, as a descriptor tells them. */
+  /** Inode numbers of the files synced since the last check. */
   let inodes: number[];
   let wal: WalSync;
 
@@ -37,7 +37,7 @@ describe("syncing the write-ahead log", () => {
     await writeFile(join(directory, walName(number)), "");
   }
 
-  /** The names of what was synced since the last call, sorted; "." is the directory. */
+  /** Returns the sorted names of the files synced since the last call. "." is the directory. */
   async function synced(): Promise<string[]> {
     const names = [".", ...(await readdir(directory))];
     const byInode = new Map<number, string>();
@@ -58,7 +58,7 @@ describe("syncing the write-ahead log", () => {
     await rotateTo(7);
     await rotateTo(9);
     await writeFile(join(directory, "000008.sst"), "");
-    await writeFile(join(directory, walName(11)), ""); // newer than what RocksDB said: the next sync's business
+    await writeFile(join(directory, walName(11)), ""); // newer than RocksDB reported, so left for the next sync
     await wal.sync();
     expect(await synced()).toEqual([".", "000004.log", "000007.log", "000009.log"]);
     expect(wal.currentNumber).toBe(9);

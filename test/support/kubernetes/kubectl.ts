@@ -1,4 +1,4 @@
-/** `kubectl kustomize`, which needs no cluster, as an operator would run it. */
+/** Runs `kubectl kustomize` as an operator would. It does not need a cluster. */
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,7 +8,7 @@ import { parse, parseAllDocuments } from "yaml";
 
 export const DEPLOY = fileURLToPath(new URL("../../../deploy/", import.meta.url));
 
-/** A Kubernetes object as far as it is the same for all kinds. */
+/** The fields common to all Kubernetes objects. */
 export interface KubernetesObject {
   readonly apiVersion: string;
   readonly kind: string;
@@ -19,13 +19,13 @@ export interface KubernetesObject {
   };
 }
 
-/** The objects that `kubectl apply -k directory` would send. Throws what kubectl says when it cannot make them. */
+/** Returns the objects that `kubectl apply -k directory` would send. Throws kubectl's error if it cannot build them. */
 export function kustomize(directory: string): KubernetesObject[] {
   const output = execFileSync("kubectl", ["kustomize", directory], { encoding: "utf8" });
   return parseAllDocuments(output).map((document) => document.toJS() as KubernetesObject);
 }
 
-/** Adds components as an operator does: in the overlay itself. */
+/** Builds an overlay with extra components, added to its kustomization file as an operator would add them. */
 export function overlayWith(overlay: string, names: readonly string[]): KubernetesObject[] {
   const copy = mkdtempSync(join(tmpdir(), "covey-deploy-"));
   try {

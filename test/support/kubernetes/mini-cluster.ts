@@ -1,6 +1,6 @@
 /**
- * Kubernetes as far as a StatefulSet needs it: runs what `kubectl apply -k` would send on a test network. Each pod has a new
- * address after each start, and names resolve to the old one for a while, as with real name servers.
+ * Emulates just enough of Kubernetes to run the output of `kubectl apply -k` as a StatefulSet on a test network. A pod
+ * gets a new address on every start, and its name keeps resolving to the old one for a while, as with real DNS.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -22,11 +22,11 @@ const READY_TIMEOUT_MS = 300_000;
 const LOG_TAIL_LINES = 30;
 
 export interface MiniClusterOptions {
-  /** How long names resolve to a pod's old address. Kubernetes' own name server caches for up to 30 s. */
+  /** How long a name keeps resolving to a pod's old address. Kubernetes DNS caches for up to 30 s. */
   readonly staleNamesMs: number;
-  /** In place of the StatefulSet's, to save time. */
+  /** Overrides the StatefulSet's value, to save time. */
   readonly minReadySeconds?: number;
-  /** Settings in place of the manifests' or besides them. */
+  /** Settings that override or extend those in the manifests. */
   readonly settings?: Readonly<Record<string, string>>;
 }
 
@@ -41,7 +41,7 @@ export class MiniCluster {
   readonly #pods = new Map<number, Pod>();
   #addresses = 0;
 
-  /** Nothing runs before `startUpTo` or `scale`. */
+  /** No pods run until `startUpTo` or `scale` is called. */
   constructor(objects: readonly KubernetesObject[], api: KubernetesApi, options: MiniClusterOptions) {
     this.#options = options;
     this.#objects = objects;
@@ -52,7 +52,7 @@ export class MiniCluster {
     writeFileSync(join(this.#directory, "covey"), program, { mode: 0o755 });
   }
 
-  /** Starts the pods that are missing, and does not wait for them. */
+  /** Starts any missing pods without waiting for them. */
   startUpTo(replicas: number): void {
     for (let ordinal = 0; ordinal < replicas; ordinal++) if (!this.#pods.has(ordinal)) this.#start(ordinal);
   }
@@ -61,7 +61,7 @@ export class MiniCluster {
     return this.#pods.get(ordinal)!;
   }
 
-  /** URLs of a port of the pods that services send clients to. */
+  /** Returns the URL of `port` on each ready pod. These are the pods that a Service would route to. */
   async ready(port: "http" | "admin"): Promise<string[]> {
     const pods = [...this.#pods.values()].filter(({ isReady }) => isReady);
     return Promise.all(pods.map((pod) => this.url(pod, port)));
@@ -72,14 +72,17 @@ export class MiniCluster {
     return `https://${await this.#gateway.to(pod.host, containerPort)}`;
   }
 
-  /** What `kubectl scale --replicas` does. Resolves when all pods are ready, and those in excess are gone. */
+  /** Simulates `kubectl scale --replicas`. Resolves when all pods are ready and the surplus ones are gone. */
   async scale(replicas: number): Promise<void> {
     const excess = [...this.#pods.keys()].filter((ordinal) => ordinal >= replicas);
     this.startUpTo(replicas);
     await Promise.all([...excess.map((ordinal) => this.delete(ordinal)), this.untilReady()]);
   }
 
-  /** What `kubectl rollout restart` does: one pod after another, the last one first. Resolves to how long each took to stop. */
+  /**
+   * Simulates `kubectl rollout restart`, restarting one pod at a time from the highest ordinal down. Resolves to the
+   * time that each took to stop.
+   */
   async restartAll(): Promise<number[]> {
     const { minReadySeconds = this.#set.spec.minReadySeconds ?? 0 } = this.#options;
     const stopMs: number[] = [];
@@ -92,7 +95,7 @@ export class MiniCluster {
     return stopMs;
   }
 
-  /** Deletes a pod in peace; the volume stays. Resolves to how long it took to stop. */
+  /** Deletes a pod gracefully and keeps its volume. Resolves to the time that it took to stop. */
   async delete(ordinal: number): Promise<number> {
     const { ms, killed } = await this.pod(ordinal).terminate();
     if (killed) throw new Error(`covey-${ordinal} did not stop within its grace period`);
@@ -100,14 +103,13 @@ export class MiniCluster {
     return ms;
   }
 
-  /** A machine is gone, and the volume with it: the pod starts on another one. */
+  /** Simulates losing a machine along with its volume, and restarts the pod on a new one. */
   async replaceMachine(ordinal: number): Promise<void> {
     await this.pod(ordinal).lose();
     rmSync(this.#volume(ordinal), { recursive: true });
     this.#start(ordinal);
   }
 
-  /** Resolves when all pods are ready. */
   async untilReady(): Promise<void> {
     const deadlineMs = performance.now() + READY_TIMEOUT_MS;
     while (![...this.#pods.values()].every(({ isReady }) => isReady)) {
@@ -157,7 +159,7 @@ export class MiniCluster {
     );
   }
 
-  /** The records of the headless service. */
+  /** Updates the headless service's DNS records for a pod. */
   #name(name: string, host: string): void {
     const { serviceName } = this.#set.spec;
     const { namespace } = this.#set.metadata!;

@@ -1,6 +1,6 @@
 /**
- * What surrounds the StatefulSet: Secrets and ConfigMaps in a stand-in for the API server, their volumes, and the containers of
- * Jobs and Deployments. Those run on this machine, one at a time, with the rights that their Role gives them.
+ * Emulates the objects around the StatefulSet: Secrets and ConfigMaps in the fake API server, their volumes, and the
+ * containers of Jobs and Deployments. The containers run locally, one at a time, with the permissions of their Role.
  */
 import { execFile } from "node:child_process";
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
@@ -20,21 +20,21 @@ export class Namespace {
   readonly #api: KubernetesApi;
   readonly #directory: string;
 
-  /** `directory` has the program `covey`, and gets the volumes. */
+  /** `directory` must contain the `covey` executable. Volumes are created there too. */
   constructor(objects: readonly KubernetesObject[], api: KubernetesApi, directory: string) {
     this.#objects = objects;
     this.#api = api;
     this.#directory = directory;
   }
 
-  /** The texts of "secrets/NAME" or "configmaps/NAME". Throws if it is missing and not optional. */
+  /** Returns the data of "secrets/NAME" or "configmaps/NAME". Throws if it is missing and not optional. */
   read(key: string, isOptional = false): Readonly<Record<string, string>> {
     const stored = this.#api.stored.get(key);
     if (stored === undefined && !isOptional) throw new Error(`there is no ${key}`);
     return { ...stored?.data, ...stored?.stringData };
   }
 
-  /** Writes a pod's Secrets and ConfigMaps to files. Returns what turns a path in its container into one on this machine. */
+  /** Writes a pod's Secrets and ConfigMaps to files. Returns a function that maps container paths to local paths. */
   mount({ containers, volumes = [] }: IPodSpec): (text: string) => string {
     const mounts = (containers[0]!.volumeMounts ?? []).flatMap(({ name, mountPath }) => {
       const { secret, configMap } = volumes.find((volume) => volume.name === name) ?? {};
@@ -43,7 +43,7 @@ export class Namespace {
       const directory = join(this.#directory, key);
       mkdirSync(directory, { recursive: true });
       for (const [file, text] of Object.entries(this.read(key, (secret ?? configMap)!.optional))) {
-        // Other pods may be reading it.
+        // Replace the file atomically, because other pods may be reading it.
         writeFileSync(join(directory, "..new"), text);
         renameSync(join(directory, "..new"), join(directory, file));
       }
@@ -55,7 +55,7 @@ export class Namespace {
     };
   }
 
-  /** Runs a Job to its end, as `exec` does. `flags` follow its arguments. */
+  /** Runs a Job to completion with `exec`. `flags` are appended to its arguments. */
   runJob(name: string, ...flags: string[]): Promise<string> {
     const { containers, serviceAccountName } = this.#podOf(name);
     const roles = this.#all<IRoleBinding>("RoleBinding")
@@ -75,7 +75,7 @@ export class Namespace {
     );
   }
 
-  /** Runs `covey` in the container of a Job or Deployment. Resolves to its output, and rejects with its errors. */
+  /** Runs `covey` in the container of a Job or Deployment. Resolves to its stdout, and rejects if it fails. */
   async exec(name: string, ...args: string[]): Promise<string> {
     const pod = this.#podOf(name);
     const locate = this.mount(pod);

@@ -1,4 +1,4 @@
-/** The environment variables of a pod's container, as the kubelet computes them. */
+/** Computes a container's environment variables the way the kubelet does. */
 import type { KubernetesObject } from "./kubectl.js";
 import { containerOf, type StatefulSet } from "./stateful-set.js";
 
@@ -8,7 +8,7 @@ export interface Pod {
   readonly ip: string;
 }
 
-/** Throws for what the manifests refer to and do not contain. */
+/** Returns a pod's environment. Throws if the manifests refer to something that they do not define. */
 export function environmentOf(
   set: StatefulSet,
   objects: readonly KubernetesObject[],
@@ -31,7 +31,7 @@ export function environmentOf(
   return environment;
 }
 
-/** Replaces `$(NAME)` by a variable that was set before. */
+/** Expands `$(NAME)` references to previously defined variables. */
 function expanded(value: string, environment: Readonly<Record<string, string>>): string {
   return value.replace(/\$\((\w+)\)/g, (reference, name: string) => environment[name] ?? reference);
 }

@@ -1,6 +1,6 @@
 /**
- * A pod of a StatefulSet, as the kubelet runs it: command, environment, probes, `preStop` and grace period come from the
- * manifests. Its container is a process on a host of its own in a test network, so it has an address of its own as well.
+ * Runs a StatefulSet's pod the way the kubelet does, with the command, environment, probes, `preStop` hook and grace
+ * period from the manifests. The container is a process on its own test network host, so it also has its own address.
  */
 import { spawn, type ChildProcess } from "node:child_process";
 import { openSync } from "node:fs";
@@ -14,10 +14,13 @@ import type { KubernetesObject } from "./kubectl.js";
 import { environmentOf } from "./pod-environment.js";
 import { containerOf, type StatefulSet } from "./stateful-set.js";
 
-/** Before a container that has ended is started again. Kubernetes waits longer each time. */
+/** Delay before restarting a container that exited. Real Kubernetes backs off exponentially. */
 const RESTART_PAUSE_MS = 1_000;
 
-/** Sets the pod's host name, which is not that of its host in the network: a pod has another address after each restart. */
+/**
+ * Sets the pod's hostname. It differs from the network host's name, because the pod moves to a new host and address on
+ * every restart.
+ */
 const UNDER_NAME = 'hostname "$0" && exec "$@"';
 
 export interface PodOptions {
@@ -27,13 +30,12 @@ export interface PodOptions {
   readonly gateway: Gateway;
   readonly set: StatefulSet;
   readonly objects: readonly KubernetesObject[];
-  /** What the image sets, besides what the manifests do. */
+  /** Environment variables set by the image, in addition to those in the manifests. */
   readonly imageEnvironment: Readonly<Record<string, string>>;
-  /** What the test sets in place of the manifests. */
+  /** Test overrides for the manifests' environment variables. */
   readonly settings: Readonly<Record<string, string>>;
-  /** Turns a path in a mounted Secret into one on this machine. */
+  /** Maps a path in a mounted Secret to a local path. */
   readonly locate: (text: string) => string;
-  /** The image's entry point. */
   readonly entryPoint: string;
   readonly logFile: string;
 }
@@ -49,7 +51,6 @@ export class Pod {
   #isStarted = false;
   #isReady = false;
   #isTerminating = false;
-  /** How often its container was started again. */
   restarts = 0;
 
   constructor(options: PodOptions) {
@@ -82,12 +83,15 @@ export class Pod {
     );
   }
 
-  /** Whether services send clients to it. */
+  /** True if Services would route clients to this pod. */
   get isReady(): boolean {
     return this.#isReady && !this.#isTerminating;
   }
 
-  /** Deletes the pod: `preStop`, SIGTERM, and SIGKILL at the end of the grace period. Resolves to how long it took. */
+  /**
+   * Deletes the pod by running `preStop`, sending SIGTERM, and sending SIGKILL if the grace period expires. Resolves to
+   * the time taken.
+   */
   async terminate(): Promise<{ readonly ms: number; readonly killed: boolean }> {
     this.#isTerminating = true;
     const startedMs = performance.now();
@@ -101,25 +105,25 @@ export class Pod {
     this.#process?.kill("SIGTERM");
     await this.#ended;
     clearTimeout(killer);
-    // Kubernetes would only record an event.
+    // Stricter than Kubernetes, which would only record an event.
     if (preStopCode !== 0) throw new Error(`preStop of ${this.name} ended with ${preStopCode}`);
     return { ms: performance.now() - startedMs, killed };
   }
 
-  /** What `kubectl exec` does. Resolves to the exit code. */
+  /** Simulates `kubectl exec`. Resolves to the exit code. */
   exec([program, ...args]: readonly string[]): Promise<number | null> {
     const child = this.#spawn(program!, args);
     return new Promise((resolve) => child.once("exit", resolve));
   }
 
-  /** Its machine is gone. */
+  /** Kills the pod immediately, as if its machine had died. */
   async lose(): Promise<void> {
     this.#isTerminating = true;
     this.#process?.kill("SIGKILL");
     await this.#ended;
   }
 
-  /** Runs the container, again and again, until the pod is deleted. */
+  /** Runs the container and restarts it whenever it exits, until the pod is deleted. */
   async #run(): Promise<void> {
     while (!this.#isTerminating) {
       const child = this.#spawn(this.#options.entryPoint, containerOf(this.#options.set).args!);
@@ -139,7 +143,10 @@ export class Pod {
     return spawn(enter!, rest, { env: this.environment, stdio: ["ignore", this.#log, this.#log] });
   }
 
-  /** `tell` hears of success at once, and of failure after as many failures in a row as the probe allows. */
+  /**
+   * Runs a probe periodically. Reports a success to `tell` immediately, and a failure after `failureThreshold`
+   * consecutive failures.
+   */
   async #probe(probe: IProbe, isNeeded: () => boolean, tell: (ok: boolean) => void): Promise<void> {
     const { periodSeconds = 10, timeoutSeconds = 1, failureThreshold = 3, httpGet: page } = probe;
     const port = containerOf(this.#options.set).ports!.find(({ name }) => name === page!.port)!.containerPort;
@@ -154,7 +161,7 @@ export class Pod {
   }
 }
 
-/** The kubelet accepts any certificate, and signs nothing. */
+/** Like the kubelet, accepts any certificate and does not sign the request. */
 function succeeds(url: URL, timeoutMs: number): Promise<boolean> {
   const get = url.protocol === "https:" ? httpsGet : httpGet;
   const options = { agent: false, rejectUnauthorized: false, signal: AbortSignal.timeout(timeoutMs) };

@@ -1,4 +1,4 @@
-/** The StatefulSet of a set of manifests, typed by the library that checks it. */
+/** Finds the StatefulSet in a set of manifests. Its types come from the library that validates the manifests. */
 import type { IStatefulSet } from "kubernetes-models/apps/v1/StatefulSet";
 import type { IContainer } from "kubernetes-models/v1/Container";
 import type { KubernetesObject } from "./kubectl.js";
@@ -9,7 +9,7 @@ export function statefulSetOf(objects: readonly KubernetesObject[]): StatefulSet
   return objects.find(({ kind }) => kind === "StatefulSet") as unknown as StatefulSet;
 }
 
-/** The container that runs a node. */
+/** Returns the container that runs the Covey node. */
 export function containerOf({ spec }: StatefulSet): IContainer {
   return spec.template.spec!.containers[0]!;
 }

@@ -1,20 +1,20 @@
 /**
- * Finds mistakes in Kubernetes objects without a cluster. The schemas of `kubernetes-models` find missing and wrong values, but
- * let unknown fields pass; the types that belong to them do not.
+ * Validates Kubernetes objects without a cluster. The `kubernetes-models` schemas catch missing and invalid values but
+ * allow unknown fields, so its TypeScript types are used to catch those.
  */
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import type { KubernetesObject } from "./kubectl.js";
 
 const REPOSITORY = fileURLToPath(new URL("../../../", import.meta.url));
-/** Packages of custom resources, by API group. */
+/** The npm packages that define custom resources, keyed by API group. */
 const CUSTOM_RESOURCES: Readonly<Record<string, string>> = {
   "monitoring.coreos.com": "@kubernetes-models/prometheus-operator",
 };
 
 type ModelModule = Record<string, new (data: unknown) => { validate(): void }>;
 
-/** One line for each mistake. */
+/** Returns one message per problem. */
 export async function mistakesIn(objects: readonly KubernetesObject[]): Promise<string[]> {
   const wrongValues = await Promise.all(objects.map(wrongValuesIn));
   return [...wrongValues.flat(), ...unknownFieldsIn(objects)];
@@ -30,7 +30,7 @@ async function wrongValuesIn(object: KubernetesObject): Promise<string[]> {
   }
 }
 
-/** Has the compiler check each object as a literal of its type. */
+/** Finds unknown fields by compiling each object as a literal of its TypeScript type. */
 function unknownFieldsIn(objects: readonly KubernetesObject[]): string[] {
   const path = `${REPOSITORY}kubernetes-objects.ts`;
   const text = objects

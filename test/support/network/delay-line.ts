@@ -1,6 +1,6 @@
 /**
- * Delays the packets of one host: its link is moved from the switch to a program that passes them on later. The kernel's own
- * means for that, `netem`, is missing on many machines.
+ * Delays one host's packets by rerouting its link through a program that forwards them late. The kernel's `netem` could
+ * do this, but many machines do not have it.
  */
 import { execFileSync, spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -11,10 +11,10 @@ import { TemporaryDirectory } from "../guard.js";
 const START_TIMEOUT_MS = 60_000;
 const POLL_MS = 20;
 
-/** In each direction. */
+/** The delay added in each direction. */
 export interface Delay {
   readonly ms: number;
-  /** At random, so much more or less. Packets keep their order. */
+  /** Maximum random deviation from `ms`. Packets stay in order. */
   readonly jitterMs?: number;
 }
 
@@ -22,10 +22,10 @@ export class DelayLine {
   readonly #namespace: string;
   readonly #number: number;
   readonly #directory = new TemporaryDirectory("covey-delay-");
-  /** Both end when their standard input does: with this process at the latest. */
+  /** Both programs exit when their stdin closes, so they cannot outlive this process. */
   readonly #programs: ChildProcessWithoutNullStreams[] = [];
 
-  /** Between the switch in this namespace and the host at `port<number>`. */
+  /** Inserts a delay line between the switch in `namespace` and the host at `port<number>`. */
   static async insert(namespace: string, number: number, delay: Delay): Promise<DelayLine> {
     const line = new DelayLine(namespace, number);
     try {
@@ -42,12 +42,11 @@ export class DelayLine {
     this.#number = number;
   }
 
-  /** From now on. */
   set(delay: Delay): void {
     this.#programs[1]!.stdin.write(`delay ${inWords(delay)}\n`);
   }
 
-  /** Connects the host to the switch again. */
+  /** Removes the delay line and reconnects the host directly to the switch. */
   async remove(): Promise<void> {
     const number = this.#number;
     this.#ip("link", "set", `port${number}`, "master", "switch");
@@ -59,7 +58,7 @@ export class DelayLine {
     await this.#directory.remove();
   }
 
-  /** host - line - near - vde_switch - wirefilter - far - switch */
+  /** Sets up the path host - line - near - vde_switch - wirefilter - far - switch. */
   async #start(delay: Delay): Promise<void> {
     const [near, far, line] = [`near${this.#number}`, `far${this.#number}`, `line${this.#number}`];
     this.#ip("link", "add", line, "type", "bridge");

@@ -1,4 +1,7 @@
-/** The process of a `Gateway`: accepts the connections of each server that it is sent, and passes them on. Ends with its parent. */
+/**
+ * The child process of a `Gateway`. It receives listening servers from its parent and proxies their connections. It
+ * exits with its parent.
+ */
 import { connect, type Server, type Socket } from "node:net";
 
 process.on("message", ({ host, port }: { host: string; port: number }, server: Server) => {
@@ -10,7 +13,7 @@ process.on("message", ({ host, port }: { host: string; port: number }, server: S
       [far, near],
     ] as const) {
       one.pipe(other);
-      // What breaks on one side breaks on the other.
+      // Propagate errors and closes to the other side.
       one.on("error", () => other.resetAndDestroy());
       one.on("close", () => other.destroySoon());
     }

@@ -1,6 +1,6 @@
 /**
- * Lets a test reach the hosts of a network: for an address there, a port of this machine's loopback whose connections are
- * passed on. A process on one of the hosts connects, so its links are what faults apply to.
+ * Lets a test reach hosts on a test network by forwarding local loopback ports to them. The connections originate from
+ * one of the hosts, so faults on that host's links affect them.
  */
 import { fork, type ChildProcess } from "node:child_process";
 import { createServer, type AddressInfo } from "node:net";
@@ -8,17 +8,17 @@ import { join } from "node:path";
 import { REPOSITORY } from "../local-nodes.js";
 import type { Network } from "./network.js";
 
-/** From the build: it is a process of its own. */
+/** Uses the compiled file, because it runs as a separate process. */
 const PROGRAM = join(REPOSITORY, "dist/test/support/network/gateway-main.js");
 
 export class Gateway {
   readonly #process: ChildProcess;
   readonly #ports = new Map<string, Promise<number>>();
 
-  /** Connections come from `host`. */
+  /** Forwarded connections originate from `host`. */
   constructor(network: Network, host: string) {
     const [program, ...args] = network.command(host);
-    // The host's command comes first, then what `fork` would have run.
+    // Prefix the command that `fork` would normally run with the host's command.
     this.#process = fork(PROGRAM, [], {
       execPath: program!,
       execArgv: [...args, process.execPath],
@@ -27,7 +27,7 @@ export class Gateway {
     this.#process.unref();
   }
 
-  /** Where `port` of an address or name on the network is reached from here, such as "127.0.0.1:40123". */
+  /** Returns a local address, such as "127.0.0.1:40123", that forwards to `host` and `port` on the test network. */
   async to(host: string, port: number): Promise<string> {
     const key = `${host}:${port}`;
     const known = this.#ports.get(key) ?? this.#listen(host, port);
@@ -43,7 +43,7 @@ export class Gateway {
     const server = createServer();
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const { port: local } = server.address() as AddressInfo;
-    // The port belongs to this side's loopback, whichever process accepts its connections.
+    // The socket stays bound to this namespace's loopback, even though the child accepts its connections.
     await new Promise<void>((resolve, reject) => {
       this.#process.once("exit", (code) => reject(new Error(`the gateway ended with exit code ${code}`)));
       this.#process.send({ host, port }, server, (error) => (error === null ? resolve() : reject(error)));

@@ -15,13 +15,13 @@ import { packetRules, packetsDropped } from "./packet-rules.js";
 
 const HOSTS_MAX = 250;
 const SUBNET = "10.77.0";
-/** Names that begin so belong to these networks; `ip netns` shows them. */
+/** Prefix of the namespace names, as listed by `ip netns`. */
 const PREFIX = "covey-test";
 
-/** `ip netns exec` shows the files of this folder to the processes of a namespace in place of those in /etc. */
+/** `ip netns exec` overlays a namespace's files from this folder on those in /etc. */
 const ETC = "/etc/netns";
 
-/** Takes the host name, then the program that runs under it. */
+/** Shell snippet that takes a hostname followed by the command to run with it. */
 const UNDER_NAME = 'hostname "$0" && exec "$@"';
 
 const CLEAN_UP = `
@@ -35,7 +35,7 @@ done
 
 interface Host {
   readonly number: number;
-  /** Of the packets that each other host sends here, the share that is lost. */
+  /** Fraction of incoming packets to drop, keyed by sending host. */
   readonly loss: Map<string, number>;
   delayLine: DelayLine | undefined;
 }
@@ -46,7 +46,7 @@ export class Network {
   readonly #services = new Map<string, readonly string[]>();
   readonly #guard: Guard;
   #numbers = 0;
-  /** By rules that have been replaced since. */
+  /** Packets dropped by rules that have since been replaced. */
   #droppedBefore = 0;
 
   constructor(hosts: readonly string[]) {
@@ -66,7 +66,7 @@ export class Network {
     return [...this.#hosts.keys()];
   }
 
-  /** Connects another host, whose links are whole. Its name resolves to its address on every host. */
+  /** Adds a host with healthy links. Its name resolves on every host. */
   add(host: string): void {
     if (this.#hosts.has(host)) throw new Error(`there is a host ${host}`);
     const number = ++this.#numbers;
@@ -86,20 +86,22 @@ export class Network {
     return `${SUBNET}.${this.#host(host).number}`;
   }
 
-  /** From now on `name` resolves to the addresses of these hosts, on every host; to nothing when there are none. */
+  /** Makes `name` resolve to the addresses of `hosts` on every host. With an empty list, the name does not resolve. */
   setService(name: string, hosts: readonly string[]): void {
     this.#services.set(name, hosts);
     this.#writeNames();
   }
 
-  /** Put before a program and its arguments, it runs them on `host`, in the process that is started. */
+  /**
+   * Returns a command prefix that runs a program on `host`. It uses exec, so the spawned process is the program itself.
+   */
   command(host: string): string[] {
     this.#host(host);
     const enter = ["ip", "netns", "exec", this.#namespace(host)];
     return [...enter, "unshare", "--uts", "sh", "-c", UNDER_NAME, host];
   }
 
-  /** From now on this share of the packets from one host to another is lost, whatever was set before; 1 cuts the link. */
+  /** Sets the fraction of packets dropped from one host to another, replacing any earlier value. 1 cuts the link. */
   lose(share: number, from: string, to: string): void {
     this.#host(from);
     this.#host(to).loss.set(from, share);
@@ -107,8 +109,8 @@ export class Network {
   }
 
   /**
-   * Cuts hosts off from each other that are in no group together, and mends all other links between them. A host may be in
-   * several groups; one that is in none keeps its links.
+   * Cuts the links between hosts that share no group, and restores the links between those that do. A host may be in
+   * several groups. Hosts that are in no group are unaffected.
    */
   partition(groups: readonly (readonly string[])[]): void {
     const members = new Set(groups.flat());
@@ -119,7 +121,7 @@ export class Network {
     }
   }
 
-  /** No packet is lost any more. */
+  /** Stops all packet loss. */
   mend(): void {
     for (const [name, { loss }] of this.#hosts) {
       if (loss.size === 0) continue;
@@ -128,12 +130,15 @@ export class Network {
     }
   }
 
-  /** How many packets were lost so far: proof that a fault was in force. */
+  /** Total number of dropped packets, used as evidence that a fault took effect. */
   get dropped(): number {
     return this.hosts.reduce((sum, host) => sum + packetsDropped(this.#namespace(host)), this.#droppedBefore);
   }
 
-  /** Resolves when each packet to and from `host` takes so much longer; without a delay, when none does any more. */
+  /**
+   * Delays all packets to and from `host`, or removes the delay if none is given. Resolves once the change is in
+   * effect.
+   */
   async delay(host: string, delay?: Delay): Promise<void> {
     const one = this.#host(host);
     if (delay === undefined) {
@@ -146,7 +151,7 @@ export class Network {
     }
   }
 
-  /** Ends what runs on the hosts, and resolves when nothing is left of them. */
+  /** Kills all processes on the hosts and deletes the namespaces. */
   async remove(): Promise<void> {
     await this.#guard.run();
     const left = execFileSync("ip", ["netns", "list"], { encoding: "utf8" });
@@ -177,7 +182,7 @@ export class Network {
     });
   }
 
-  /** Into the same files, which running processes see. */
+  /** Rewrites each hosts file in place, so that running processes see the change. */
   #writeNames(): void {
     const lines = ["127.0.0.1 localhost", ...this.hosts.map((host) => `${this.address(host)} ${host}`)];
     for (const [name, hosts] of this.#services)

@@ -1,11 +1,14 @@
-/** Loses packets that arrive at a host, by the rules of its firewall. */
+/** Drops a host's incoming packets with firewall rules. */
 import { execFileSync } from "node:child_process";
 
 const TABLE = "ip faults";
-/** Shares are as fine as this. */
+/** Loss rates have a resolution of 1 / `PARTS`. */
 const PARTS = 1_000;
 
-/** What `nft` makes them of, in one step: from each address, the share of the packets that is lost. */
+/**
+ * Returns an `nft` script that atomically replaces the rules. `lossFrom` maps each source address to the fraction of
+ * its packets to drop.
+ */
 export function packetRules(lossFrom: ReadonlyMap<string, number>): string {
   const rules = [...lossFrom]
     .filter(([, share]) => share > 0)
@@ -17,7 +20,7 @@ export function packetRules(lossFrom: ReadonlyMap<string, number>): string {
   return `table ${TABLE}\ndelete table ${TABLE}\ntable ${TABLE} {\nchain input {\n${chain}\n}\n}\n`;
 }
 
-/** By the rules that are in force in a namespace. */
+/** Returns the number of packets dropped by a namespace's current rules. */
 export function packetsDropped(namespace: string): number {
   const list = ["ip", "netns", "exec", namespace, "nft", "list", "ruleset"] as const;
   const text = execFileSync(list[0], list.slice(1), { encoding: "utf8" });

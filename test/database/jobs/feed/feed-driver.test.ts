@@ -1,4 +1,4 @@
-/** Global indexes are fed without being asked: soon, in spite of targets that are away, and whoever proposes. */
+/** Global indexes must be updated automatically and promptly, despite unavailable targets and leader changes. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { quorumUnavailable } from "../../../../core/errors.js";
 import { RecordKind } from "../../../../core/record-kind.js";
@@ -85,7 +85,7 @@ describe("the feed of global indexes", () => {
       tokenOfGlobalIndexKey((await rowsOf(RecordKind.globalIndex))[0]!.key),
       PARTITIONS,
     );
-    // Its own items could not be written either.
+    // Avoid items in the target partition itself, which is about to reject all writes.
     const ids: string[] = [];
     for (let i = 0; ids.length < 40; i++) {
       await put(`id${i}`, "green");
@@ -132,7 +132,7 @@ describe("the feed of global indexes", () => {
     await node.feedRunner.stop();
     const scans = node.partitions.localPartitions().map(({ view }) => {
       const scan = view.scan.bind(view);
-      // Whatever is read after the first rows were acknowledged comes when those are deleted already.
+      // Delay every read after the first acknowledgement until those rows have been deleted.
       return vi.spyOn(view, "scan").mockImplementation(async (range) => {
         const rows = await scan(range);
         if (node.feeding.counters.runs > runs) await late;
@@ -176,7 +176,7 @@ describe("the feed of global indexes", () => {
   });
 
   it("believes nothing that it read while its replica was being replaced, and reads again afterwards", async () => {
-    // As after a transfer, the new rows are not named.
+    // Notify the driver without passing the new rows, as happens after a transfer.
     node.partitions.onOutbox = (partition) => node.feeding.notice(partition);
     const scans = node.partitions.localPartitions().map(({ view }) =>
       vi.spyOn(view, "scan").mockImplementation(async () => {

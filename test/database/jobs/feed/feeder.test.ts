@@ -1,4 +1,7 @@
-/** What a partition feeds to whom, and when: runs, acknowledgements, and what is read again after a target was away. */
+/**
+ * Tests which changes a partition sends to each target and when: runs, acknowledgements, and rereads after a target was
+ * down.
+ */
 import { beforeEach, describe, expect, it } from "vitest";
 import { comparePositions, POSITION_NONE, type Position } from "../../../../core/position.js";
 import type { FeedCommand } from "../../../../database/commands/feed-command.js";
@@ -7,7 +10,7 @@ import { outboxKey } from "../../../../database/records/attachment-key.js";
 
 const at = (index: number, era = 0): Position => ({ era, index });
 
-/** An outbox, and a feeder that reads it whenever it wants to. */
+/** An outbox and a feeder that reads it on demand. */
 class Source {
   feeder = new Feeder(7);
   rows: OutboxRow[] = [];
@@ -21,7 +24,7 @@ class Source {
     this.feeder.notice();
   }
 
-  /** `limit`: rows in a page, which may break off inside an entry's rows only where one entry is longer. */
+  /** `limit` is the number of rows per page. A page may only split an entry that is longer than the page. */
   read(limit = 10_000): void {
     for (let after = this.feeder.nextRead(); after !== undefined; after = this.feeder.nextRead()) {
       if (++this.readCount > 10_000) throw new Error("it never stops reading");
@@ -41,7 +44,7 @@ class Source {
     return new Map(this.feeder.takeRuns().map(({ target, run }) => [target, run]));
   }
 
-  /** Deletes what may be deleted. */
+  /** Deletes the rows that the feeder reports as deletable. */
   sweep(): void {
     const keys = this.feeder.deletable(1_000_000).map((key) => Buffer.from(key).toString("hex"));
     const isGone = ({ position, key }: OutboxRow): boolean =>
@@ -163,7 +166,7 @@ describe("a feeder", () => {
       source.feeder.acknowledged(3, run.upTo, 0);
       return run.changes.length;
     };
-    // Nobody knows yet that they are away.
+    // The feeder does not know yet that these targets are down.
     expect(sendTo3()).toBeGreaterThan(15);
     for (const target of away) source.feeder.failed(target);
     for (let i = 0; i < 10 && source.feeder.waitingBytesFor(3) > 0; i++)
@@ -246,7 +249,7 @@ describe("a feeder", () => {
         source.read(1 + next(6));
         flights.push(...source.feeder.takeRuns());
         expect(new Set(flights.map(({ target }) => target)).size).toBe(flights.length);
-        // Target 0 is away for long.
+        // Target 0 stays down for a long time.
         const answered = flights.splice(next(flights.length + 1), 1)[0];
         if (answered === undefined) continue;
         const { target, run } = answered;

@@ -1,4 +1,4 @@
-/** A partition loads every item that a fill names, and client writes wait for that. */
+/** A partition loads every item in a backfill command, and client writes have to wait for it. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { Backfill } from "../../../../database/jobs/indexes/backfill.js";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
@@ -15,11 +15,11 @@ const ATTRIBUTES = [
 describe("filling an index from large items", () => {
   let node: SingleNode;
   let isFull = false;
-  /** How many items each fill has named. */
+  /** Number of items in each backfill command. */
   let named: number[];
   const pauses: number[] = [];
 
-  /** Fills the table's only partition, and gives up at the tenth pause. */
+  /** Backfills the table's only partition, giving up at the tenth pause. */
   async function fill(projection: string): Promise<void> {
     await node.run("UpdateTable", {
       TableName: "Things",

@@ -1,4 +1,4 @@
-/** Whatever an unsafe recovery did to a partition, its indexes are what their items say after a repair. */
+/** After a repair, indexes must match their items, whatever an unsafe recovery did to a partition. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { quorumUnavailable } from "../../../../core/errors.js";
 import { RecordKind } from "../../../../core/record-kind.js";
@@ -37,7 +37,7 @@ describe("the repair of indexes", () => {
     once.start();
     return once.run("repair", (attempt) => job.repair(tableId, attempt));
   };
-  /** Loses every second row of a kind, in every partition, behind everybody's back. */
+  /** Silently deletes every other row of this kind in every partition. */
   const lose = async (kind: number): Promise<number> => {
     let count = 0;
     for (let partition = 0; partition < PARTITIONS; partition++) {

@@ -1,6 +1,6 @@
 /**
- * An index comes and goes while its table is written: when it is ACTIVE it shows every item, and when it is gone nothing is
- * left of it.
+ * Creates and deletes an index during writes. An ACTIVE index must contain every item, and a deleted one must leave
+ * nothing behind.
  */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { quorumUnavailable } from "../../../../core/errors.js";
@@ -84,7 +84,7 @@ describe("the schema changer", () => {
     await expect.poll(indexState).toBe("active");
     const { rows, runs } = node.feeding.counters;
     expect(rows).toBe(ids.length);
-    // A page of 100 items has 12 rows for each target.
+    // A page of 100 items yields about 12 rows per target.
     expect(rows / runs).toBeGreaterThan(25);
 
     const targets = new Set<number>();

@@ -1,4 +1,3 @@
-/** CreateTable with global indexes, and DescribeTable of them, through the AWS SDK. */
 import { waitUntilTableExists } from "@aws-sdk/client-dynamodb";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { SdkNode } from "../../../support/sdk-node.js";

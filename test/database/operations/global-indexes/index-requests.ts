@@ -1,9 +1,8 @@
-/** Members of requests that several tests of global indexes send. */
 import { globalIndex, tableRequest } from "../../../support/tables.js";
 
 export const INVALID = "One or more parameter values were invalid: ";
 
-/** The message about a member that breaks a rule of the API's model. */
+/** Builds the error message for a member that violates an API constraint. */
 export const violated = (path: string, value: string, rule: string) =>
   `1 validation error detected: Value ${value} at '${path}' failed to satisfy constraint: Member must ${rule}`;
 
@@ -11,18 +10,18 @@ export const units = (ReadCapacityUnits: number, WriteCapacityUnits: number) => 
   ProvisionedThroughput: { ReadCapacityUnits, WriteCapacityUnits },
 });
 
-/** All of them strings. */
+/** Defines each name as a string attribute. */
 export const definitions = (...names: string[]) =>
   names.map((AttributeName) => ({ AttributeName, AttributeType: "S" }));
 
-/** An index by `color` that projects everything. */
+/** An index on `color` that projects all attributes. */
 export const colorIndex = (IndexName: string, more: object = {}) => ({
   ...globalIndex("any color:S - ALL").index,
   IndexName,
   ...more,
 });
 
-/** CreateTable of `Things`, on demand, with the attributes `pk` and `color`. */
+/** Builds a CreateTable request for the on-demand table `Things`, with attributes `pk` and `color`. */
 export const withIndexes = (GlobalSecondaryIndexes: readonly object[], more: object = {}) => ({
   ...tableRequest("Things", "pk:S"),
   AttributeDefinitions: definitions("pk", "color"),

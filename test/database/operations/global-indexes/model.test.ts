@@ -1,4 +1,4 @@
-/** Global indexes with keys of several attributes against a slow model of them. */
+/** Compares global indexes that have multi-attribute keys with a naive model. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SingleNode } from "../../../support/single-node.js";
@@ -7,7 +7,7 @@ import { condition, TableName } from "./things.js";
 
 type Item = Record<string, { S?: string; N?: string }>;
 
-/** The slow model: an index is the items that have all its keys, sorted. */
+/** In the model, an index is the sorted list of items that have all of its key attributes. */
 const small = fc.record(
   {
     pk: fc.integer({ min: 0, max: 9 }).map((n) => ({ S: `p${n}` })),

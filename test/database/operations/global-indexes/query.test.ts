@@ -1,4 +1,3 @@
-/** Query of a global index through the AWS SDK. */
 import { paginateQuery, type QueryCommandInput } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { SdkNode } from "../../../support/sdk-node.js";

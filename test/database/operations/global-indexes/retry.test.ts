@@ -1,4 +1,7 @@
-/** An index may come between two attempts at one write: only the partition knows whether the first took effect (R11). */
+/**
+ * An index can be created between two attempts at a write. Only the partition knows whether the first attempt took
+ * effect (R11).
+ */
 import { beforeEach, describe, expect, it } from "vitest";
 import { addGlobalIndex, attachmentsOf, withAttachments } from "../../../../database/tables/attachments.js";
 import { SingleNode } from "../../../support/single-node.js";
@@ -6,7 +9,7 @@ import { createTable } from "../../../support/tables.js";
 
 const TableName = "Things";
 const Key = { pk: { S: "a" } };
-/** None of them fits the index. */
+/** Each of these writes violates the index's key schema. */
 const WRITES: readonly (readonly [string, object])[] = [
   ["PutItem", { TableName, Item: { ...Key, color: { N: "1" } } }],
   [

@@ -1,4 +1,3 @@
-/** Scan of a global index through the AWS SDK. */
 import { paginateScan } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { SdkNode } from "../../../support/sdk-node.js";

@@ -1,4 +1,4 @@
-/** A table with three global indexes behind the AWS SDK, and what its items and queries look like. */
+/** A table with three global indexes behind the AWS SDK, plus helpers that build its items and queries. */
 import { SdkNode } from "../../../support/sdk-node.js";
 import { createTable } from "../../../support/tables.js";
 
@@ -21,7 +21,7 @@ export const thing = (pk: string, more: object = {}) => ({ pk: { S: pk }, sk: { 
 
 export const red = { color: { S: "red" }, gauge: { N: "1" } };
 
-/** A red thing's attributes: it is in all three indexes. */
+/** Attributes that put an item in all three indexes. */
 export const at = (weekday: string, clock: number) => ({
   ...red,
   weekday: { S: weekday },

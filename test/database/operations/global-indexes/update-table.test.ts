@@ -1,4 +1,4 @@
-/** GlobalSecondaryIndexUpdates of UpdateTable, and DescribeTable of what they do, through the AWS SDK. */
+/** Tests UpdateTable's GlobalSecondaryIndexUpdates, and how DescribeTable reports them, through the AWS SDK. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { attachmentsOf, withAttachments } from "../../../../database/tables/attachments.js";
 import { SdkNode } from "../../../support/sdk-node.js";

@@ -1,4 +1,4 @@
-/** What global indexes make of writes: what they cost, and what they refuse. Through the AWS SDK. */
+/** Tests the capacity cost and validation of writes to a table with global indexes, through the AWS SDK. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { globalIndex } from "../../../support/tables.js";
 import type { SdkNode } from "../../../support/sdk-node.js";
@@ -16,7 +16,7 @@ afterEach(() => sdk.stop());
 describe("a write to a table with global indexes", () => {
   const ReturnConsumedCapacity = "INDEXES";
   const whole = thing("a", at("monday", 9));
-  /** By index. */
+  /** Returns the capacity units, keyed by index name. */
   const unitsOf = (ConsumedCapacity: {
     readonly GlobalSecondaryIndexes?: Readonly<Record<string, { readonly CapacityUnits: number }>>;
   }) =>

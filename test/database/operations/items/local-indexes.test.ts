@@ -1,4 +1,4 @@
-/** Local secondary indexes through every operation that writes or reads them. */
+/** Tests local secondary indexes with every operation that reads or writes them. */
 import fc from "fast-check";
 import { beforeEach, describe, expect, it } from "vitest";
 import { SingleNode } from "../../../support/single-node.js";

@@ -4,7 +4,7 @@ import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
 const ITEMS = 60;
-/** Ten thousand comparisons for each of them exceed the work budget. */
+/** At ten thousand comparisons per item, this many items exceed the work budget. */
 const COSTLY_ITEMS = 170;
 
 describe("Scan", () => {

@@ -1,4 +1,4 @@
-/** The example policies of DynamoDB's developer guide, on this table, and attempts to get around them. */
+/** Tests the example policies from DynamoDB's developer guide, adapted to this table, and attempts to bypass them. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { encodeNextToken } from "../../../../database/operations/statements/next-token.js";
 import { itemKey } from "../../../../database/records/record-key.js";

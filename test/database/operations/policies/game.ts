@@ -40,7 +40,7 @@ export const transact = (kind: string, more: object = {}, player = "alice"): Cal
   { TransactItems: [{ [kind]: { TableName, Key: keyOf(player), ...more } }] },
 ];
 
-/** Every way to read or write one player's item. They succeed in this order. */
+/** Returns a call for every way to read or write one player's item. They all succeed if run in this order. */
 export function itemCalls(player: string): Call[] {
   const Item = keyOf(player);
   const statements = [
@@ -105,7 +105,7 @@ export class Game extends SingleNode {
       await expect(this.run(...call, context), JSON.stringify(call)).resolves.toBeDefined();
   }
 
-  /** Each call must be refused before it reaches a partition or changes the catalog. */
+  /** Asserts that each call is denied before it reaches a partition or changes the catalog. */
   async refuses(context: RequestContext, ...calls: Call[]): Promise<void> {
     const { version } = this.group;
     let reached = 0;

@@ -1,4 +1,4 @@
-/** The table in docs/security/policies.md, against every operation. */
+/** Checks every operation against the table in docs/security/policies.md. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
 import type { Need } from "../../../../access/need.js";

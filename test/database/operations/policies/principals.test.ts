@@ -1,4 +1,4 @@
-/** Resource and trust policies against real identities, in a cluster with a region and account of its own. */
+/** Tests resource and trust policies with real identities, in a cluster with a custom region and account. */
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { refusalOf } from "../../../../access/policies/authorizer.js";
 import type { Need } from "../../../../access/need.js";

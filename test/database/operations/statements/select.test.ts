@@ -7,7 +7,7 @@ describe("SELECT", () => {
   const run = (...args: Parameters<Statements["run"]>): Promise<Answer> => statements.run(...args);
   const error = (...args: Parameters<Statements["error"]>): Promise<string> => statements.error(...args);
 
-  /** The sort keys of the items that are selected. */
+  /** Returns the sort keys of the selected items. */
   const keys = async (where: string, more: object = {}): Promise<string> => {
     const { Items } = await run(`SELECT sk FROM Things WHERE ${where}`, undefined, more);
     return (Items as { sk: { N: string } }[]).map(({ sk }) => sk.N).join(" ");

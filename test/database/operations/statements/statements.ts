@@ -1,4 +1,3 @@
-/** Statements sent with the AWS SDK. */
 import type { AttributeValue } from "@aws-sdk/client-dynamodb";
 import { SdkNode } from "../../../support/sdk-node.js";
 import { createTable } from "../../../support/tables.js";
@@ -8,7 +7,7 @@ export type Answer = Readonly<Record<string, unknown>> & {
   readonly NextToken?: string;
 };
 
-/** A node with the table Things, whose key is `pk:S sk:N`, and Users, whose key is `user_id:N`. */
+/** A node with the tables `Things` (key `pk:S sk:N`) and `users` (key `user_id:N`). */
 export class Statements {
   readonly sdk: SdkNode;
 
@@ -35,7 +34,7 @@ export class Statements {
     return (await this.sdk.run("ExecuteStatement", input)) as Answer;
   }
 
-  /** `Name: message` */
+  /** Returns the statement's error as `Name: message`. */
   async error(Statement: string, Parameters?: readonly AttributeValue[], more: object = {}): Promise<string> {
     const input = { Statement, ...(Parameters && { Parameters }), ...more };
     const { name, message } = await this.sdk.error("ExecuteStatement", input);

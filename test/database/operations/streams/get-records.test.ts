@@ -1,4 +1,4 @@
-/** What a stream shows of the changes of its table, through the AWS SDK. */
+/** Tests the stream records for a table's changes, through the AWS SDK. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { HOUR_MS, StreamClient } from "./stream-client.js";
 

@@ -1,4 +1,3 @@
-/** ListStreams, DescribeStream and GetShardIterator, through the AWS SDK. */
 import {
   DescribeStreamCommand,
   ListStreamsCommand,
@@ -106,7 +105,7 @@ describe("DescribeStream", () => {
 
   it("shows a change as under way until every partition has adopted it, and no other change of the table", async () => {
     const update = (change: object) => client.node.run("UpdateTable", { TableName: "Things", ...change });
-    /** What the keeper does when all partitions have come as far. */
+    /** Simulates the background task that records when all partitions have adopted a change. */
     const adopt = () =>
       client.node.tables.change("Things", ({ table }) => {
         const attachments = attachmentsOf(table);

@@ -1,4 +1,4 @@
-/** A table with a stream in a cluster of one node, in memory, behind a DynamoDB endpoint: the AWS SDK speaks to it. */
+/** An AWS SDK client for tables with streams, connected to a single in-memory node through a DynamoDB endpoint. */
 import { DynamoDBStreamsClient, type _Record } from "@aws-sdk/client-dynamodb-streams";
 import {
   DescribeStreamCommand,
@@ -39,7 +39,7 @@ export class StreamClient {
     await this.#endpoint.stop();
   }
 
-  /** Creates a table with the key `pk` and answers the ARN of its stream. */
+  /** Creates a table with the key `pk` and returns the ARN of its stream. */
   async createTable(name: string, StreamViewType = "NEW_AND_OLD_IMAGES"): Promise<string> {
     const StreamSpecification = { StreamEnabled: true, StreamViewType };
     await createTable(this.node, name, "pk:S", { request: { StreamSpecification } });
@@ -67,7 +67,7 @@ export class StreamClient {
     return await this.sdk.send(new GetRecordsCommand({ ShardIterator, Limit }));
   }
 
-  /** All records of a shard from `TRIM_HORIZON` on. */
+  /** Reads a shard's records from `TRIM_HORIZON`. */
   async read(StreamArn: string, ShardId: string): Promise<_Record[]> {
     const iterator = await this.iterator({ StreamArn, ShardId, ShardIteratorType: "TRIM_HORIZON" });
     return (await this.page(iterator)).Records!;
@@ -78,7 +78,7 @@ export class StreamClient {
     return records.flat();
   }
 
-  /** The shard that has records, when only one has. */
+  /** Returns the first shard that has records. */
   async shardWithRecords(arn: string): Promise<string> {
     for (const shard of await this.shards(arn)) {
       if ((await this.read(arn, shard)).length > 0) return shard;

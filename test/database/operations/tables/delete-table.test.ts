@@ -25,7 +25,7 @@ describe("DeleteTable", () => {
     }
   });
 
-  /** Rows of items and local indexes, over all partitions. */
+  /** Counts the table's item and local index rows across all partitions. */
   async function rowsOf(tableId: number): Promise<number> {
     let count = 0;
     for (let p = 0; p < node.partitions.partitionCount; p++) {

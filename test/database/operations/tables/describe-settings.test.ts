@@ -1,4 +1,4 @@
-/** Operations that tools call after every deployment, and whose answers are the same for every table or cluster. */
+/** Tests operations that tools call after every deployment and that return fixed responses. */
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
@@ -35,7 +35,7 @@ describe("descriptions of settings", () => {
       code: "TableNotFoundException",
       message: "Table not found: Missing",
     });
-    // Before the description, and again before the refusal.
+    // Once before describing the table, and again before rejecting the request.
     expect(refreshed).toHaveBeenCalledTimes(2);
   });
 

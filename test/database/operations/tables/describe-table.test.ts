@@ -3,7 +3,7 @@ import { throttled } from "../../../../core/errors.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
-/** Longer than figures are shown before they are asked for again. */
+/** Longer than table stats are cached. */
 const LATER_MS = 10_000;
 
 describe("DescribeTable", () => {

@@ -1,4 +1,4 @@
-/** What CreateTable, UpdateTable and DescribeTable have to say about a table's stream. */
+/** Tests stream settings in CreateTable, UpdateTable and DescribeTable. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable, tableRequest } from "../../../support/tables.js";

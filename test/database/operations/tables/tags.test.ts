@@ -1,4 +1,3 @@
-/** TagResource, UntagResource and ListTagsOfResource: one makes little sense without the others. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";

@@ -1,4 +1,3 @@
-/** UpdateTimeToLive and DescribeTimeToLive as programs use them: through the AWS SDK. */
 import {
   DescribeTimeToLiveCommand,
   ResourceNotFoundException,

@@ -1,4 +1,4 @@
-/** UpdateTimeToLive and DescribeTimeToLive, with the states that the keeper moves a table's expiry through. */
+/** Tests UpdateTimeToLive and DescribeTimeToLive in each state of a table's TTL index. */
 import { beforeEach, describe, expect, it } from "vitest";
 import {
   attachmentsOf,
@@ -24,7 +24,7 @@ describe("the expiry of a table's items", () => {
     return message;
   };
   const description = async () => (await node.run("DescribeTimeToLive", { TableName })).TimeToLiveDescription;
-  /** What the keeper does when all partitions have come as far. */
+  /** Simulates the background task that advances the state once all partitions have caught up. */
   const reach = (state: AttachmentState | "gone") =>
     node.tables.change(TableName, ({ table }) => {
       const { expiry, ...others } = attachmentsOf(table);

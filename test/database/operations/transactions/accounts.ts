@@ -1,4 +1,4 @@
-/** Actions on the table Accounts, whose key is `id:S`, and ways to get a node into the states that refuse them. */
+/** Builds actions on the table Accounts (key `id:S`), and puts a node into the states that reject them. */
 import { onTestFinished, vi } from "vitest";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { collectionKey } from "../../../../database/records/record-key.js";
@@ -9,7 +9,7 @@ import { createTable } from "../../../support/tables.js";
 
 export const TableName = "Accounts";
 export const TABLE_ARN = `arn:aws:dynamodb:us-east-1:000000000000:table/${TableName}`;
-/** Enough to be in several partitions. */
+/** Enough ids to span several partitions. */
 export const IDS = ["a", "b", "c", "d", "e", "f"];
 
 export const NONE = { Code: "None" };
@@ -21,7 +21,7 @@ export const account = (id: string, balance: number) => ({ id: { S: id }, balanc
 export const put = (id: string, balance = 0, more: object = {}) => ({
   Put: { TableName, Item: account(id, balance), ...more },
 });
-/** Of an item that has exactly so many bytes. */
+/** Builds a Put for an item of exactly this size. */
 export const putSized = (id: string, bytes: number) => ({
   Put: { TableName, Item: { id: { S: id }, t: { S: "x".repeat(bytes - `id${id}t`.length) } } },
 });
@@ -41,7 +41,7 @@ export const get = (id: string, more: object = {}) => ({ Get: { ...keyOf(id), ..
 export const numbered = <T>(length: number, make: (id: string) => T): T[] =>
   Array.from({ length }, (_, i) => make(`${i}`));
 
-/** The error that the SDK throws for these reasons. */
+/** Returns the error that the SDK throws for these cancellation reasons. */
 export function canceledFor(
   ...reasons: readonly { Code: string; Message?: string; Item?: object }[]
 ): object {
@@ -53,7 +53,7 @@ export function canceledFor(
   };
 }
 
-/** A node on which each of `IDS` has a balance of 10. It stops with the test. */
+/** Starts a node with a balance of 10 for each of `IDS`. It stops when the test ends. */
 export async function startAccounts(partitionCount = 8): Promise<SdkNode> {
   const sdk = await SdkNode.start(new SingleNode({ partitionCount }));
   onTestFinished(() => sdk.stop());
@@ -69,7 +69,10 @@ export async function balances(sdk: SdkNode): Promise<Record<string, number>> {
   );
 }
 
-/** Starts a transaction and holds it, with its items locked, just before its decision. The result lets it finish. */
+/**
+ * Starts a transaction and pauses it just before its decision, with its items locked. Returns a function that resumes
+ * it.
+ */
 export async function holdBeforeDecision(
   { node }: Pick<SdkNode, "node">,
   send: () => Promise<unknown>,
@@ -94,7 +97,7 @@ export async function holdBeforeDecision(
   });
 }
 
-/** Makes the node believe that an item collection has its 10 GB. */
+/** Fakes an item collection that has reached its 10 GB limit. */
 export async function fillCollection({ node }: SdkNode, table: string, partitionKey: string): Promise<void> {
   const size = Buffer.alloc(6);
   size.writeUIntBE(10 * 1024 ** 3, 0, size.length);
@@ -104,7 +107,7 @@ export async function fillCollection({ node }: SdkNode, table: string, partition
   );
 }
 
-/** Makes the node believe, until the test ends, that its global indexes are too far behind. */
+/** Fakes global indexes that are too far behind, until the test ends. */
 export function fillOutboxes({ node }: SdkNode): void {
   const spy = vi.spyOn(node.feeding, "fullness").mockReturnValue(1);
   onTestFinished(() => spy.mockRestore());

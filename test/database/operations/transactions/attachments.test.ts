@@ -1,4 +1,4 @@
-/** What streams, indexes and time to live make of transactions, through the AWS SDK. */
+/** Tests how transactions affect streams, indexes and time to live, through the AWS SDK. */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Expirer } from "../../../../database/jobs/expirer.js";
 import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
@@ -20,7 +20,7 @@ import {
 const TableName = "Orders";
 
 const keyOf = (pk: string) => ({ pk: { S: pk }, sk: { N: "1" } });
-/** `due` is a key of both indexes, and the time to live. */
+/** `due` is a key in both indexes and also the TTL attribute. */
 const itemOf = (pk: string, due: number) => ({ ...keyOf(pk), due: { N: `${due}` } });
 const put = (pk: string, due: number, more: object = {}) => ({
   Put: { TableName, Item: { ...itemOf(pk, due), ...more } },
@@ -71,7 +71,7 @@ async function start(partitionCount: number): Promise<void> {
 const write = (TransactItems: object[], more: object = {}) =>
   sdk.run("TransactWriteItems", { TransactItems, ...more });
 
-/** The table and both indexes have exactly these items. */
+/** Asserts that the table and both indexes contain exactly these items. */
 async function expectEverywhere(items: readonly object[]): Promise<void> {
   await sdk.node.feed();
   for (const IndexName of [undefined, "local", "global"]) {

@@ -1,4 +1,4 @@
-/** What the AWS SDK gets for items that a transaction holds. */
+/** Tests the AWS SDK's responses for items locked by a transaction. */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import type { SdkNode } from "../../../support/sdk-node.js";

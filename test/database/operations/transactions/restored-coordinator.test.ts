@@ -1,4 +1,7 @@
-/** A coordinator that starts from an older copy of its data directory: its boot count repeats or goes back (R38, T9). */
+/**
+ * Tests a coordinator restored from an older copy of its data directory, so that its boot count repeats or decreases
+ * (R38, T9).
+ */
 import { randomUUID } from "node:crypto";
 import { beforeEach, expect, it, vi } from "vitest";
 import { SeededRandom } from "../../../../core/random.js";

@@ -1,4 +1,4 @@
-/** What a transaction is told when it, or another one with its token or operation id, was sent before. */
+/** Tests the response to a transaction whose token or operation id was used before, by the same or another request. */
 import { setImmediate } from "node:timers/promises";
 import { beforeEach, expect, it, vi } from "vitest";
 import { throttled } from "../../../../core/errors.js";
@@ -56,7 +56,7 @@ it("a repeated success writes to all partitions, so that eventual reads wait for
   await write(DEPOSITS);
   const others = finish.mock.calls.length;
   await write(DEPOSITS);
-  // The second attempt also drops its own prepares, at the decider too.
+  // The second attempt also drops its own prepares, including the one in the deciding partition.
   expect(finish).toHaveBeenCalledTimes(others + others + (others + 1));
 });
 

@@ -1,4 +1,4 @@
-/** T13, for requests that have no partition in common: only the claim of their token can tell them apart. */
+/** Tests T13 for requests that share no partition, where only the token claim can detect the mismatch. */
 import { beforeEach, describe, expect, it } from "vitest";
 import { CoveyError, unknownOutcome } from "../../../../core/errors.js";
 import { partitionOfToken, tokenOf } from "../../../../core/token.js";
@@ -14,7 +14,7 @@ const MISMATCH = { code: "IdempotentParameterMismatchException", outcome: "none"
 
 describe("the claim of a token", () => {
   let node: SingleNode;
-  /** Two ids each. Every id, and the claim, has a partition of its own. */
+  /** Two ids each. The four ids and the claim are all in different partitions. */
   let first: string[];
   let second: string[];
 

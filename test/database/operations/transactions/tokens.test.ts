@@ -1,4 +1,3 @@
-/** ClientRequestToken through the AWS SDK. */
 import { setImmediate } from "node:timers/promises";
 import { IdempotentParameterMismatchException } from "@aws-sdk/client-dynamodb";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
@@ -97,7 +96,7 @@ describe.each([1, 8])("a transaction's token on %i partitions", (partitionCount)
     expect(await balances(sdk)).toMatchObject({ a: 12, x: 2 });
   });
 
-  // Without HTTP, so that the two requests interleave.
+  // Bypasses HTTP so that the two requests interleave.
   it("has each of two requests done wholly or not at all that use it at the same time", async () => {
     const random = new SeededRandom(7);
     const anyId = (): string => IDS[Math.floor(random.next() * IDS.length)]!;

@@ -1,4 +1,3 @@
-/** TransactGetItems through the AWS SDK. */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { SdkNode } from "../../../support/sdk-node.js";
 import { createTable } from "../../../support/tables.js";

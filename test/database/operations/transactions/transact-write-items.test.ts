@@ -1,4 +1,4 @@
-/** TransactWriteItems through the AWS SDK. Tokens, conflicts and indexes have their own files. */
+/** Tests TransactWriteItems through the AWS SDK. Tokens, conflicts and indexes have their own files. */
 import { beforeEach, describe, expect, it } from "vitest";
 import type { SdkNode } from "../../../support/sdk-node.js";
 import { createTable } from "../../../support/tables.js";
@@ -33,7 +33,7 @@ describe.each([1, 8])("TransactWriteItems on %i partitions", (partitionCount) =>
   });
 
   const locks = () => sdk.node.partitions.localPartitions().flatMap((replica) => replica.locks());
-  /** Every kind of action, each on the condition that the balance is above `amount`. */
+  /** Builds one action of each kind, all requiring a balance above `amount`. */
   const conditional = (amount: number, more: object = {}) => {
     const members = {
       ConditionExpression: "#b > :amount",
@@ -132,7 +132,7 @@ describe("the limits of TransactWriteItems", () => {
     await expect(write(numbered(45, (id) => add(id, 1)))).rejects.toMatchObject(
       canceledFor(...numbered(45, () => reason)),
     );
-    // A stream could begin before they are finished, and would carry the old items.
+    // Deletes count too, because a stream enabled before they finish would include the old items.
     await expect(write(numbered(45, remove))).rejects.toMatchObject(
       canceledFor(...numbered(45, () => reason)),
     );

@@ -1,4 +1,7 @@
-/** How connections on the fast path end: by time, by their clients, with the server; and what they hold until then. */
+/**
+ * Tests how fast-path connections close (on timeout, by the client, or on shutdown) and the memory they hold until
+ * then.
+ */
 import { once } from "node:events";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Endpoint, LIMITS, type Call } from "../endpoint.js";
@@ -6,7 +9,7 @@ import { RawClient, rawRequest, turns } from "../raw-client.js";
 import { SteppedClock } from "../stepped-clock.js";
 
 const REQUEST = rawRequest('{"id":1}');
-/** More than the system keeps for a client that does not read. */
+/** More than the OS buffers for a client that does not read. */
 const HUGE_BYTES = 16 * 1024 * 1024;
 const TIMED_OUT = "HTTP/1.1 408 Request Timeout\r\nConnection: close\r\n\r\n";
 
@@ -39,7 +42,7 @@ function called(count: number): Promise<void> {
   return expect.poll(() => endpoint.database.calls.length).toBe(count);
 }
 
-/** The database answers when the returned function is called. */
+/** Holds back the database's responses until the returned function is called. */
 function held(): () => void {
   let finish: () => void = () => undefined;
   const finished = new Promise<void>((resolve) => (finish = resolve));
@@ -192,14 +195,14 @@ describe("a client", () => {
     let takenBytes = 0;
     const pump = (): void => {
       client.socket.write(request, (error) => {
-        if (error) return; // The end of the test.
+        if (error) return; // Writes fail once the test ends.
         takenBytes += request.length;
         pump();
       });
     };
     pump();
     await called(1);
-    // What the system takes by itself ends well before that.
+    // Well above what the OS socket buffers can absorb.
     const enoughBytes = 64 * 1024 * 1024;
     for (let before = -1; before !== takenBytes && takenBytes < enoughBytes; await turns(200))
       before = takenBytes;
@@ -230,7 +233,7 @@ describe("a stop", () => {
     slow.write(REQUEST.subarray(0, REQUEST.length - 1));
     await expect.poll(() => endpoint.memory.requests.bytes).toBe(2 * 8 - 1);
     const stopped = endpoint.stop();
-    // Whoever asks for it again does not cut off what the first one lets finish.
+    // A second stop must not abort the requests that the first one is waiting for.
     await endpoint.stop();
     finish();
     slow.write(REQUEST.subarray(REQUEST.length - 1));

@@ -1,4 +1,4 @@
-/** What is read and answered on the bare socket, what goes over to node:http, and that no client can tell which it was. */
+/** Tests which requests are served on the raw socket and which go to node:http. Clients must not see a difference. */
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -16,7 +16,7 @@ async function connected(): Promise<RawClient> {
   return client;
 }
 
-/** Answers with the input's `id`, and as much text as its `bytes` says. */
+/** Returns the input's `id` and `bytes` bytes of text. */
 const echo = ({ input }: Call): unknown => {
   const { id, bytes = 0 } = input as { id: number; bytes?: number };
   return { id, text: "é".repeat(bytes / 2) };
@@ -196,7 +196,7 @@ describe("requests one behind the other", () => {
   });
 });
 
-/** A request whose body comes in chunks, which no SDK does. */
+/** Builds a request with a chunked body, which no SDK sends. */
 function chunked(body: string): Buffer {
   const [head] = rawRequest("")
     .toString("latin1")
@@ -208,7 +208,7 @@ function chunked(body: string): Buffer {
   return Buffer.from(`${head}transfer-encoding: chunked\r\n\r\n${chunks.join("")}`);
 }
 
-/** Names of headers may differ in case, which this client needs to send one twice. */
+/** The names differ in case so that this client can send the header twice. */
 const TWO_ACCEPT_ENCODINGS = { "accept-encoding": "identity", "Accept-Encoding": "gzip" };
 
 describe("answers", () => {
@@ -309,7 +309,8 @@ describe("any requests, in any pieces", () => {
         endpoint.database.answer = late ? (call) => turns(1).then(() => echo(call)) : echo;
         const before = await endpoint.handedOver();
         const client = await RawClient.connect(endpoint.port);
-        // A client that asks and does not wait gets its leave to go on in the middle of a long answer from node:http.
+        // If a client sends Expect without waiting, node:http can put the 100 Continue in the middle of a long
+        // response.
         const bytesOf = (id: number) => (kinds[id] === "asking" ? 0 : answerBytes[id]!);
         const bytes = Buffer.concat(kinds.map((one, id) => requestOf(one, id, bytesOf(id))));
         const ends = cuts.map((cut) => Math.floor(cut * bytes.length)).sort((a, b) => a - b);

@@ -4,7 +4,7 @@ import { RequestGather } from "../../../../node/http/fast-path/request-gather.js
 import { Endpoint } from "../endpoint.js";
 import { RawClient, rawRequest, turns } from "../raw-client.js";
 
-/** Time passes and turns end only when the test says so. */
+/** A clock whose time and event-loop turns only advance when the test says so. */
 class HeldClock extends SystemClock {
   nowMs = 0;
   readonly due: (() => void)[] = [];

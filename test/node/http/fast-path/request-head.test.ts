@@ -1,6 +1,6 @@
 /**
- * What the fast path takes for the head of a request, and that it is never more than what `node:http` takes, nor read in
- * another way: two readers that differ about where a request ends are how requests are smuggled.
+ * Tests the fast path's header parser. It must never accept more than `node:http` does, or parse a request differently.
+ * Two parsers that disagree on where a request ends allow request smuggling.
  */
 import { createServer } from "node:http";
 import { Duplex } from "node:stream";
@@ -51,7 +51,7 @@ function headOf(lines: readonly string[]): Buffer {
   return Buffer.from(`${lines.join("\r\n")}\r\n\r\n`, "latin1");
 }
 
-/** LEAST with a line after its others. */
+/** Returns `LEAST` with one more header line. */
 function withLine(line: string): Buffer {
   return headOf([...LEAST, line]);
 }
@@ -205,7 +205,7 @@ describe("left to node:http is", () => {
     const { length } = REQUEST_LINE;
     const bytes = headOf(LEAST);
     for (let at = bytes.indexOf("\r"); at >= 0; at = bytes.indexOf("\r", at + 1)) {
-      if (at === bytes.length - 4) continue; // Without it the head does not end, which is the next test's.
+      if (at === bytes.length - 4) continue; // Removing this one leaves the head incomplete, which the next test covers.
       const without = Buffer.concat([bytes.subarray(0, at), bytes.subarray(at + 1)]);
       expect([OTHER, INCOMPLETE], String(at > length)).toContain(readHead(without));
     }
@@ -287,7 +287,7 @@ const mutatedHead = fc
     return bytes;
   });
 
-/** What is no head to the fast path is another's business; what is one has to be the same one to `node:http`. */
+/** The fast path may decline any head, but it must parse the ones it accepts exactly as `node:http` does. */
 describe("of heads near those of SDKs", () => {
   it("none is taken that node:http would refuse, or read in another way", async () => {
     const seen = { taken: 0, other: 0, incomplete: 0 };
@@ -300,7 +300,7 @@ describe("of heads near those of SDKs", () => {
         }
         seen.taken++;
         const { headers, bodyStart } = head;
-        // A body longer than can be sent here is cut: what matters is that node:http waits for the same length.
+        // Truncate very long bodies. We only need to see that node:http expects the same length.
         const bodyBytes = Math.min(head.bodyBytes, 5_000);
         const body = Buffer.alloc(bodyBytes, "GET /smuggled HTTP/1.1\r\nHost: a\r\n\r\n");
         const all = Buffer.concat([bytes.subarray(0, bodyStart), body, NEXT]);
@@ -338,7 +338,7 @@ interface NodeRequest {
   body: Buffer | undefined;
 }
 
-/** The requests that `node:http` finds in what a connection brings; the body is missing when it is not complete. */
+/** Returns the requests that `node:http` parses from these bytes. An incomplete body is undefined. */
 function readByNode(bytes: Buffer): Promise<readonly NodeRequest[]> {
   return new Promise((resolve) => {
     const requests: NodeRequest[] = [];
@@ -359,7 +359,7 @@ function readByNode(bytes: Buffer): Promise<readonly NodeRequest[]> {
         one.body = Buffer.concat(chunks);
         response.end();
       });
-      request.on("error", () => undefined); // Its body is cut short; the test looks at what came.
+      request.on("error", () => undefined); // The body was truncated. The test checks the part that arrived.
     });
     const socket = new Duplex({
       read: () => undefined,

@@ -1,4 +1,4 @@
-/** The time spent on a principal's refused requests is limited (W9). */
+/** Tests the CPU budget for a principal's rejected requests (W9). */
 import { constants } from "node:http2";
 import { gzipSync } from "node:zlib";
 import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
@@ -48,7 +48,7 @@ describe("over HTTP", () => {
     return () => endpoint.stop();
   });
 
-  /** Resolves to how the last one ended. */
+  /** Sends the request `times` times and resolves to the last response's body. */
   async function send(request: Buffer, times = 1): Promise<string> {
     let text = "";
     for (let i = 0; i < times; i++) {
@@ -127,7 +127,7 @@ describe("over gRPC", () => {
     ["GetItemRequest", path],
     ["PipelineRequest", pipelineMethod.path],
   ] as const)("serves an allowed %s whose decoding has used up the allowance", async (type, method) => {
-    // One long refusal is excused.
+    // A single expensive rejection is tolerated.
     costMs = 300;
     expect(await call(nobody)).toBe("7");
     const somebody = world.user("nobody", "*");

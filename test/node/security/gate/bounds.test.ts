@@ -1,4 +1,4 @@
-/** What strangers can make the gate do or keep is bounded. */
+/** Tests the limits on the work and memory that unauthenticated clients can cost the gate. */
 import { mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

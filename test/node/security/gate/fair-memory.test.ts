@@ -1,4 +1,4 @@
-/** One principal cannot take all of the memory for requests or answers (W10). */
+/** One principal cannot take all the memory for requests or responses (W10). */
 import { expect, it, onTestFinished } from "vitest";
 import { databaseService, pipelineMethod } from "../../../../proto/services.js";
 import { Endpoint } from "../../http/endpoint.js";

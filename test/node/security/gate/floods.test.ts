@@ -1,4 +1,6 @@
-/** Strangers give way on every port (W5, W6), and cannot cause much work with few bytes (W7). */
+/**
+ * On every port, unauthenticated connections are evicted first (W5, W6) and cannot cause much work with few bytes (W7).
+ */
 import { once } from "node:events";
 import { connect as connectHttp2, type ClientHttp2Session } from "node:http2";
 import { connect, type Socket } from "node:net";
@@ -23,7 +25,7 @@ const secrets = new ClusterSecrets([new ClusterSecret()]);
 const tls = tlsOf(secrets);
 const PATIENT = { timeout: 10_000 };
 
-/** With TLS if there are options for it. */
+/** Connects, using TLS if `options` is given. */
 async function open(port: number, options?: ConnectionOptions): Promise<Socket> {
   const socket: Socket = options
     ? connectTls({ host, port, rejectUnauthorized: false, ...options })

@@ -31,7 +31,7 @@ beforeEach(async () => {
   };
   fixture.database.answer = ({ operation, context }) => {
     context.authorize!({ action: `dynamodb:${operation}`, resource: "*" });
-    // Enough to keep a follower going.
+    // The minimum that a stream follower needs to continue.
     return {
       StreamDescription: { Shards: [{ ShardId: "s" }] },
       ShardIterator: "i",
@@ -51,7 +51,7 @@ function signed(path: string, options: Partial<SigningOptions> = {}): Metadata {
   return Metadata.fromHttp2Headers(headers);
 }
 
-/** Calls a method of any kind with an empty message, and resolves to "OK" or the error's code. */
+/** Calls any method with an empty message, and resolves to "OK" or the error code. */
 function call(path: string, metadata = new Metadata(), staysOpen = false): Promise<string> {
   const same = (bytes: Buffer): Buffer => bytes;
   const stream = fixture.client.makeBidiStreamRequest(path, same, same, metadata).resume();
@@ -69,7 +69,7 @@ function clientWith(credentials: CredentialsSource | undefined): CoveyClient {
 }
 
 it("refuses every method without a signature, or with one for another method or port", async () => {
-  // Keeps the connection open (W7), and must do nothing for the calls that follow.
+  // This call keeps the connection open (W7), but must not authenticate the calls that follow.
   await call(clusterService.GetStatus.path, signed(clusterService.GetStatus.path));
   for (const { path } of Object.values({ ...databaseService, ...clusterService })) {
     world.clock.nowMs += 1_000;

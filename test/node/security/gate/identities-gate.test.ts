@@ -1,4 +1,4 @@
-/** The gate in front of real identities and the real IAM API. */
+/** Tests the gate with real identities and the real IAM API. */
 import { beforeEach, expect, it, vi } from "vitest";
 import { IamApi } from "../../../../access/iam/iam-api.js";
 import { answerForm } from "../../../../node/http/form-requests.js";

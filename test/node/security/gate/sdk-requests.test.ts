@@ -42,7 +42,7 @@ const endpoint = new Endpoint({
 beforeAll(async () => void (await endpoint.start()));
 afterAll(() => endpoint.stop());
 
-/** `frame`: a change makes it another HTTP request, or none. `name` and `value`: of what the signature covers. */
+/** Changing a `frame` byte alters or breaks the HTTP framing. `name` and `value` bytes are covered by the signature. */
 type Part = "unsigned" | "frame" | "name" | "value";
 
 function partsOf(lines: readonly string[]): Part[] {
@@ -64,7 +64,7 @@ function changed(bytes: Buffer, at: number, mask: number): Buffer {
   return copy;
 }
 
-/** Undefined if the fast path does not take the bytes for a request. */
+/** Returns undefined if the fast path does not recognize the bytes as a request. */
 function verdictOn(bytes: Buffer): string | undefined {
   const head = readHead(bytes);
   if (typeof head === "symbol") return undefined;
@@ -118,7 +118,7 @@ describe.each(RECORDED)("$operation of $sdk", ({ lines, operation }) => {
         const { status, text } = await client.answer();
         if (status !== 400 || !REFUSAL.test(text)) expect.fail(`byte ${at}: ${status} ${text}`);
       } else if (part !== "unsigned") {
-        // The server may wait for the rest of what it takes this for.
+        // Use a separate connection, because the server may wait for more bytes of the altered request.
         const other = await RawClient.connect(endpoint.port);
         other.socket.end(changed(bytes, at, 1));
         await other.closed;

@@ -1,4 +1,4 @@
-/** Signed requests on bare connections, for tests that misbehave as no client library would. */
+/** Sends signed requests on raw connections, for tests that misbehave in ways no client library would. */
 import { connect, type ClientHttp2Session, type ClientHttp2Stream, type Settings } from "node:http2";
 import { onTestFinished } from "vitest";
 import type { Credentials } from "../../../../core/signature.js";

@@ -1,4 +1,4 @@
-/** A real gate with keys that a test hands out, and time that stands still until the test moves it. */
+/** A real gate with test-issued keys and a manually advanced clock. */
 import { AuditLog } from "../../../../access/audit-log.js";
 import type { AccessKey } from "../../../../access/principal.js";
 import {
@@ -45,14 +45,14 @@ export class TestGate {
   };
   readonly freshness = { recent: (): Promise<void> | undefined => undefined };
   readonly gate: Gate;
-  /** May do everything. */
+  /** A user with all permissions. */
   readonly alice = this.user("alice", "*");
 
   constructor(authentication: Authentication = "verify") {
     this.gate = new Gate({ ...this, authentication });
   }
 
-  /** Adds or replaces a user who is allowed `action`. */
+  /** Adds or replaces a user with permission for `action`. */
   user(name: string, action: string, more: Partial<AccessKey & Credentials> = {}): Credentials {
     const policy = { Version: "2012-10-17", Statement: [{ Effect: "Allow", Action: action, Resource: "*" }] };
     const arn = `arn:aws:iam::000000000000:user/${name}`;
