@@ -8,7 +8,7 @@ import { injected, pure } from "./.dependency-cruiser.js";
 const worldly = [
   "gossip/resolver.ts",
   "gossip/sockets.ts",
-  "cluster/founding/founding.ts",
+  "cluster/bootstrap/bootstrap-driver.ts",
   "access/secret/secret-source.ts",
 ];
 

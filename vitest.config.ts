@@ -5,8 +5,8 @@ import { HEAP_FLAGS } from "./test/simulator/seeds/heap-flags.js";
 /** Long computations with no real timers or sockets: it does not matter to them how slowly they run (test/harness/run.ts). */
 const SIMULATIONS = [
   "test/{simulator,explorer}/**/*.test.ts",
-  "test/cluster/founding/bootstrap.test.ts",
-  "test/mutants/workshop.test.ts",
+  "test/cluster/bootstrap/bootstrap.test.ts",
+  "test/mutants/mutant-runner.test.ts",
   "test/ring/placement.test.ts",
 ];
 

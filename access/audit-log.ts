@@ -25,7 +25,7 @@ const REPEATS_MS = 60_000;
  * refusals of authenticated ones.
  */
 const REFUSALS_MAX = 1_000;
-const STRANGERS_MAX = 200;
+const UNAUTHENTICATED_MAX = 200;
 /** Large enough for a 20 KB resource policy plus the longest other parameters, even if every character is escaped. */
 const PARAMETERS_LENGTH_MAX = 65_536;
 const OTHERS: AuditEvent = { service: "covey", name: "OtherRefusals" };
@@ -56,7 +56,7 @@ export class AuditLog {
     const known = this.#refusals.get(kind);
     if (known !== undefined) {
       known.repeats++;
-    } else if (this.#refusals.size >= (principal === undefined ? STRANGERS_MAX : REFUSALS_MAX)) {
+    } else if (this.#refusals.size >= (principal === undefined ? UNAUTHENTICATED_MAX : REFUSALS_MAX)) {
       this.#others++;
     } else {
       this.#refusals.set(kind, { event, repeats: 0 });

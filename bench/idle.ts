@@ -36,7 +36,7 @@ const { values } = parseArgs({
   },
 });
 
-interface IdleFigures extends MemoryUse {
+interface IdleStats extends MemoryUse {
   readonly build: string;
   readonly node: number;
   /** Percentage of one core. */
@@ -62,11 +62,11 @@ try {
     await prepare(cluster);
   }
   await sleep(Number(values.settle) * 1_000);
-  const figures = await measure(Number(values.seconds) * 1_000);
-  console.log(table(figures));
+  const stats = await measure(Number(values.seconds) * 1_000);
+  console.log(table(stats));
   if (values.json !== undefined) {
     const { tables, load, seconds, secure } = values;
-    const results = { machine: describeMachine(), tables, load, seconds, secure, figures };
+    const results = { machine: describeMachine(), tables, load, seconds, secure, stats };
     await writeFile(values.json, `${JSON.stringify(results, undefined, 2)}\n`);
   }
 } finally {
@@ -109,7 +109,7 @@ async function createTable(client: CoveyClient, TableName: string): Promise<void
   });
 }
 
-async function measure(durationMs: number): Promise<IdleFigures[]> {
+async function measure(durationMs: number): Promise<IdleStats[]> {
   const nodes = Array.from(clusters, ([build, { processIds }]) =>
     processIds.map((pid, index) => ({ build, node: index + 1, pid })),
   ).flat();
@@ -140,8 +140,8 @@ function difference(before: readonly ThreadUse[], after: readonly ThreadUse[]): 
   });
 }
 
-function table(figures: readonly IdleFigures[]): string {
-  const rows = figures.map((found) => [
+function table(stats: readonly IdleStats[]): string {
+  const rows = stats.map((found) => [
     `node ${found.node}, ${found.build}`,
     found.cpuPercent.toFixed(2),
     found.wakesPerSecond.toFixed(0),

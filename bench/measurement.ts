@@ -97,6 +97,6 @@ function timesSince(before: ReadonlyMap<string, number>, after: ReadonlyMap<stri
   return new Map([...after].map(([name, time]) => [name, time - (before.get(name) ?? 0)]));
 }
 
-function rounded(figure: number): number {
-  return Math.round(figure * 10) / 10;
+function rounded(stat: number): number {
+  return Math.round(stat * 10) / 10;
 }

@@ -10,7 +10,7 @@ import { parseArgs } from "node:util";
 import type { Credentials } from "../core/signature.js";
 import { BenchCluster } from "./cluster/bench-cluster.js";
 import { fillTable } from "./cluster/bench-table.js";
-import { costsInTurns, meanAndError } from "./cluster/side-by-side.js";
+import { alternatingCosts, meanAndError } from "./cluster/side-by-side.js";
 import { TABLE } from "./load/items.js";
 import { LoadProcess } from "./load/load-process.js";
 
@@ -71,7 +71,7 @@ try {
       }),
     );
     try {
-      print(operation, await costsInTurns(sides, Number(values.rounds)));
+      print(operation, await alternatingCosts(sides, Number(values.rounds)));
     } finally {
       for (const { load } of sides) await load.stop();
     }

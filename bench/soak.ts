@@ -97,7 +97,7 @@ async function soak(calls: readonly Call[], observer: Observer): Promise<void> {
   for (let minute = 0; minute < minutes && !signal.aborted; minute++) {
     const forMs = Math.min(1, minutes - minute) * MINUTE_MS;
     const result = await runLoad(session, { workers: calls.length, rate }, forMs, signal);
-    for (const figure of ["operations", "errors", "elapsedMs"] as const) totals[figure] += result[figure];
+    for (const stat of ["operations", "errors", "elapsedMs"] as const) totals[stat] += result[stat];
     if (result.firstError !== undefined) console.log(`first error: ${result.firstError}`);
     if (minute + 1 >= minutes || signal.aborted) await sleep(SAMPLE_MS); // Wait for the probes' last samples.
     totals.samples.push(await observer.report(String(minute + 1), result));

@@ -13,32 +13,32 @@ import { addSecretCommands } from "./secret.js";
 import { addPolicyCommand } from "./policy-check.js";
 import { addProvisionCommands } from "./provision/command.js";
 import { showStatus } from "./status.js";
-import { CommandError, EXIT_FAILED, type Surroundings } from "./surroundings.js";
+import { CommandError, EXIT_FAILED, type CommandContext } from "./command-context.js";
 
 const DAY_MS = 24 * 3_600_000;
 
-export function addClusterCommands(program: Command, surroundings: Surroundings): void {
+export function addClusterCommands(program: Command, context: CommandContext): void {
   const add = (usage: string, description: string): Command =>
     withConnectionOptions(program.command(usage))
       .description(description)
-      .option("--admin <host:port>", "admin port of the node", surroundings.adminAddress);
+      .option("--admin <host:port>", "admin port of the node", context.adminAddress);
 
-  addSecretCommands(program, surroundings, report);
+  addSecretCommands(program, context, report);
 
-  add("drain", "prepare a node to stop: other nodes take over as proposers, and it reports not ready")
+  add("drain", "prepare a node to stop: other nodes take over as leaders, and it reports not ready")
     .addOption(durationOption("--timeout", "how long to wait for the handover", { defaultMs: 60_000 }))
     .addOption(
       durationOption("--linger", "wait at least this long, for load balancers to notice", { defaultMs: 0 }),
     )
-    .action((options: DrainOptions) => report(drain(options, surroundings)));
+    .action((options: DrainOptions) => report(drain(options, context)));
 
   add("status", "show the members of the cluster, its partitions and the moves in progress")
     .option("--json", "print JSON")
-    .action((options: { admin: string; json?: true }) => report(showStatus(options, surroundings)));
+    .action((options: { admin: string; json?: true }) => report(showStatus(options, context)));
 
   add("admin <path> [json]", "print a page of the admin port, such as /topology, or post JSON to it").action(
     (path: string, json: string | undefined, options: { admin: string }) =>
-      report(printPage({ path, json }, options, surroundings)),
+      report(printPage({ path, json }, options, context)),
   );
 
   const addChange = (usage: string, description: string): Command =>
@@ -48,33 +48,33 @@ export function addClusterCommands(program: Command, surroundings: Surroundings)
   const changeNode =
     (change: "decommission" | "recommission") =>
     (node: string, options: ChangeOptions): Promise<void> =>
-      report(changeMembers({ change, node }, options, surroundings));
+      report(changeMembers({ change, node }, options, context));
   addChange(
     "decommission <node>",
     "move all data of a node to others, and remove it from the cluster",
   ).action(changeNode("decommission"));
   addChange("recommission <node>", "cancel the decommission of a node").action(changeNode("recommission"));
   addChange("rebalance", "give every node its share of the partitions").action((options: ChangeOptions) =>
-    report(changeMembers({ change: "rebalance" }, options, surroundings)),
+    report(changeMembers({ change: "rebalance" }, options, context)),
   );
   addChange("set-replication-factor", "change how many replicas each partition has")
     .argument("<replicas>", "3 survive the loss of one node, 5 the loss of two", parseReplicas)
     .action((replicationFactor: number, options: ChangeOptions) =>
-      report(changeMembers({ change: "setReplicationFactor", replicationFactor }, options, surroundings)),
+      report(changeMembers({ change: "setReplicationFactor", replicationFactor }, options, context)),
     );
   addChange("update-members", "apply the names and zones that the nodes were restarted with").action(
-    (options: ChangeOptions) => report(changeMembers({ change: "updateMembers" }, options, surroundings)),
+    (options: ChangeOptions) => report(changeMembers({ change: "updateMembers" }, options, context)),
   );
 
   add("undrain", "return a drained node to service").action((options: { admin: string }) =>
-    report(undrain(options, surroundings)),
+    report(undrain(options, context)),
   );
 
-  addIdentityCommands(program, surroundings, report);
-  addPolicyCommand(program, surroundings, report);
-  addKeysCommands(program, surroundings, report);
-  addProvisionCommands(program, surroundings, report);
-  addAutoscaleCommand(program, surroundings, report);
+  addIdentityCommands(program, context, report);
+  addPolicyCommand(program, context, report);
+  addKeysCommands(program, context, report);
+  addProvisionCommands(program, context, report);
+  addAutoscaleCommand(program, context, report);
 }
 
 /** The node checks the range. */

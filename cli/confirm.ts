@@ -1,5 +1,5 @@
 import { createInterface } from "node:readline/promises";
-import { CommandError } from "./surroundings.js";
+import { CommandError } from "./command-context.js";
 
 /** Asks a yes/no question on the terminal. Throws CommandError if stdin is not a terminal. */
 export async function confirm(question: string): Promise<boolean> {

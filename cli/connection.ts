@@ -15,7 +15,7 @@ import type { CoveyClientOptions } from "../client/index.js";
 import type { Clock } from "../core/clock.js";
 import { signRequest, type Credentials } from "../core/signature.js";
 import { SystemClock } from "../core/system.js";
-import { CommandError } from "./surroundings.js";
+import { CommandError } from "./command-context.js";
 
 const TIMEOUT_MS = 60_000;
 /** The same reload intervals that nodes use. */

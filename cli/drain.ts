@@ -2,7 +2,7 @@
 import { AdminClient, DEFAULT_TIMEOUT_MS } from "./admin/admin-client.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
-import { CommandError, EXIT_TIMEOUT, type Surroundings } from "./surroundings.js";
+import { CommandError, EXIT_TIMEOUT, type CommandContext } from "./command-context.js";
 import { pause } from "../core/pause.js";
 
 export interface DrainOptions extends ConnectionOptions {
@@ -14,7 +14,7 @@ export interface DrainOptions extends ConnectionOptions {
 
 export async function drain(
   { admin, timeout, linger, ...options }: DrainOptions,
-  { clock, print }: Surroundings,
+  { clock, print }: CommandContext,
 ): Promise<void> {
   const untilMs = clock.monotonicMs() + linger;
   const client = new AdminClient(admin, Connection.of(options));
@@ -27,16 +27,16 @@ export async function drain(
   if (lingerMs > 0) await pause(clock, lingerMs);
   if (!handedOver)
     throw new CommandError(
-      `after ${formatDuration(timeout)}, the node is still the proposer of ${leading} partitions`,
+      `after ${formatDuration(timeout)}, the node is still the leader of ${leading} partitions`,
       EXIT_TIMEOUT,
     );
   const rest = leading === 0 ? "" : `, except for ${leading} that no other node can take over`;
-  print(`drained: other nodes are the proposers of its partitions${rest}\n`);
+  print(`drained: other nodes are the leaders of its partitions${rest}\n`);
 }
 
 export async function undrain(
   { admin, ...options }: ConnectionOptions & { readonly admin: string },
-  { print }: Surroundings,
+  { print }: CommandContext,
 ): Promise<void> {
   await new AdminClient(admin, Connection.of(options)).call("undrain", {});
   print("the node is back in service\n");

@@ -1,12 +1,12 @@
 /** The commands that change the topology: each shows a plan, commits it, and waits until the last partition has moved. */
 import { AdminError } from "./admin/admin-client.js";
-import { AnyNode } from "./admin/any-node.js";
+import { FailoverClient } from "./admin/failover-client.js";
 import type { RouteInput, RouteOutput } from "../node/admin/api/routes.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
-import { counted, formatBytes } from "./figures.js";
+import { counted, formatBytes } from "./format.js";
 import { describeMoves, describeWarnings } from "./status.js";
-import { CommandError, EXIT_TIMEOUT, type Surroundings } from "./surroundings.js";
+import { CommandError, EXIT_TIMEOUT, type CommandContext } from "./command-context.js";
 import { pause } from "../core/pause.js";
 
 type TopologyView = RouteOutput<"topology">;
@@ -25,11 +25,11 @@ const REPORT_MS = 5_000;
 export async function changeMembers(
   change: RouteInput<"plan">,
   options: ChangeOptions,
-  surroundings: Surroundings,
+  context: CommandContext,
 ): Promise<void> {
-  const cluster = new AnyNode([options.admin], Connection.of(options));
+  const cluster = new FailoverClient([options.admin], Connection.of(options));
   // The node given by --admin may be the one that is leaving.
-  await cluster.meetOthers();
+  await cluster.discoverMembers();
   const { members, epoch } = await cluster.ask((node) => node.call("topology"));
   const leaving =
     change.change === "decommission"
@@ -37,13 +37,13 @@ export async function changeMembers(
       : undefined;
   const isAgreed = options.yes === true;
   let sinceEpoch: number | undefined = epoch;
-  if (leaving?.state === "leaving") surroundings.print(`${leaving.name} is already leaving\n`);
-  else sinceEpoch = await commitPlan(cluster, change, { members, isAgreed }, surroundings);
+  if (leaving?.state === "leaving") context.print(`${leaving.name} is already leaving\n`);
+  else sinceEpoch = await commitPlan(cluster, change, { members, isAgreed }, context);
   if (sinceEpoch === undefined) return;
   const hasEnded = (topology: TopologyView): boolean =>
     topology.epoch >= sinceEpoch && (leaving === undefined ? isAtRest(topology) : hasLeft(topology, leaving));
-  await untilEnded(cluster, hasEnded, options.timeout, surroundings);
-  surroundings.print("done\n");
+  await untilEnded(cluster, hasEnded, options.timeout, context);
+  context.print("done\n");
 }
 
 /** Throws CommandError if the decommission was canceled. */
@@ -56,10 +56,10 @@ function hasLeft({ members }: TopologyView, { nodeId, name }: TopologyView["memb
 
 /** Resolves to the epoch of the resulting topology, or undefined if there is nothing to do. */
 async function commitPlan(
-  cluster: AnyNode,
+  cluster: FailoverClient,
   change: RouteInput<"plan">,
   { members, isAgreed }: { readonly members: TopologyView["members"]; readonly isAgreed: boolean },
-  { confirm, print }: Surroundings,
+  { confirm, print }: CommandContext,
 ): Promise<number | undefined> {
   const plan = await cluster.ask((node) => node.call("plan", change));
   print(describePlan(plan, members));
@@ -96,15 +96,15 @@ export function isAtRest({ partitions }: Pick<TopologyView, "partitions">): bool
 }
 
 async function untilEnded(
-  cluster: AnyNode,
+  cluster: FailoverClient,
   hasEnded: (topology: TopologyView) => boolean,
   timeoutMs: number,
-  { clock, print }: Surroundings,
+  { clock, print }: CommandContext,
 ): Promise<void> {
   const startedMs = clock.monotonicMs();
   let reported = { text: "", atMs: -Infinity };
   for (;;) {
-    const topology = await lookAt(cluster);
+    const topology = await fetchTopology(cluster);
     if (topology !== undefined && hasEnded(topology)) return;
     const nowMs = clock.monotonicMs();
     if (nowMs - startedMs > timeoutMs)
@@ -122,7 +122,7 @@ async function untilEnded(
 }
 
 /** Returns undefined if no node responds. That may be transient, and the plan is already committed. */
-async function lookAt(cluster: AnyNode): Promise<TopologyView | undefined> {
+async function fetchTopology(cluster: FailoverClient): Promise<TopologyView | undefined> {
   try {
     return await cluster.ask((node) => node.call("topology"));
   } catch (error) {

@@ -5,7 +5,7 @@ import { DEFAULT_ARN_SCOPE, type ArnScope } from "../core/ids.js";
 import { unmatchableArnProblem } from "../access/policies/unmatchable-arns.js";
 import { compilePolicy, type PolicyKind } from "../access/policies/policy.js";
 import { policyWarnings } from "../access/policies/warnings.js";
-import { CommandError, type Surroundings } from "./surroundings.js";
+import { CommandError, type CommandContext } from "./command-context.js";
 
 interface CheckOptions extends ArnScope {
   readonly kind: PolicyKind;
@@ -14,7 +14,7 @@ interface CheckOptions extends ArnScope {
 
 export function addPolicyCommand(
   program: Command,
-  { print }: Pick<Surroundings, "print">,
+  { print }: Pick<CommandContext, "print">,
   report: (done: Promise<void>) => Promise<void>,
 ): void {
   program
@@ -44,7 +44,7 @@ export function addPolicyCommand(
 async function check(
   file: string,
   { kind, strict, region, accountId }: CheckOptions,
-  print: Surroundings["print"],
+  print: CommandContext["print"],
 ): Promise<void> {
   const json = await readFile(file, "utf8").catch((error: Error) => {
     throw new CommandError(`cannot read ${file}: ${error.message}`);

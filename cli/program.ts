@@ -128,8 +128,8 @@ async function start(
 
 function helpOf(name: SettingName): string {
   const standard = defaultOf(name);
-  const need = standard === undefined ? "required" : `default: ${standard}`;
-  return `${descriptionOf(name).summary} (${variableOf(name)}; ${need})`.replaceAll("`", "");
+  const permission = standard === undefined ? "required" : `default: ${standard}`;
+  return `${descriptionOf(name).summary} (${variableOf(name)}; ${permission})`.replaceAll("`", "");
 }
 
 /** Joins the lines of an error message, because commander puts its suggestion on a second line. */

@@ -7,8 +7,8 @@ import { authorityCertificates } from "../access/tls/authority.js";
 import { AdminClient, AdminError } from "./admin/admin-client.js";
 import type { RouteOutput } from "../node/admin/api/routes.js";
 import { Connection, secretSourceOf, withConnectionOptions, type ConnectionOptions } from "./connection.js";
-import { counted, table } from "./figures.js";
-import { CommandError, type Surroundings } from "./surroundings.js";
+import { counted, table } from "./format.js";
+import { CommandError, type CommandContext } from "./command-context.js";
 
 interface ClusterOptions extends ConnectionOptions {
   readonly admin: string;
@@ -22,10 +22,10 @@ interface MemberSecrets {
 
 export function addSecretCommands(
   program: Command,
-  surroundings: Surroundings,
+  context: CommandContext,
   report: (done: Promise<void>) => Promise<void>,
 ): void {
-  const { print, adminAddress } = surroundings;
+  const { print, adminAddress } = context;
   const addDerived = (
     name: string,
     description: string,
@@ -52,7 +52,7 @@ export function addSecretCommands(
     withConnectionOptions(secret.command(name))
       .description(description)
       .option("--admin <host:port>", "admin port of any node", adminAddress)
-      .action((options: ClusterOptions) => report(run(options, surroundings)));
+      .action((options: ClusterOptions) => report(run(options, context)));
   add("status", "show the fingerprints of each node's secrets; fails if they differ", showSecrets);
   add("rewrap", "encrypt all stored keys with the first secret, so that the others can be dropped", rewrap);
 }
@@ -67,7 +67,7 @@ async function secretsOf(options: ConnectionOptions): Promise<ClusterSecret[]> {
   );
 }
 
-async function showSecrets(options: ClusterOptions, { print }: Surroundings): Promise<void> {
+async function showSecrets(options: ClusterOptions, { print }: CommandContext): Promise<void> {
   const members = await askMembers(options);
   const rows = members.map(({ name, view }) =>
     typeof view === "string" ? [name, "?", "?"] : [name, view.fingerprints.join(" "), view.inUse.join(" ")],
@@ -80,7 +80,7 @@ async function showSecrets(options: ClusterOptions, { print }: Surroundings): Pr
  * All nodes must agree on the secrets. A node that lacks the first secret could not read the rewrapped keys, and a node
  * with a different first secret would wrap new keys with that one.
  */
-async function rewrap(options: ClusterOptions, { print }: Surroundings): Promise<void> {
+async function rewrap(options: ClusterOptions, { print }: CommandContext): Promise<void> {
   const [first] = await agreedFingerprints(await askMembers(options), options);
   const { rewrapped } = await new AdminClient(options.admin, Connection.of(options)).call("rewrap", {});
   print(`${counted(rewrapped, "key")} rewrapped; all stored keys now use the secret ${first}\n`);

@@ -2,10 +2,10 @@
 import { Registry } from "prom-client";
 import type { Clock } from "../core/clock.js";
 import { CoveyError } from "../core/errors.js";
-import type { SinkFigures } from "../sinks/index.js";
+import type { SinkStats } from "../sinks/index.js";
 import { createHttpServer, listen } from "../node/listener.js";
 import type { Logger } from "../node/logging.js";
-import { figuresOf } from "../node/metrics/figures.js";
+import { metricsOf } from "../node/metrics/collectors.js";
 
 const MINUTE_MS = 60_000;
 const LOST =
@@ -45,10 +45,10 @@ export class SinkReport {
   /**
    * Logs the number of delivered records once a minute, unless it is zero. Returns a function that stops the logging.
    */
-  logProgress(figures: () => SinkFigures): () => void {
+  logProgress(stats: () => SinkStats): () => void {
     let before = 0;
     return this.#clock.every(MINUTE_MS, () => {
-      const { delivered, behindMs } = figures();
+      const { delivered, behindMs } = stats();
       const records = delivered - before;
       before = delivered;
       if (records === 0) return;
@@ -65,16 +65,16 @@ function whatFailed(error: unknown): string {
 /** Serves `/metrics` until it is closed. Rejects with StartError. */
 export async function serveSinkMetrics(
   address: { readonly host: string; readonly port: number },
-  figures: () => SinkFigures,
+  stats: () => SinkStats,
 ): Promise<{ readonly port: number; close(): void }> {
   const registry = new Registry();
-  const counter = figuresOf(registry, "counter");
-  counter("covey_sink_delivered_total", "Changes that the receiver accepted", () => figures().delivered);
-  counter("covey_sink_refused_total", "Changes put in the dead-letter table", () => figures().refused);
-  figuresOf(registry, "gauge")(
+  const counter = metricsOf(registry, "counter");
+  counter("covey_sink_delivered_total", "Changes that the receiver accepted", () => stats().delivered);
+  counter("covey_sink_refused_total", "Changes put in the dead-letter table", () => stats().refused);
+  metricsOf(registry, "gauge")(
     "covey_sink_behind_seconds",
     "Age of the changes being delivered, in the shard that is furthest behind; 0 when all are delivered",
-    () => figures().behindMs / 1_000,
+    () => stats().behindMs / 1_000,
   );
   const server = createHttpServer({}, (request, response) => {
     if (request.url !== "/metrics") {

@@ -10,7 +10,7 @@ import {
   type FollowedOptions,
 } from "./connection.js";
 import { durationOption } from "./duration.js";
-import { CommandError } from "./surroundings.js";
+import { CommandError } from "./command-context.js";
 import type { Clock } from "../core/clock.js";
 import { StartError } from "../core/start-error.js";
 import { SystemClock } from "../core/system.js";
@@ -24,7 +24,7 @@ import {
   type ObjectStore,
   type RunningSink,
   type Sink,
-  type SinkFigures,
+  type SinkStats,
   type SinkSource,
 } from "../sinks/index.js";
 import { createLogger } from "../node/logging.js";
@@ -124,11 +124,11 @@ async function run(kind: string, options: SinkOptions, createSink: CreateSink): 
   const clock = new SystemClock();
   const report = new SinkReport(clock, logger);
   let sink: RunningSink | undefined;
-  const figures = (): SinkFigures => sink?.figures() ?? { delivered: 0, refused: 0, behindMs: 0 };
+  const stats = (): SinkStats => sink?.stats() ?? { delivered: 0, refused: 0, behindMs: 0 };
   let connection: FollowedOptions | undefined;
   let metrics: { close(): void } | undefined;
   try {
-    if (port !== undefined) metrics = await serveSinkMetrics({ host, port }, figures);
+    if (port !== undefined) metrics = await serveSinkMetrics({ host, port }, stats);
     connection = await Connection.of(options).follow((error) => report.onError(error));
     sink = await runSink({
       ...connection.options,
@@ -152,7 +152,7 @@ async function run(kind: string, options: SinkOptions, createSink: CreateSink): 
   }
   const { stop, ended } = sink;
   logger.info({ table: tableName }, "delivering changes");
-  const endProgress = report.logProgress(figures);
+  const endProgress = report.logProgress(stats);
   const end = async (exitCode: number): Promise<void> => {
     endProgress();
     connection.stop();

@@ -1,10 +1,10 @@
 /** `covey status` shows one node's view of the members, partitions and moves. */
-import { AnyNode } from "./admin/any-node.js";
+import { FailoverClient } from "./admin/failover-client.js";
 import type { RouteOutput } from "../node/admin/api/routes.js";
 import { Connection, type ConnectionOptions } from "./connection.js";
 import { formatDuration } from "./duration.js";
-import { counted, formatBytes, table } from "./figures.js";
-import type { Surroundings } from "./surroundings.js";
+import { counted, formatBytes, table } from "./format.js";
+import type { CommandContext } from "./command-context.js";
 
 type TopologyView = RouteOutput<"topology">;
 
@@ -15,9 +15,9 @@ const REASONS_MAX = 10;
 
 export async function showStatus(
   { admin, json, ...options }: ConnectionOptions & { readonly admin: string; readonly json?: true },
-  { print }: Surroundings,
+  { print }: CommandContext,
 ): Promise<void> {
-  const node = new AnyNode([admin], Connection.of(options));
+  const node = new FailoverClient([admin], Connection.of(options));
   const [status, topology] = await Promise.all([
     node.ask((client) => client.call("status")),
     node.ask((client) => client.call("topology")),

@@ -94,7 +94,7 @@ export class ClusterConnections {
         onEpoch: (epoch) => {
           if (epoch > this.routes.epoch) this.refreshSoon();
         },
-        onProposer: (partition, proposer) => this.routes.learnProposer(partition, proposer),
+        onLeader: (partition, leader) => this.routes.learnLeader(partition, leader),
         onWritten: (written) => this.session.wrote(written),
       });
       this.#connections.set(address, connection);
@@ -131,7 +131,7 @@ export class ClusterConnections {
   }
 
   /** Builds the error for a request that cannot get the topology from any node. */
-  unanswered(cause?: unknown): CoveyError {
+  unreachableError(cause?: unknown): CoveyError {
     const asked = this.#options.endpoints.join(", ");
     return new CoveyError("ServiceUnavailable", `no node responds at ${asked}`, { cause });
   }
@@ -145,16 +145,16 @@ export class ClusterConnections {
   async #fetch(): Promise<void> {
     this.#refreshedMs = this.#options.clock.monotonicMs();
     let cause: unknown;
-    for (const address of this.#askable()) {
+    for (const address of this.#topologyCandidates()) {
       if (this.#closed) break;
       const connection = this.#connection(address);
       connection.probe();
       try {
-        const answer = await connection.callUnary(clusterService.GetTopology, {}, TOPOLOGY_TIMEOUT_MS);
+        const response = await connection.callUnary(clusterService.GetTopology, {}, TOPOLOGY_TIMEOUT_MS);
         if (this.#closed) break;
-        this.routes.update(topologyOf(answer.topology ?? {}));
+        this.routes.update(topologyOf(response.topology ?? {}));
         this.#topologySource = address;
-        this.#dropForeign();
+        this.#closeRemovedNodes();
         return;
       } catch (error) {
         if (this.#topologySource === address) this.#topologySource = undefined;
@@ -162,14 +162,14 @@ export class ClusterConnections {
       }
     }
     if (this.#closed) throw new CoveyError("ServiceUnavailable", "the client is closed", { cause });
-    throw isAccessRefusal(cause) ? cause : this.unanswered(cause);
+    throw isAccessRefusal(cause) ? cause : this.unreachableError(cause);
   }
 
   /**
    * Returns the addresses to try, healthy nodes first. The order is shuffled so that clients do not all hit the same
    * node.
    */
-  #askable(): Set<string> {
+  #topologyCandidates(): Set<string> {
     const { random, endpoints } = this.#options;
     const nodes = this.routes.nodes.filter(({ alive }) => alive).map(({ address }) => address);
     const known = shuffle(random, nodes);
@@ -182,7 +182,7 @@ export class ClusterConnections {
   }
 
   /** Closes idle connections to nodes that have left the topology. */
-  #dropForeign(): void {
+  #closeRemovedNodes(): void {
     const addresses = new Set(this.routes.nodes.map(({ address }) => address));
     for (const [address, connection] of this.#connections) {
       if (addresses.has(address) || address === this.#topologySource || connection.load) continue;
@@ -204,7 +204,7 @@ function topologyOf(message: covey.v1.Topology.$Properties): Topology {
     })),
     partitions: (message.partitions ?? []).map((partition) => ({
       replicas: partition.replicaNodeIds ?? [],
-      proposer: partition.proposerNodeId || undefined,
+      leader: partition.leaderNodeId || undefined,
     })),
   };
 }

@@ -229,9 +229,9 @@ export class CoveyClient {
   async sql(
     texts: TemplateStringsArray,
     ...parameters: readonly NativeValue[]
-  ): Promise<readonly requests.AnsweredItem[]> {
+  ): Promise<readonly requests.ReturnedItem[]> {
     const input = statementOf(texts, parameters);
-    const items: requests.AnsweredItem[] = [];
+    const items: requests.ReturnedItem[] = [];
     let nextToken: string | undefined;
     do {
       const page = await this.executeStatement({ ...input, ...(nextToken !== undefined && { nextToken }) });
@@ -271,7 +271,7 @@ export class CoveyClient {
   readTransaction(
     gets: readonly GetAction[],
     options: Pick<requests.CallOptions, "timeoutMs"> = {},
-  ): Promise<(requests.AnsweredItem | undefined)[]> {
+  ): Promise<(requests.ReturnedItem | undefined)[]> {
     return readTransaction(this.#transactionSender, gets, options.timeoutMs);
   }
 
@@ -322,8 +322,8 @@ export class CoveyClient {
     return Promise.resolve();
   }
 
-  async #run<Answer>(operation: string, input: object, options?: requests.CallOptions): Promise<Answer> {
-    return fromWire(await this.raw(operation, toWire(input), options)) as Answer;
+  async #run<Result>(operation: string, input: object, options?: requests.CallOptions): Promise<Result> {
+    return fromWire(await this.raw(operation, toWire(input), options)) as Result;
   }
 
   async #tokenOf(operation: string, input: Json): Promise<number | undefined> {

@@ -3,7 +3,7 @@
  * errors distinguish requests that definitely had no effect from those that may have had one.
  */
 import type { Clock } from "../core/clock.js";
-import { CoveyError, isAccessRefusal, refusalOfRetry, throttled } from "../core/errors.js";
+import { CoveyError, isAccessRefusal, errorForRetriedWrite, throttled } from "../core/errors.js";
 import type { NodeId } from "../core/ids.js";
 import { pause } from "../core/pause.js";
 import type { Random } from "../core/random.js";
@@ -28,7 +28,7 @@ export interface DispatchRequest {
   readonly body: Uint8Array;
   /** Undefined if the request does not target a single partition. */
   readonly token: number | undefined;
-  readonly purpose: "proposer" | "replica";
+  readonly purpose: "leader" | "replica";
   /** Without an id, only read-only requests can be retried after they have been sent. */
   readonly operationId: string | undefined;
   /** Set if an earlier call may already have sent this write with the same operation id. */
@@ -105,11 +105,11 @@ export class Dispatcher {
         operationId,
         retry,
         timeoutMs: Math.min(remainingMs, this.#options.attemptTimeoutMs),
-        proposerOfPartition: purpose === "proposer" ? partition : undefined,
+        leaderOfPartition: purpose === "leader" ? partition : undefined,
         written: purpose === "replica" ? cluster.session.writtenTo(partition) : [],
       });
     } catch (error) {
-      if (error instanceof CoveyError && isNodesTrouble(error)) {
+      if (error instanceof CoveyError && isNodeFailure(error)) {
         if (node.nodeId !== undefined) avoid.add(node.nodeId);
         cluster.refreshSoon();
       }
@@ -120,14 +120,14 @@ export class Dispatcher {
   #within(timeoutMs: number, work: Promise<void>): Promise<void> {
     const { clock, cluster } = this.#options;
     return new Promise((resolve, reject) => {
-      const cancel = clock.after(timeoutMs, () => reject(cluster.unanswered()));
+      const cancel = clock.after(timeoutMs, () => reject(cluster.unreachableError()));
       work.then(resolve, reject).finally(cancel);
     });
   }
 }
 
 /** Whether the error is specific to the node, so that another node might succeed. */
-function isNodesTrouble(error: CoveyError): boolean {
+function isNodeFailure(error: CoveyError): boolean {
   return error.code === "ServiceUnavailable" || error.code === "InternalServerError";
 }
 
@@ -141,14 +141,14 @@ function finalError(request: DispatchRequest, last: CoveyError, doubt: CoveyErro
       last.code,
     );
   // An error about the request itself is definitive, regardless of earlier attempts.
-  const isAnswer = last.outcome === "none" && !isNodesTrouble(last) && last.code !== "ThrottlingException";
+  const isResponse = last.outcome === "none" && !isNodeFailure(last) && last.code !== "ThrottlingException";
   // For a transaction, however, only a cancellation proves that an earlier attempt will not commit (T11, T12).
   const leavesDoubt =
     doubt !== undefined && request.isTransaction && last.code !== "TransactionCanceledException";
-  if (isAnswer && !leavesDoubt) return last;
+  if (isResponse && !leavesDoubt) return last;
   if (!doubt) {
     // An earlier call with the same operation id may have taken effect even though this one was rejected (R11).
-    const refusal = request.retry ? refusalOfRetry(last) : last;
+    const refusal = request.retry ? errorForRetriedWrite(last) : last;
     return refusal === last ? last : new UnknownOutcomeError(refusal.message, last);
   }
   if (request.changesNothing) return new CoveyError(last.code, last.message, { cause: last });

@@ -13,7 +13,7 @@ export {
 export type { NativeItem, NativeNumber, NativeValue } from "./marshalling.js";
 export type * from "./requests.js";
 export { DEFAULT_RETRY_POLICY, type RetryPolicy } from "./retry-policy.js";
-export { StreamConsumer, type ConsumerOptions, type ConsumerFigures } from "./consumer/consumer.js";
+export { StreamConsumer, type ConsumerOptions, type ConsumerStats } from "./consumer/consumer.js";
 export type * from "./streams/stream-requests.js";
 export type { TlsOptions } from "./tls.js";
 export type * from "./transactions/actions.js";

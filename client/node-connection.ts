@@ -34,7 +34,7 @@ export interface ConnectionCall {
   readonly retry: boolean;
   readonly timeoutMs: number;
   /** Set if the node was chosen as the presumed leader of this partition. */
-  readonly proposerOfPartition: PartitionId | undefined;
+  readonly leaderOfPartition: PartitionId | undefined;
   /** Writes that an eventual read must reflect. */
   readonly written: readonly Written[];
 }
@@ -51,7 +51,7 @@ export interface ConnectionOptions {
   /** Called with the node's topology epoch, which every response frame includes. */
   readonly onEpoch: (epoch: Epoch) => void;
   /** Called when the node reports that another node leads the partition. */
-  readonly onProposer: (partition: PartitionId, proposer: NodeId) => void;
+  readonly onLeader: (partition: PartitionId, leader: NodeId) => void;
   readonly onWritten: (written: Written) => void;
 }
 
@@ -68,7 +68,7 @@ const FRAME_BYTES = 1024 * 1024;
 const WRITTEN_BYTES = 16;
 
 /** Minimum time that a node is considered unreachable after a failure. */
-const REST_MS = 500;
+const COOLDOWN_MS = 500;
 
 export class NodeConnection {
   readonly #options: ConnectionOptions;
@@ -78,7 +78,7 @@ export class NodeConnection {
   #closed = false;
   #writable = true;
   #flushScheduled = false;
-  #restUntilMs = 0;
+  #cooldownUntilMs = 0;
   #isSuspect = false;
   #probing = false;
   #repliedMs = -Infinity;
@@ -107,14 +107,14 @@ export class NodeConnection {
 
   /** Number of queued and in-flight calls, or `undefined` while the node is considered unreachable. */
   get load(): number | undefined {
-    if (this.#isSuspect || this.#options.clock.monotonicMs() < this.#restUntilMs) return undefined;
+    if (this.#isSuspect || this.#options.clock.monotonicMs() < this.#cooldownUntilMs) return undefined;
     return this.#queue.size + this.#sent.size;
   }
 
   /** Checks in the background whether a suspect node has recovered, and disconnects if it does not respond. */
   probe(): void {
     const { clock, connectTimeoutMs } = this.#options;
-    if (!this.#isSuspect || this.#probing || clock.monotonicMs() < this.#restUntilMs) return;
+    if (!this.#isSuspect || this.#probing || clock.monotonicMs() < this.#cooldownUntilMs) return;
     this.#probing = true;
     const wasConnected = this.#channel.isConnected;
     const repliedMs = this.#repliedMs;
@@ -256,16 +256,16 @@ export class NodeConnection {
       else if (outcome instanceof Error) this.#onDown(outcome);
       else this.#open(outcome);
     };
-    const look = (): void => {
+    const check = (): void => {
       if (this.#closed) return;
       const state = channel.getConnectivityState(true);
       if (state === connectivityState.READY) this.#sign(pipelineMethod.path).then(settle, settle);
       // gRPC would keep reconnecting while the calls wait. Fail them now so that they can try another node.
       else if (state === connectivityState.TRANSIENT_FAILURE) settle(new Error("no connection established"));
       else if (state === connectivityState.SHUTDOWN) settle(new Error("no connection established in time"));
-      else channel.watchConnectivityState(state, Infinity, look);
+      else channel.watchConnectivityState(state, Infinity, check);
     };
-    look();
+    check();
   }
 
   #open(metadata: Metadata): void {
@@ -294,13 +294,13 @@ export class NodeConnection {
     let bytes = 0;
     for (const [id, pending] of this.#queue) {
       if (!this.#writable || this.#sent.size >= this.#options.callsInFlightMax) break;
-      const { operation, body, operationId, retry, timeoutMs, proposerOfPartition, written } = pending.call;
+      const { operation, body, operationId, retry, timeoutMs, leaderOfPartition, written } = pending.call;
       this.#queue.delete(id);
       this.#sent.set(id, pending);
       const call: covey.v1.Call.$Properties = { id, operation, body, timeoutMs: Math.ceil(timeoutMs) };
       if (operationId !== undefined) call.operationId = operationId;
       if (retry) call.retry = true;
-      if (proposerOfPartition !== undefined) call.proposerOfPartition = proposerOfPartition;
+      if (leaderOfPartition !== undefined) call.leaderOfPartition = leaderOfPartition;
       if (written.length > 0) call.written = [...written];
       calls.push(call);
       bytes += body.length + WRITTEN_BYTES * written.length;
@@ -322,9 +322,9 @@ export class NodeConnection {
       if (!pending) continue;
       this.#sent.delete(reply.id!);
       pending.cancelTimer();
-      const partition = pending.call.proposerOfPartition;
-      if (reply.proposerNodeId && partition !== undefined) {
-        this.#options.onProposer(partition, reply.proposerNodeId);
+      const partition = pending.call.leaderOfPartition;
+      if (reply.leaderNodeId && partition !== undefined) {
+        this.#options.onLeader(partition, reply.leaderNodeId);
       }
       for (const { partition: at, index } of reply.written ?? [])
         this.#options.onWritten({ partition: at!, index: index! });
@@ -368,7 +368,7 @@ export class NodeConnection {
 
   #suspect(): void {
     this.#isSuspect = true;
-    this.#restUntilMs = this.#options.clock.monotonicMs() + REST_MS;
+    this.#cooldownUntilMs = this.#options.clock.monotonicMs() + COOLDOWN_MS;
   }
 
   /** Fails all calls. Sent calls get `error`, and queued calls get a copy with the outcome `none`. */

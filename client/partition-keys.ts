@@ -67,8 +67,8 @@ export class PartitionKeys {
   }
 }
 
-function partitionKeyOf(answer: Json): PartitionKey | undefined {
-  const table = (answer["Table"] ?? {}) as {
+function partitionKeyOf(response: Json): PartitionKey | undefined {
+  const table = (response["Table"] ?? {}) as {
     KeySchema?: { AttributeName: string; KeyType: string }[];
     AttributeDefinitions?: { AttributeName: string; AttributeType: KeyType }[];
   };

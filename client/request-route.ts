@@ -86,9 +86,9 @@ export function tokenOfRequest(
   }
 }
 
-/** Eventually consistent reads go to any replica, everything else to the proposer. */
-export function purposeOf(operation: string, input: Json): "proposer" | "replica" {
-  return traitsOf(operation).effect === "read" && input["ConsistentRead"] !== true ? "replica" : "proposer";
+/** Eventually consistent reads go to any replica, everything else to the leader. */
+export function purposeOf(operation: string, input: Json): "leader" | "replica" {
+  return traitsOf(operation).effect === "read" && input["ConsistentRead"] !== true ? "replica" : "leader";
 }
 
 function partitionKeyValue(operation: string, input: Json, name: string): AttributeValue | undefined {

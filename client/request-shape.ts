@@ -82,11 +82,11 @@ function valueToWire(value: unknown): unknown {
 
 /** Converts a response from DynamoDB JSON to the client's format. */
 export function fromWire(wire: Json): Json {
-  const answer: Json = {};
+  const response: Json = {};
   for (const [wireName, value] of Object.entries(wire)) {
-    answer[wireName[0]!.toLowerCase() + wireName.slice(1)] = memberFromWire(wireName, value);
+    response[wireName[0]!.toLowerCase() + wireName.slice(1)] = memberFromWire(wireName, value);
   }
-  return answer;
+  return response;
 }
 
 function memberFromWire(wireName: string, value: unknown): unknown {

@@ -5,7 +5,7 @@
 import type { NativeItem, NativeValue } from "./marshalling.js";
 
 /** An item in a response. */
-export type AnsweredItem = Record<string, NativeValue>;
+export type ReturnedItem = Record<string, NativeValue>;
 
 /** Options that every call accepts. */
 export interface CallOptions {
@@ -210,7 +210,7 @@ interface Output {
 
 export interface WriteOutput extends Output {
   /** The attributes selected by `returnValues`. */
-  readonly attributes?: AnsweredItem;
+  readonly attributes?: ReturnedItem;
 }
 
 export interface GetItemInput extends ExpressionNames {
@@ -226,7 +226,7 @@ export interface GetItemInput extends ExpressionNames {
 
 export interface GetItemOutput extends Output {
   /** Absent if the item does not exist. */
-  readonly item?: AnsweredItem;
+  readonly item?: ReturnedItem;
 }
 
 interface PageInput extends Expressions {
@@ -255,11 +255,11 @@ export interface ScanInput extends PageInput {
 
 export interface PageOutput extends Output {
   /** Absent with `select: "COUNT"`. */
-  readonly items?: readonly AnsweredItem[];
+  readonly items?: readonly ReturnedItem[];
   readonly count: number;
   readonly scannedCount: number;
   /** Present if there may be more pages. */
-  readonly lastEvaluatedKey?: AnsweredItem;
+  readonly lastEvaluatedKey?: ReturnedItem;
 }
 
 export interface KeysAndAttributes extends ExpressionNames {
@@ -276,7 +276,7 @@ export interface BatchGetItemInput {
 
 export interface BatchGetItemOutput {
   /** Keyed by table name. Items are in no particular order. */
-  readonly responses: Readonly<Record<string, readonly AnsweredItem[]>>;
+  readonly responses: Readonly<Record<string, readonly ReturnedItem[]>>;
   /** Keys that were not read. The caller should retry them. */
   readonly unprocessedKeys: Readonly<Record<string, KeysAndAttributes>>;
 }
@@ -315,7 +315,7 @@ export interface ExecuteStatementInput extends Statement {
 
 export interface ExecuteStatementOutput extends Output {
   /** The results of a SELECT or a RETURNING clause. */
-  readonly items: readonly AnsweredItem[];
+  readonly items: readonly ReturnedItem[];
   /** Present if there may be more pages. */
   readonly nextToken?: string;
 }
@@ -330,8 +330,8 @@ export interface BatchExecuteStatementOutput {
   /** In request order. */
   readonly responses: readonly {
     /** Absent if the statement succeeded. */
-    readonly error?: { readonly code: string; readonly message: string; readonly item?: AnsweredItem };
+    readonly error?: { readonly code: string; readonly message: string; readonly item?: ReturnedItem };
     readonly tableName?: string;
-    readonly item?: AnsweredItem;
+    readonly item?: ReturnedItem;
   }[];
 }

@@ -32,7 +32,7 @@ export interface FailedAttempt {
 }
 
 /** Error codes of transient failures. */
-const PASSING: ReadonlySet<ErrorCode> = new Set([
+const TRANSIENT_ERRORS: ReadonlySet<ErrorCode> = new Set([
   "ThrottlingException",
   "ServiceUnavailable",
   "InternalServerError",
@@ -42,7 +42,7 @@ const PASSING: ReadonlySet<ErrorCode> = new Set([
 /** Returns the delay before the next attempt, or `undefined` to give up. */
 export function retryDelayMs(policy: RetryPolicy, failed: FailedAttempt, random: Random): number | undefined {
   const { error, repeatable } = failed;
-  if (!PASSING.has(error.code)) return undefined;
+  if (!TRANSIENT_ERRORS.has(error.code)) return undefined;
   if (error.outcome === "unknown" && !repeatable) return undefined;
   return backoffMs(policy, failed, random);
 }

@@ -24,16 +24,16 @@ export interface TopologyNode {
 export interface TopologyPartition {
   /** In preference order. */
   readonly replicas: readonly NodeId[];
-  readonly proposer: NodeId | undefined;
+  readonly leader: NodeId | undefined;
 }
 
 /**
- * The purpose is `proposer` for writes and strong reads, and `replica` for eventual reads. Without a partition, any
+ * The purpose is `leader` for writes and strong reads, and `replica` for eventual reads. Without a partition, any
  * node will do.
  */
 export interface Route {
   readonly partition?: PartitionId | undefined;
-  readonly purpose: "proposer" | "replica";
+  readonly purpose: "leader" | "replica";
 }
 
 /** Returns the number of calls in flight to a node, or `undefined` if it is currently unreachable. */
@@ -41,7 +41,7 @@ export type Load = (nodeId: NodeId) => number | undefined;
 
 export class RouteTable {
   #topology: Topology | undefined;
-  #proposers: (NodeId | undefined)[] = [];
+  #leaders: (NodeId | undefined)[] = [];
   #nodes = new Map<NodeId, TopologyNode>();
   /** Round-robin counter for breaking ties. */
   #turn = 0;
@@ -70,14 +70,13 @@ export class RouteTable {
     // with.
     const nodes = topology.nodes.filter(({ address }) => address !== "");
     this.#topology = { ...topology, nodes };
-    this.#proposers = topology.partitions.map(({ proposer }) => proposer);
+    this.#leaders = topology.partitions.map(({ leader }) => leader);
     this.#nodes = new Map(nodes.map((node) => [node.nodeId, node]));
   }
 
   /** Records a leader hint from a node. */
-  learnProposer(partition: PartitionId, proposer: NodeId): void {
-    if (partition < this.#proposers.length && this.#nodes.has(proposer))
-      this.#proposers[partition] = proposer;
+  learnLeader(partition: PartitionId, leader: NodeId): void {
+    if (partition < this.#leaders.length && this.#nodes.has(leader)) this.#leaders[partition] = leader;
   }
 
   addressOf(nodeId: NodeId): string | undefined {
@@ -110,8 +109,8 @@ export class RouteTable {
     if (route.partition === undefined) return undefined;
     const replicas = this.#topology?.partitions[route.partition]?.replicas ?? [];
     if (route.purpose === "replica") return this.#leastLoaded(replicas.filter(usable), load);
-    const proposer = this.#proposers[route.partition];
-    if (proposer !== undefined && usable(proposer)) return proposer;
+    const leader = this.#leaders[route.partition];
+    if (leader !== undefined && usable(leader)) return leader;
     return replicas.find(usable);
   }
 

@@ -80,8 +80,8 @@ export function quorumUnavailable(
     "ServiceUnavailable",
     reachable < needed
       ? `${group} has lost its majority: it needs ${needed} replicas and can reach ${reachable}`
-      : `${group} did not agree on a proposer in time, although enough replicas can be reached`,
-    { details: { reason: reachable < needed ? "lostMajority" : "noProposer", partition, needed, reachable } },
+      : `${group} did not agree on a leader in time, although enough replicas can be reached`,
+    { details: { reason: reachable < needed ? "lostMajority" : "noLeader", partition, needed, reachable } },
   );
 }
 
@@ -119,11 +119,11 @@ export function throttled(what: string): CoveyError {
  * same applies to an access refusal, but it keeps its code, because clients use the code to renew credentials and must
  * not retry blindly. Other errors are returned unchanged.
  */
-export function refusalOfRetry(error: CoveyError): CoveyError {
+export function errorForRetriedWrite(error: CoveyError): CoveyError {
   if (error.outcome === "unknown") return error;
   if (isAccessRefusal(error))
     return new CoveyError(error.code, error.message, { outcome: "unknown", cause: error });
-  if (!isPassing(error)) return error;
+  if (!isTransient(error)) return error;
   return new CoveyError(
     "InternalServerError",
     `the outcome of the write is unknown: an earlier attempt may take effect, and this one was refused: ${error.message}`,
@@ -132,7 +132,7 @@ export function refusalOfRetry(error: CoveyError): CoveyError {
 }
 
 /** Whether the error is transient, so that the same request may succeed a little later. */
-export function isPassing({ code }: CoveyError): boolean {
+export function isTransient({ code }: CoveyError): boolean {
   return code === "ThrottlingException" || code === "ServiceUnavailable";
 }
 

@@ -1,11 +1,11 @@
 /**
- * Runs `work` on every element, at most `atOnce` concurrently, and returns the results in order. After an error, it
+ * Runs `work` on every element, at most `concurrency` concurrently, and returns the results in order. After an error, it
  * starts no more work, waits for the calls in flight, and rejects with the first error. A retry therefore never
  * overlaps the previous attempt.
  */
 export async function forEachBounded<T, R>(
   elements: readonly T[],
-  atOnce: number,
+  concurrency: number,
   work: (element: T, index: number) => Promise<R>,
 ): Promise<R[]> {
   const results = new Array<R>(elements.length);
@@ -21,7 +21,7 @@ export async function forEachBounded<T, R>(
       }
     }
   };
-  await Promise.all(Array.from({ length: Math.min(atOnce, elements.length) }, worker));
+  await Promise.all(Array.from({ length: Math.min(concurrency, elements.length) }, worker));
   if (errors.length > 0) throw errors[0];
   return results;
 }

@@ -30,7 +30,7 @@ export class Ticker {
 
   start(): void {
     this.#stopResting = this.#options.clock.every(REST_MS, () => this.#tick());
-    this.hurry();
+    this.speedUp();
   }
 
   stop(): void {
@@ -43,7 +43,7 @@ export class Ticker {
    * Switches to fast ticks because work may have started. Ignored during a tick, which reports its own work through its
    * return value.
    */
-  hurry(): void {
+  speedUp(): void {
     if (this.#stopResting === undefined || this.#isTicking) return;
     const { clock, tickMs } = this.#options;
     this.#busyMs = clock.monotonicMs();
@@ -55,7 +55,7 @@ export class Ticker {
     this.#isTicking = true;
     const isBusy = this.#options.tick(nowMs);
     this.#isTicking = false;
-    if (isBusy) return this.hurry();
+    if (isBusy) return this.speedUp();
     if (nowMs - this.#busyMs < QUIET_MS) return;
     this.#stopHurrying?.();
     this.#stopHurrying = undefined;

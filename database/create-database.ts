@@ -19,7 +19,7 @@ import type { Database, RequestContext } from "./database.js";
 import { Jobs, type JobsOptions } from "./jobs/jobs.js";
 import { tableTask } from "./jobs/runner/job.js";
 import { operationNamed, OPERATIONS } from "./operations/index.js";
-import { AuthorizedTables } from "./operations/needs/authorized-tables.js";
+import { AuthorizedTables } from "./operations/permissions/authorized-tables.js";
 import { type Operation, type Services } from "./operations/operation.js";
 import { wasCatalogStale } from "./operations/stale-catalog.js";
 import { LocalReads } from "./replica/local-reads.js";
@@ -146,7 +146,7 @@ class Coordinator implements DatabaseWithJobs {
     const durationMs = clock.monotonicMs() - startMs;
     const countFor = (nameOrArn: string): void => {
       const name = tableNameOf(nameOrArn);
-      if (tables.byName(name) !== undefined) meter.answered(name, operation.name, durationMs, failure);
+      if (tables.byName(name) !== undefined) meter.recordRequest(name, operation.name, durationMs, failure);
     };
     // The input may be invalid if the request was rejected.
     const members = (input ?? {}) as Readonly<Record<string, unknown>>;
@@ -175,7 +175,7 @@ class Coordinator implements DatabaseWithJobs {
     if (context.authorize !== undefined) {
       const tables = new AuthorizedTables(
         services.tables,
-        () => operation.needs(request, this.#services),
+        () => operation.permissions(request, this.#services),
         context.authorize,
       );
       const admission = tables.admit();

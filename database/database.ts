@@ -2,7 +2,7 @@
  * The interface that the HTTP and gRPC servers call. It takes an operation name and parsed JSON, and returns the JSON
  * response.
  */
-import type { Authorize } from "../access/need.js";
+import type { Authorize } from "../access/permission.js";
 import type { WriteOptions } from "../replication/partitions.js";
 
 /** Request metadata supplied by the server, such as the operation id for retries and the deadline. */

@@ -8,11 +8,11 @@ import type { Evaluation, PartitionMachine, PartitionView, WriteCommand } from "
 import { TimeSlice } from "../replication/time-slice.js";
 import {
   decodeReadRequest,
-  type AttachmentRequest,
+  type DerivedReadRequest,
   type KeysRequest,
   type StatisticsRequest,
 } from "./commands/read-request.js";
-import { encodeFigures, encodeKeys, encodePage } from "./commands/read-result.js";
+import { encodeStats, encodeKeys, encodePage } from "./commands/read-result.js";
 import { FINISH_BYTES_MAX } from "./commands/size-limits.js";
 import { encodeStreamPage, encodeStreamPlace } from "./commands/stream-request.js";
 import { writeTableIds } from "./commands/table-ids.js";
@@ -21,24 +21,24 @@ import type { ItemWriteCommand } from "./commands/item-command.js";
 import { decodeCommand } from "./commands/write-command.js";
 import { encodeWriteResult, type Written } from "./commands/write-result.js";
 import { DEFAULT_CONFIG, type DatabaseConfig } from "./database-config.js";
-import { fillKey, indexStatisticsKey } from "./records/attachment-key.js";
+import { backfillKey, indexStatisticsKey } from "./records/derived-key.js";
 import { statisticsKey, tableIdOfItemKey } from "./records/record-key.js";
 import {
   CLOSED_TABLE_RECORD,
   isClosedTable,
-  readAttachmentList,
-  readTableFigures,
+  readDerivedList,
+  readTableStats,
 } from "./records/table-statistics-record.js";
 import { adoptWrite } from "./replica/adopt-write.js";
 import { feedWrite, fenceWrite } from "./replica/feed-write.js";
-import { fillWrite } from "./replica/fill-write.js";
-import { lookAtItems, readStoredItems, readTransactionRow } from "./replica/item-read.js";
+import { backfillWrite } from "./replica/backfill-write.js";
+import { readVersionedItems, readStoredItems, readTransactionRow } from "./replica/item-read.js";
 import { evaluateItemWrite, keysOfItemWrite, refusal, tableNotFound } from "./replica/item-write.js";
 import { readPage } from "./replica/page-read.js";
 import { retainWrite } from "./replica/retain-write.js";
 import { readStreamPage, readStreamPlace } from "./replica/stream-read.js";
 import { OutboxBound, type OutboxPressure } from "./replica/outbox-bound.js";
-import { transactionWrite } from "./replica/transaction-write.js";
+import { participantWrite } from "./replica/transaction-participant.js";
 import { resealWrite } from "./sealing/reseal-write.js";
 import type { TableLookup } from "./tables/table-catalog.js";
 
@@ -89,7 +89,7 @@ class DatabaseMachine implements PartitionMachine {
     switch (command.kind) {
       case "sweep":
         // An empty sweep writes nothing; it only forces a replica to become the leader.
-        if (command.keys.length === 0) return always({ kind: "answer", result: DONE });
+        if (command.keys.length === 0) return always({ kind: "result", result: DONE });
         return always({ kind: "write", effects: command.keys.map((key) => ({ key })), result: DONE });
       case "close":
         return closing(command.tableIds);
@@ -101,12 +101,12 @@ class DatabaseMachine implements PartitionMachine {
         return fenceWrite(command);
       case "adopt":
         return adoptWrite(command, this.#tables);
-      case "fill":
-        return fillWrite(command, this.#tables, this.#outboxBound);
+      case "backfill":
+        return backfillWrite(command, this.#tables, this.#outboxBound);
       case "reseal":
         return resealWrite(command, this.#tables);
       case "transaction":
-        return transactionWrite(command, {
+        return participantWrite(command, {
           tables: this.#tables,
           outboxBound: this.#outboxBound,
           finishBytesMax: this.#finishBytesMax,
@@ -131,10 +131,10 @@ class DatabaseMachine implements PartitionMachine {
         return encodeStreamPage(await readStreamPage(request, view));
       case "streamTime":
         return encodeStreamPlace(await readStreamPlace(request, view));
-      case "attachment":
-        return await readAttachment(request, view);
-      case "look":
-        return await lookAtItems(request, view, this.#tables, this.#slice);
+      case "derived":
+        return await readDerived(request, view);
+      case "inspect":
+        return await readVersionedItems(request, view, this.#tables, this.#slice);
       case "record":
       case "claim":
         return await readTransactionRow(request, view);
@@ -178,11 +178,11 @@ function closing(tableIds: readonly number[]): WriteCommand {
       const withRows = tableIds.filter(
         (_, i) =>
           isClosedTable(values[i]) ||
-          readAttachmentList(values[i]) !== undefined ||
-          readTableFigures(values[i], 0)[0]!.count > 0,
+          readDerivedList(values[i]) !== undefined ||
+          readTableStats(values[i], 0)[0]!.count > 0,
       );
       const result = writeTableIds(new ByteWriter(4 * withRows.length), withRows).finish();
-      return effects.length === 0 ? { kind: "answer", result } : { kind: "write", effects, result };
+      return effects.length === 0 ? { kind: "result", result } : { kind: "write", effects, result };
     },
   };
 }
@@ -191,17 +191,17 @@ async function readStatistics(request: StatisticsRequest, view: PartitionView): 
   const { tableId, localIndexCount, globalIndexIds } = request;
   const keys = globalIndexIds.map((id) => indexStatisticsKey(tableId, id));
   const [record, ...indexes] = await view.getMany([statisticsKey(tableId), ...keys]);
-  return encodeFigures([
-    ...readTableFigures(isClosedTable(record) ? undefined : record, localIndexCount),
-    ...indexes.map((index) => readTableFigures(index, 0)[0]!),
+  return encodeStats([
+    ...readTableStats(isClosedTable(record) ? undefined : record, localIndexCount),
+    ...indexes.map((index) => readTableStats(index, 0)[0]!),
   ]);
 }
 
-async function readAttachment(
-  { tableId, attachmentId }: AttachmentRequest,
+async function readDerived(
+  { tableId, derivedId }: DerivedReadRequest,
   view: PartitionView,
 ): Promise<Uint8Array> {
-  const keys = [fillKey(tableId, attachmentId), indexStatisticsKey(tableId, attachmentId)];
+  const keys = [backfillKey(tableId, derivedId), indexStatisticsKey(tableId, derivedId)];
   const [progress = NO_BYTES, statistics = NO_BYTES] = await view.getMany(keys);
   return new ByteWriter(32).bytes(progress).bytes(statistics).finish();
 }

@@ -127,8 +127,8 @@ function putRequest(n: number): WriteRequest {
 async function writeAll(client: CoveyClient, tableName: string, requests: WriteRequest[]): Promise<void> {
   let left: readonly WriteRequest[] | undefined = requests;
   while (left?.length) {
-    const answer = await client.batchWriteItem({ requestItems: { [tableName]: left } });
-    left = answer.unprocessedItems[tableName];
+    const response = await client.batchWriteItem({ requestItems: { [tableName]: left } });
+    left = response.unprocessedItems[tableName];
   }
 }
 

@@ -151,10 +151,10 @@ function putRequest(n: number): WriteRequest {
 async function writeAll(client: DynamoDBClient, tableName: string, requests: WriteRequest[]): Promise<void> {
   let left: WriteRequest[] | undefined = requests;
   while (left?.length) {
-    const answer: { UnprocessedItems?: Record<string, WriteRequest[]> | undefined } = await client.send(
+    const response: { UnprocessedItems?: Record<string, WriteRequest[]> | undefined } = await client.send(
       new BatchWriteItemCommand({ RequestItems: { [tableName]: left } }),
     );
-    left = answer.UnprocessedItems?.[tableName];
+    left = response.UnprocessedItems?.[tableName];
   }
 }
 

@@ -22,7 +22,7 @@ import {
 const TABLE = "products";
 const PRODUCTS = 300;
 const WRITERS = 10;
-const LOOK_AGAIN_MS = 200;
+const POLL_MS = 200;
 
 export interface SearchSyncOptions {
   /** A node's DynamoDB endpoint, for the AWS SDK. */
@@ -75,7 +75,7 @@ export async function searchSync(options: SearchSyncOptions): Promise<void> {
     const expected = await productsInTable(documents);
     while (!isEqual(await productsInIndex(searchUrl), expected)) {
       assert.equal(sink.exitCode, null, "the sink has ended");
-      await sleep(LOOK_AGAIN_MS);
+      await sleep(POLL_MS);
     }
     print(`the index has the ${expected.size} products of the table`);
   } finally {

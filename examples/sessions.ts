@@ -21,7 +21,7 @@ import {
   waitUntilTableExists,
 } from "@aws-sdk/client-dynamodb";
 
-const LOOK_AGAIN_MS = 500;
+const POLL_MS = 500;
 
 class Sessions {
   readonly #client: DynamoDBClient;
@@ -46,9 +46,9 @@ class Sessions {
     const TimeToLiveSpecification = { Enabled: true, AttributeName: "expires_at" };
     await this.#client.send(new UpdateTimeToLiveCommand({ TableName, TimeToLiveSpecification }));
     for (;;) {
-      const answer = await this.#client.send(new DescribeTimeToLiveCommand({ TableName }));
-      if (answer.TimeToLiveDescription?.TimeToLiveStatus === "ENABLED") return;
-      await sleep(LOOK_AGAIN_MS);
+      const response = await this.#client.send(new DescribeTimeToLiveCommand({ TableName }));
+      if (response.TimeToLiveDescription?.TimeToLiveStatus === "ENABLED") return;
+      await sleep(POLL_MS);
     }
   }
 
@@ -85,10 +85,10 @@ class Sessions {
 
   async isStored(id: string): Promise<boolean> {
     const Key = { session_id: { S: id } };
-    const answer = await this.#client.send(
+    const response = await this.#client.send(
       new GetItemCommand({ TableName: this.#tableName, Key, ConsistentRead: true }),
     );
-    return answer.Item !== undefined;
+    return response.Item !== undefined;
   }
 }
 
@@ -120,7 +120,7 @@ export async function sessions(
     assert.equal(await table.use(ada, 3_600), "ada");
     print("grace's session is not valid any more");
 
-    while (await table.isStored(grace)) await sleep(LOOK_AGAIN_MS);
+    while (await table.isStored(grace)) await sleep(POLL_MS);
     assert.equal(await table.isStored(ada), true);
     print("grace's session was deleted, and ada's is still there");
 

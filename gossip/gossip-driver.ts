@@ -240,11 +240,11 @@ export class GossipDriver {
 
   #exchange(effect: Extract<SwimEffect, { kind: "exchange" }>): void {
     const { to, bytes, timeoutMs } = effect;
-    const exchange = this.#sockets.exchange(to, this.#seal(bytes), timeoutMs).then((answer) => {
+    const exchange = this.#sockets.exchange(to, this.#seal(bytes), timeoutMs).then((reply) => {
       this.#exchanges.delete(exchange);
       // Replies never get a reply themselves, so the return value is ignored.
-      if (answer !== undefined)
-        this.#receive(answer, { host: to.host, port: to.port, transport: "stream", asked: to });
+      if (reply !== undefined)
+        this.#receive(reply, { host: to.host, port: to.port, transport: "stream", asked: to });
     });
     this.#exchanges.add(exchange);
   }

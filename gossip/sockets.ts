@@ -6,7 +6,7 @@
 import { createSocket, type Socket as DatagramSocket } from "node:dgram";
 import { connect, createServer, isIPv6, type Server, type Socket } from "node:net";
 import type { Clock } from "../core/clock.js";
-import { Strangers } from "../core/connections/strangers.js";
+import { UnauthenticatedConnections } from "../core/connections/unauthenticated-connections.js";
 import type { Address } from "./wire/member.js";
 import { FrameReader, frameLength } from "./wire/stream-frame.js";
 
@@ -82,10 +82,10 @@ export class Sockets {
     const connection = connect({ host: to.host, port: to.port });
     connection.write(frameLength(bytes));
     connection.write(bytes);
-    const answer = await this.#readOne(connection, timeoutMs);
+    const reply = await this.#readOne(connection, timeoutMs);
     connection.destroy();
     this.#exchangesOpen--;
-    return answer;
+    return reply;
   }
 
   async #bindDatagrams(): Promise<DatagramSocket> {
@@ -110,7 +110,7 @@ export class Sockets {
   async #listen(port: number): Promise<Server> {
     const server = createServer((connection) => void this.#serve(connection));
     // No connection is ever marked as trusted, because even a valid packet could be a replay.
-    new Strangers(CONNECTIONS_MAX).watch(server);
+    new UnauthenticatedConnections(CONNECTIONS_MAX).watch(server);
     await new Promise<void>((resolve, reject) => {
       server.once("error", (error) => reject(bindError("TCP", { host: this.#bind.host, port }, error)));
       server.listen({ host: this.#bind.host, port, exclusive: true }, resolve);
@@ -121,13 +121,13 @@ export class Sockets {
   async #serve(connection: Socket): Promise<void> {
     const from = { host: connection.remoteAddress ?? "", port: connection.remotePort ?? 0 };
     const request = await this.#readOne(connection, this.#requestTimeoutMs);
-    const answer = request && this.#server && this.#handlers.request(request, from);
-    if (answer === undefined) {
+    const reply = request && this.#server && this.#handlers.request(request, from);
+    if (reply === undefined) {
       connection.destroy();
       return;
     }
-    connection.write(frameLength(answer));
-    connection.end(answer);
+    connection.write(frameLength(reply));
+    connection.end(reply);
     // The sender should close the connection after reading the reply. Close it ourselves if it does not.
     const cancel = this.#clock.after(this.#requestTimeoutMs, () => connection.destroy());
     connection.once("close", cancel);

@@ -1,5 +1,5 @@
 /** One client attempt at an operation. Has the fields needed to decide whether a refusal by this node is definite. */
-import { refusalOfRetry, type CoveyError } from "../core/errors.js";
+import { errorForRetriedWrite, type CoveyError } from "../core/errors.js";
 import type { OperationId } from "../core/ids.js";
 import { effectOf } from "../database/operations/index.js";
 
@@ -24,5 +24,5 @@ export function isWrite({ operation, operationId, input }: RequestAttempt): bool
  * retried write, the first attempt may still be in flight, so the outcome is reported as unknown.
  */
 export function errorOfAttempt(attempt: RequestAttempt, error: CoveyError): CoveyError {
-  return attempt.retry && isWrite(attempt) ? refusalOfRetry(error) : error;
+  return attempt.retry && isWrite(attempt) ? errorForRetriedWrite(error) : error;
 }

@@ -13,7 +13,7 @@ import type { IdentityConflictEvent, MemberEvent, StoreFencedEvent } from "../go
 import type { Member } from "../gossip/wire/member.js";
 import { FailedAssertion } from "../replication/consensus/assertion.js";
 import type { PeerMessage } from "../replication/messages.js";
-import { STORE_TOPIC, type StorePeer } from "../cluster/store-memory.js";
+import { STORE_TOPIC, type StorePeer } from "../cluster/peer-store-tracker.js";
 import { hasHandedOver, memberOf, type Topology } from "../ring/topology.js";
 import { markCorrupt } from "../storage/directory/corrupt-store.js";
 import type { DataDirectory } from "../storage/directory/data-directory.js";
@@ -30,19 +30,19 @@ import { createContext, type ProcessContext } from "./composition/process-contex
 import { NodeStore } from "./composition/node-store.js";
 import { NodeStatus } from "./composition/node-status.js";
 import { openDirectory } from "./composition/open-directory.js";
-import { Participant } from "./composition/participant.js";
+import { ClusterServices } from "./composition/cluster-services.js";
 import { PeerLinks, storePeersOf } from "./composition/peer-links.js";
 import type { NodeConfig } from "./config/settings.js";
 import { Endpoints } from "./endpoints.js";
 import type { Ports } from "./listener.js";
-import { FOUNDING_TOPIC } from "../cluster/founding/founding.js";
+import { BOOTSTRAP_TOPIC } from "../cluster/bootstrap/bootstrap-driver.js";
 import type { Logger } from "./logging.js";
 import { MemoryAccount } from "./memory/memory-account.js";
 import { createMetrics } from "./metrics/metrics.js";
-import { registerNodeMetrics, registerParticipantMetrics } from "./composition/node-metrics.js";
+import { registerNodeMetrics, registerClusterMetrics } from "./composition/node-metrics.js";
 import type { RunningNode } from "./node-process.js";
 import { PeerTransport } from "./peer/peer-transport.js";
-import { createStoresService } from "./peer/store-questions.js";
+import { createStoresService } from "./peer/store-query-client.js";
 import { StartError, type StartProblem } from "../core/start-error.js";
 import { storageProblem } from "./storage-problem.js";
 import { RECOVERY_TOPIC } from "../cluster/topology/recovery-message.js";
@@ -101,9 +101,9 @@ class CoveyNode implements RunningNode {
   /** Node ids of the members of `#topology`. */
   #memberIds: ReadonlySet<NodeId> = new Set();
   /** Set once the replicas are loaded. */
-  #participant: Participant | undefined;
+  #services: ClusterServices | undefined;
   /** Cleanups for the started parts, in start order. */
-  readonly #endings: (() => Promise<void>)[] = [];
+  readonly #cleanups: (() => Promise<void>)[] = [];
   #serving: Promise<void> | undefined;
   #ready = false;
   /** True while a restarted member waits for its seeds to confirm that it still belongs to the cluster. */
@@ -122,7 +122,7 @@ class CoveyNode implements RunningNode {
     this.#logger = logger;
     this.#directory = directory;
     this.#clock = clock;
-    this.#endings.push(() => directory.close());
+    this.#cleanups.push(() => directory.close());
     const memory = new MemoryAccount(config.memoryBytesMax);
     memory.register(this.#metrics.registry);
     this.#transport = new PeerTransport({
@@ -142,7 +142,7 @@ class CoveyNode implements RunningNode {
     this.#nodeStore = new NodeStore({
       ...context,
       openFilesMax: storeFilesMax,
-      tell: ({ nodeId }) =>
+      notifyPeer: ({ nodeId }) =>
         this.#transport.send(nodeId, { kind: "control", topic: STORE_TOPIC, bytes: new Uint8Array() }),
       onFailure: (cause) => this.#crash(cause instanceof StorageError ? cause : new StoreFailedError(cause)),
     });
@@ -160,15 +160,15 @@ class CoveyNode implements RunningNode {
       startedMs: clock.monotonicMs(),
       monotonicMs: () => clock.monotonicMs(),
       topology: () => this.#topology,
-      replication: () => this.#participant?.replication,
+      replication: () => this.#services?.replication,
       members: () => this.#members(),
       waitingFor: () => this.#waitingFor(),
     });
-    this.#drain = new Drain(clock, () => this.#participant);
+    this.#drain = new Drain(clock, () => this.#services);
     this.#endpoints = new Endpoints({
       ...context,
       drain: this.#drain,
-      participant: () => this.#participant,
+      services: () => this.#services,
       metrics: this.#metrics,
       memory,
       database: this.#database,
@@ -179,8 +179,8 @@ class CoveyNode implements RunningNode {
         (asker) => this.#nodeStore.memory?.report(asker),
         context.tls?.certificates,
       ),
-      livenessError: () => (this.#disk?.hung === true ? this.#disk.complaint : ""),
-      topology: () => this.#participant?.admin,
+      livenessError: () => (this.#disk?.hung === true ? this.#disk.notReadyReason : ""),
+      topology: () => this.#services?.admin,
     });
     this.#membership = new Membership({
       ...context,
@@ -199,12 +199,12 @@ class CoveyNode implements RunningNode {
     this.#control = new ControlMessages(
       { clock, logger, isMember: (nodeId) => this.#memberIds.has(nodeId) },
       {
-        [FOUNDING_TOPIC]: (from, bytes) => this.#membership.heardOfFounding(from, bytes),
-        [STORE_TOPIC]: (from) => this.#nodeStore.memory?.heardNews(from),
-        [RECOVERY_TOPIC]: (from, bytes) => this.#participant?.recovery.receive(from, bytes),
+        [BOOTSTRAP_TOPIC]: (from, bytes) => this.#membership.onBootstrapMessage(from, bytes),
+        [STORE_TOPIC]: (from) => this.#nodeStore.memory?.markChanged(from),
+        [RECOVERY_TOPIC]: (from, bytes) => this.#services?.recovery.receive(from, bytes),
         [TOPOLOGY_TOPIC]: (from, bytes) => {
-          if (this.#participant !== undefined) this.#participant.topology.receive(from, bytes);
-          else this.#membership.heardOfTopology(from, bytes);
+          if (this.#services !== undefined) this.#services.topology.receive(from, bytes);
+          else this.#membership.onTopologyMessage(from, bytes);
         },
       },
     );
@@ -212,9 +212,9 @@ class CoveyNode implements RunningNode {
 
   async start(): Promise<void> {
     await this.#watchDisk();
-    this.#context.secretKeeper?.start();
-    this.#endings.push(async () => await this.#context.secretKeeper?.stop());
-    this.#endings.push(() => this.#endpoints.stop());
+    this.#context.secretLoader?.start();
+    this.#cleanups.push(async () => await this.#context.secretLoader?.stop());
+    this.#cleanups.push(() => this.#endpoints.stop());
     const ports = await this.#endpoints.start();
     // Open the store before starting gossip, because opening it may raise the boot count.
     const { cluster } = this.#directory;
@@ -231,7 +231,7 @@ class CoveyNode implements RunningNode {
     await this.#serving;
     await this.#drain.stop();
     await this.#finishRequests();
-    for (const end of this.#endings.reverse()) await end();
+    for (const end of this.#cleanups.reverse()) await end();
   }
 
   /** Resolves when requests in flight have finished, or cannot finish because all other members are unreachable. */
@@ -246,8 +246,8 @@ class CoveyNode implements RunningNode {
 
   #waitingFor(): string {
     if (this.#ready) {
-      const complaint = this.#disk!.complaint || this.#nodeStore.complaint;
-      return complaint || (this.#drain.isDraining ? DRAINING : this.#participant!.startupComplaint);
+      const notReadyReason = this.#disk!.notReadyReason || this.#nodeStore.notReadyReason;
+      return notReadyReason || (this.#drain.isDraining ? DRAINING : this.#services!.startupNotReadyReason);
     }
     if (this.#stopping) return "the node is stopping";
     if (this.#endedBecause !== "") return this.#endedBecause;
@@ -267,7 +267,7 @@ class CoveyNode implements RunningNode {
       clock: this.#clock,
       onFailure: (cause) => this.#crash(new StoreFailedError(cause)),
     });
-    this.#endings.push(() => heartbeat.stop());
+    this.#cleanups.push(() => heartbeat.stop());
     this.#disk = new DiskWatch(heartbeat, this.#config);
   }
 
@@ -287,7 +287,7 @@ class CoveyNode implements RunningNode {
       onCopied: (event) => this.#onCopied(event),
     });
     this.#gossip = gossip;
-    this.#endings.push(async () => {
+    this.#cleanups.push(async () => {
       await gossip.leave();
       await gossip.stop();
     });
@@ -296,7 +296,7 @@ class CoveyNode implements RunningNode {
   #onMember({ kind, member }: MemberEvent): void {
     if (this.#gossip === undefined) return;
     this.#links.refresh();
-    this.#participant?.topology.heardOfEpoch(member.nodeId, member.status.epoch);
+    this.#services?.topology.onPeerEpoch(member.nodeId, member.status.epoch);
     if (kind === "joined" || kind === "returned") this.#transport.peerAlive(member.nodeId);
   }
 
@@ -315,7 +315,7 @@ class CoveyNode implements RunningNode {
   /** Stops the node, because another copy of its data directory may have made promises that this store lacks (R16). */
   #onCopied({ bootCount, address }: IdentityConflictEvent): void {
     const { name, dataDirectory } = this.#config;
-    this.#refuseToGoOn(
+    this.#halt(
       "directory-copied",
       `${name} cannot continue: ${dataDirectory} (start ${this.#directory.bootCount}) is an older or second copy of the data directory that the node at ${address.host}:${address.port} runs on (start ${bootCount}); run the node on the original, and keep this copy until the original is known to be complete`,
     );
@@ -324,7 +324,7 @@ class CoveyNode implements RunningNode {
   /** Stops a node that no longer belongs to its cluster. */
   #end(problem: "store-fenced" | "removed", why: string): void {
     const { name, dataDirectory } = this.#config;
-    this.#refuseToGoOn(
+    this.#halt(
       problem,
       `${name} ${why}; the cluster no longer uses ${dataDirectory}: to join again, start the node with an empty data directory (but keep the file cluster-secret, if it is there)`,
     );
@@ -343,7 +343,7 @@ class CoveyNode implements RunningNode {
     );
   }
 
-  #refuseToGoOn(problem: StartProblem, message: string): void {
+  #halt(problem: StartProblem, message: string): void {
     // Peers also refuse a node that has already left, so ignore later reports.
     if (this.#endedBecause !== "") return;
     this.#ready = false;
@@ -355,7 +355,7 @@ class CoveyNode implements RunningNode {
   /** Resumes the stored cluster if there is one. Otherwise bootstraps a cluster or joins an existing one. */
   async #startMembership(): Promise<void> {
     const stored = this.#store && (await readStoredTopology(this.#store));
-    this.#endings.push(() => this.#membership.stop());
+    this.#cleanups.push(() => this.#membership.stop());
     if (stored === undefined) return this.#membership.start(stored);
     // The node may have been removed while it was down. Ask the reachable seeds before serving any request.
     this.#askingSeeds = true;
@@ -371,7 +371,7 @@ class CoveyNode implements RunningNode {
     this.#askingSeeds = false;
     if (this.#stopping || this.#endedBecause !== "") return;
     this.#membership.start(stored).catch((error: unknown) => {
-      if (error instanceof StartError) this.#refuseToGoOn(error.problem, error.message);
+      if (error instanceof StartError) this.#halt(error.problem, error.message);
       else this.#crash(error);
     });
   }
@@ -381,14 +381,14 @@ class CoveyNode implements RunningNode {
     this.#serving = this.#serve(topology).catch((error: unknown) => this.#crash(error));
   }
 
-  #know(topology: Topology): void {
+  #setTopology(topology: Topology): void {
     this.#topology = topology;
     this.#memberIds = new Set(topology.members.map(({ nodeId }) => nodeId));
   }
 
   async #openStore(partitionCount: number): Promise<CachedStore> {
     const store = await this.#nodeStore.open(partitionCount);
-    this.#endings.push(async () => {
+    this.#cleanups.push(async () => {
       await this.#nodeStore.stop();
       await store.close();
     });
@@ -398,7 +398,7 @@ class CoveyNode implements RunningNode {
   /** Opens this node's replicas and starts serving. Called once the node belongs to a cluster. */
   async #serve(topology: Topology): Promise<void> {
     const { clusterId, partitionCount } = topology;
-    this.#know(topology);
+    this.#setTopology(topology);
     if (memberOf(topology, this.#directory.nodeId) === undefined)
       return this.#end("store-fenced", `was removed from cluster ${clusterId} at epoch ${topology.epoch}`);
     await this.#directory.joinCluster({ clusterId, partitionCount });
@@ -411,7 +411,7 @@ class CoveyNode implements RunningNode {
     const store = this.#store ?? (await this.#openStore(partitionCount));
     // Gossip may know members, or newer addresses, that the store does not.
     await this.#nodeStore.consult(this.#storePeers());
-    const participant = new Participant({
+    const services = new ClusterServices({
       ...this.#context,
       transport: this.#transport,
       gossip: this.#gossip!,
@@ -424,16 +424,16 @@ class CoveyNode implements RunningNode {
       onTopology: (newer, before) => this.#onTopology(newer, before),
       fail: (error) => this.#crash(error),
     });
-    this.#endings.push(() => participant.stop());
-    await participant.start();
-    this.#participant = participant;
-    this.#gossip!.updateSelf({ status: { formatted: true, epoch: participant.topology.topology.epoch } });
+    this.#cleanups.push(() => services.stop());
+    await services.start();
+    this.#services = services;
+    this.#gossip!.updateSelf({ status: { formatted: true, epoch: services.topology.topology.epoch } });
     // This enables links. It must come after the services have started, because peers send their initial messages only
     // once.
     this.#transport.setClusterId(clusterId);
-    this.#nodeStore.watch(participant.replication, () => this.#storePeers());
-    registerParticipantMetrics(this.#metrics.registry, participant, this.#transport);
-    this.#database.open(participant.startDatabase());
+    this.#nodeStore.watch(services.replication, () => this.#storePeers());
+    registerClusterMetrics(this.#metrics.registry, services, this.#transport);
+    this.#database.open(services.startDatabase());
     this.#ready = true;
     this.#logger.info("ready");
   }
@@ -445,7 +445,7 @@ class CoveyNode implements RunningNode {
   }
 
   #onTopology(topology: Topology, before: Topology): void {
-    this.#know(topology);
+    this.#setTopology(topology);
     this.#gossip!.updateSelf({ status: { epoch: topology.epoch } });
     const { nodeId } = this.#directory;
     if (this.#config.whenRemoved === "wait" && hasHandedOver(nodeId, before, topology)) this.#retire();
@@ -457,14 +457,14 @@ class CoveyNode implements RunningNode {
   #onMessage(from: NodeId, message: PeerMessage): void {
     if (message.kind === "control") this.#control.receive(from, message);
     // Non-members are linked only so that they can ask to join.
-    else if (this.#memberIds.has(from)) this.#participant?.replication.onMessage(from, message);
+    else if (this.#memberIds.has(from)) this.#services?.replication.onMessage(from, message);
   }
 
   #onLink(peer: NodeId, up: boolean): void {
     const peerName = this.#members().find(({ nodeId }) => nodeId === peer)?.name;
     this.#logger.info({ peer, peerName }, up ? "peer connected" : "peer disconnected");
-    this.#participant?.replication.onLink(peer, up);
-    this.#nodeStore.memory?.heardNews(peer);
+    this.#services?.replication.onLink(peer, up);
+    this.#nodeStore.memory?.markChanged(peer);
     if (!up) this.#links.linkEnded(peer);
   }
 

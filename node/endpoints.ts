@@ -7,7 +7,7 @@ import type { Drain } from "./composition/drain.js";
 import type { ProcessContext } from "./composition/process-context.js";
 import { NodeLoad } from "./composition/node-load.js";
 import type { NodeStatus } from "./composition/node-status.js";
-import type { Participant } from "./composition/participant.js";
+import type { ClusterServices } from "./composition/cluster-services.js";
 import { createClusterService } from "./grpc/cluster-service.js";
 import { createDatabaseService } from "./grpc/database-service.js";
 import { GrpcIntake } from "./grpc/grpc-intake.js";
@@ -42,21 +42,21 @@ export interface EndpointsOptions extends ProcessContext {
   readonly livenessError: () => string;
   readonly drain: Drain;
   /** Returns undefined until the node belongs to a cluster. */
-  readonly participant: () => Participant | undefined;
+  readonly services: () => ClusterServices | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly topology: () => TopologyAdmin | undefined;
 }
 
 /** Poll interval while waiting for gRPC requests to finish. */
-const DRAIN_LOOK_MS = 20;
+const DRAIN_POLL_MS = 20;
 /** Poll interval for abandoning the drain. */
-const POINTLESS_LOOK_MS = 50;
+const ABANDON_POLL_MS = 50;
 
 export class Endpoints {
   readonly #options: EndpointsOptions;
   readonly #drains: (() => Promise<void>)[] = [];
   /** Cleanups for the started parts, in start order. */
-  readonly #endings: (() => Promise<void>)[] = [];
+  readonly #cleanups: (() => Promise<void>)[] = [];
 
   /** Shared by the HTTP and gRPC servers. */
   readonly #database: BoundedReads;
@@ -74,11 +74,11 @@ export class Endpoints {
    */
   async start(): Promise<Ports> {
     const stopWatching = this.#options.tls?.operator?.watch(this.#options.clock);
-    this.#endings.push(async () => stopWatching?.());
-    const { config, metrics, participant } = this.#options;
-    const accountId = (): string => (participant()?.topology.topology.arnScope ?? config).accountId;
+    this.#cleanups.push(async () => stopWatching?.());
+    const { config, metrics, services } = this.#options;
+    const accountId = (): string => (services()?.topology.topology.arnScope ?? config).accountId;
     const { gate, close } = await openGate(this.#options, metrics.registry, accountId);
-    this.#endings.push(close);
+    this.#cleanups.push(close);
     const grpcPort = await this.#startGrpc(gate);
     const httpPort = await this.#startHttp(gate);
     const adminPort = await this.#startAdmin(gate);
@@ -87,21 +87,21 @@ export class Endpoints {
 
   /**
    * Stops accepting client requests. Resolves when requests in flight have finished, the grace period expires, or
-   * `isPointless` returns true. Peer streams and the admin port stay open.
+   * `shouldAbandon` returns true. Peer streams and the admin port stay open.
    */
-  async drain(isPointless: () => boolean): Promise<void> {
+  async drain(shouldAbandon: () => boolean): Promise<void> {
     let isDrained = false;
     const drained = Promise.all(this.#drains.map((drain) => drain())).then(() => (isDrained = true));
     // A failure after this method returns is reported by the cleanups instead.
     drained.catch(() => undefined);
-    while (!isDrained && !isPointless()) {
-      const look = pause(this.#options.clock, POINTLESS_LOOK_MS);
-      await Promise.race([drained, look]);
+    while (!isDrained && !shouldAbandon()) {
+      const poll = pause(this.#options.clock, ABANDON_POLL_MS);
+      await Promise.race([drained, poll]);
     }
   }
 
   async stop(): Promise<void> {
-    for (const end of this.#endings.splice(0).reverse()) await end();
+    for (const end of this.#cleanups.splice(0).reverse()) await end();
     this.#arrivals.stop();
   }
 
@@ -138,37 +138,37 @@ export class Endpoints {
       },
     });
     const versionOf = (partition: number): number | undefined =>
-      this.#options.participant()?.replication.versionOf(partition);
+      this.#options.services()?.replication.versionOf(partition);
     const server = createGrpcServer({
       host: grpcHost,
       port: grpcPort,
       tls: this.#options.tls,
       services: [
-        createDatabaseService({ runner, pipeline, clock, answers: memory.answers, versionOf }),
+        createDatabaseService({ runner, pipeline, clock, responses: memory.responses, versionOf }),
         createClusterService(status),
         stores,
       ],
       bareMethods: transport.methods,
-      gate: gate && gateInterceptor({ gate, strangers: intake.strangers, clock, logger }),
+      gate: gate && gateInterceptor({ gate, unauthenticated: intake.unauthenticated, clock, logger }),
       intake,
       clock,
       shutdownGraceMs,
     });
     const { port } = await server.start();
-    this.#endings.push(() => server.stop());
+    this.#cleanups.push(() => server.stop());
     this.#drains.push(async () => {
       const untilMs = clock.monotonicMs() + shutdownGraceMs;
       server.drain();
-      while (runner.requestsInFlight > 0 && clock.monotonicMs() < untilMs) await pause(clock, DRAIN_LOOK_MS);
+      while (runner.requestsInFlight > 0 && clock.monotonicMs() < untilMs) await pause(clock, DRAIN_POLL_MS);
     });
     transport.start();
-    this.#endings.push(() => transport.stop());
+    this.#cleanups.push(() => transport.stop());
     return port;
   }
 
   async #startHttp(gate: Gate | undefined): Promise<number> {
     const { config, clock, logger, tracer, metrics, memory, status, identities } = this.#options;
-    const agreedMs = (): number | undefined => this.#options.participant()?.replication.agreedMs();
+    const agreedMs = (): number | undefined => this.#options.services()?.replication.agreedMs();
     const server = createDynamoDbServer({
       tls: this.#options.tls,
       database: this.#database,
@@ -189,14 +189,14 @@ export class Endpoints {
     let ended: Promise<void> | undefined;
     const stop = (): Promise<void> => (ended ??= server.stop());
     this.#drains.push(stop);
-    this.#endings.push(stop);
+    this.#cleanups.push(stop);
     return port;
   }
 
   async #startAdmin(gate: Gate | undefined): Promise<number> {
-    const { config, clock, logger, metrics, livenessError, drain, status, topology, participant } =
+    const { config, clock, logger, metrics, livenessError, drain, status, topology, services } =
       this.#options;
-    const load = new NodeLoad(config.dataDirectory, () => metrics.requests.totals(), participant);
+    const load = new NodeLoad(config.dataDirectory, () => metrics.requests.totals(), services);
     const handlers = createAdminHandlers({
       livenessError,
       notReadyReason: () => status.waitingFor,
@@ -204,9 +204,9 @@ export class Endpoints {
       status: () => status.report(),
       load: () => load.read(),
       drain,
-      secrets: this.#options.secretKeeper,
+      secrets: this.#options.secretLoader,
       topology,
-      keys: () => participant()?.keys,
+      keys: () => services()?.keys,
     });
     const server = createAdminServer({
       tls: this.#options.tls,
@@ -218,7 +218,7 @@ export class Endpoints {
       handlers,
     });
     const { port } = await server.start(config.adminHost, config.adminPort);
-    this.#endings.push(() => server.stop());
+    this.#cleanups.push(() => server.stop());
     return port;
   }
 }

@@ -33,8 +33,8 @@ export interface ListenAddress {
   readonly flag: string;
 }
 
-const UNANSWERED_MAX = 32;
-const unanswered = new WeakMap<Socket, number>();
+const PENDING_REQUESTS_MAX = 32;
+const pending = new WeakMap<Socket, number>();
 
 /**
  * Counts each connection's pending responses. A request listener would miss some, because `node:http` responds to
@@ -45,10 +45,10 @@ class CountedResponse<Request extends IncomingMessage> extends ServerResponse<Re
   constructor(...parameters: [Request]) {
     super(...parameters);
     const [{ socket }] = parameters;
-    const count = (unanswered.get(socket) ?? 0) + 1;
-    unanswered.set(socket, count);
-    if (count > UNANSWERED_MAX) socket.destroy();
-    else this.on("finish", () => unanswered.set(socket, unanswered.get(socket)! - 1));
+    const count = (pending.get(socket) ?? 0) + 1;
+    pending.set(socket, count);
+    if (count > PENDING_REQUESTS_MAX) socket.destroy();
+    else this.on("finish", () => pending.set(socket, pending.get(socket)! - 1));
   }
 }
 

@@ -9,7 +9,7 @@ import { operationNamed } from "../database/operations/index.js";
 import type { Session } from "../replication/partitions.js";
 import type { RequestAttempt } from "./attempt.js";
 import type { Logger } from "./logging.js";
-import { audited, type Pass } from "./security/pass.js";
+import { audited, type AuthContext } from "./security/auth-context.js";
 
 export interface OperationRunnerOptions {
   readonly database: Pick<Database, "operations" | "execute">;
@@ -27,7 +27,7 @@ export interface OperationRequest extends RequestAttempt {
   /** DynamoDB JSON, parsed but not validated. */
   readonly input: unknown;
   /** Undefined if the server has no gate. */
-  readonly pass: Pass | undefined;
+  readonly auth: AuthContext | undefined;
   /** Monotonic time at which the request was fully received. */
   readonly arrivedMs: number;
   /** The client's own timeout in milliseconds; undefined or 0 if it has none. */
@@ -54,12 +54,12 @@ export class OperationRunner {
   async run(request: OperationRequest): Promise<Uint8Array> {
     const { database, requestTimeoutMs, requestsInFlightMax } = this.#options;
     if (this.#inFlight >= requestsInFlightMax) throw throttled(`${this.#protocol} requests to this node`);
-    const { operation, input, pass } = request;
+    const { operation, input, auth } = request;
     const context = {
       operationId: request.operationId,
       retry: request.retry,
-      authorize: pass?.authorize,
-      clientScope: pass?.scope,
+      authorize: auth?.authorize,
+      clientScope: auth?.scope,
       deadlineMs: request.arrivedMs + Math.min(request.timeoutMs || requestTimeoutMs, requestTimeoutMs),
       session: request.session,
       trace: request.trace,
@@ -67,8 +67,8 @@ export class OperationRunner {
     this.#inFlight++;
     try {
       const response = database.execute(operation, input, context);
-      const isAudited = pass !== undefined && operationNamed(operation)?.effect === "definition";
-      return await (isAudited ? audited(pass, operation, input, response) : response);
+      const isAudited = auth !== undefined && operationNamed(operation)?.effect === "definition";
+      return await (isAudited ? audited(auth, operation, input, response) : response);
     } finally {
       this.#inFlight--;
     }

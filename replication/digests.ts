@@ -13,7 +13,7 @@ import type { Transport } from "./transport.js";
  * Interval between full digests. An earlier digest may have been lost while the link stayed up, or may have arrived
  * before the receiver opened its replica.
  */
-const TELL_AGAIN_MS = 3_000;
+const FULL_DIGEST_MS = 3_000;
 
 export interface DigestsOptions {
   readonly clock: Clock;
@@ -30,9 +30,9 @@ export class Digests {
   /** Each peer's last reported applied index, by partition. */
   readonly #appliedByPeer = new Map<NodeId, Map<PartitionId, LogIndex>>();
   /** The applied index last sent to each peer, by partition, so that only changes are sent. */
-  readonly #told = new Map<NodeId, Map<PartitionId, LogIndex>>();
+  readonly #lastSent = new Map<NodeId, Map<PartitionId, LogIndex>>();
   #nextMs = 0;
-  #tellAgainMs = 0;
+  #nextFullDigestMs = 0;
 
   constructor(options: DigestsOptions) {
     this.#options = options;
@@ -65,29 +65,29 @@ export class Digests {
 
   /** The peer may have missed the last digest, so the next one must be a full one. */
   linkBroke(peer: NodeId): void {
-    this.#told.delete(peer);
+    this.#lastSent.delete(peer);
   }
 
   tick(nowMs: number): void {
     if (nowMs < this.#nextMs) return;
     this.#nextMs = nowMs + this.#options.digestMs;
-    if (nowMs >= this.#tellAgainMs) {
-      this.#tellAgainMs = nowMs + TELL_AGAIN_MS;
-      this.#told.clear();
+    if (nowMs >= this.#nextFullDigestMs) {
+      this.#nextFullDigestMs = nowMs + FULL_DIGEST_MS;
+      this.#lastSent.clear();
     }
     this.announce();
   }
 
   #send(peer: NodeId): void {
     const { clock, replicas, transport } = this.#options;
-    let told = this.#told.get(peer);
-    if (told === undefined) this.#told.set(peer, (told = new Map()));
+    let lastSent = this.#lastSent.get(peer);
+    if (lastSent === undefined) this.#lastSent.set(peer, (lastSent = new Map()));
     const partitions = [];
     for (const [partition, replica] of replicas) {
       const { consensus, visibleIndex } = replica;
-      if (told.get(partition) === visibleIndex) continue;
+      if (lastSent.get(partition) === visibleIndex) continue;
       if (!isReplica(consensus.configuration, peer)) continue;
-      told.set(partition, visibleIndex);
+      lastSent.set(partition, visibleIndex);
       partitions.push({
         partition,
         epoch: consensus.configuration.epoch,

@@ -1,7 +1,7 @@
 /** Hinted handoff: the committed entries that a node's replicas keep for peers that have not applied them. */
 import type { LogIndex, NodeId, PartitionId } from "../core/ids.js";
 import { replicasOf } from "./consensus/quorum.js";
-import type { Hints } from "./log/log-keeper.js";
+import type { Hints } from "./log/log-retention.js";
 import type { PartitionReplica } from "./partition/partition-replica.js";
 
 /** Returns the number and size of the hints kept for each peer. */

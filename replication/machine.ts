@@ -29,14 +29,14 @@ export type Evaluation =
   | { readonly kind: "write"; readonly effects: readonly Effect[]; readonly result: Uint8Array }
   /**
    * A negative result with nothing to log, such as a failed condition or no change. It counts as a strong read (R7).
-   * - `isFleeting`: the cause is transient. The result is never logged and never returned to a retry, whose outcome
+   * - `isTransient`: the cause is transient. The result is never logged and never returned to a retry, whose outcome
    *   stays unknown (R11).
    * - `isPermanent`: every later attempt will be refused too, so even a retry's refusal needs no entry.
    */
   | {
-      readonly kind: "answer";
+      readonly kind: "result";
       readonly result: Uint8Array;
-      readonly isFleeting?: boolean;
+      readonly isTransient?: boolean;
       readonly isPermanent?: boolean;
     }
   /**
@@ -100,7 +100,7 @@ export interface PartitionMachine {
   decodeWrite(command: Uint8Array): WriteCommand;
   /**
    * Serves a read from a view that is as fresh as the caller requested. A thrown CoveyError is passed to the caller,
-   * unless `isPassing` is true for it. In that case the read is retried, here or at another replica.
+   * unless `isTransient` is true for it. In that case the read is retried, here or at another replica.
    */
   read(request: Uint8Array, view: PartitionView): Promise<Uint8Array>;
 }

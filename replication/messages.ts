@@ -49,7 +49,7 @@ export interface HintRequest extends MessageHeader {
   readonly fromIndex: LogIndex;
 }
 
-export interface HintsAnswer extends MessageHeader {
+export interface HintsReply extends MessageHeader {
   readonly kind: "hints";
   readonly target: NodeId;
   /**
@@ -134,7 +134,7 @@ export interface ScrubRows extends ScrubHeader {
 }
 
 export type ScrubQuestion = ScrubRequest | ScrubRowsRequest;
-export type ScrubAnswer = ScrubReply | ScrubRows;
+export type AnyScrubReply = ScrubReply | ScrubRows;
 
 /** Sends the majority's version of the rows on which the receiver differs. */
 export interface ScrubHeal extends ScrubHeader {
@@ -217,7 +217,7 @@ export interface ForwardReply {
       }
     | undefined;
   /** The node that served the request or that the sender believes is the leader. Empty if unknown. */
-  readonly proposer: NodeId;
+  readonly leader: NodeId;
 }
 
 /** Carries topology documents and bootstrap messages as opaque bytes, which `node` interprets. */
@@ -233,6 +233,6 @@ export type ReplicaMessage =
 
 /** A message about one partition, handled by its replica or by a node-wide component. */
 export type PartitionMessage =
-  ReplicaMessage | ScrubAnswer | QuorumReadRequest | QuorumReadReply | HintRequest | HintsAnswer;
+  ReplicaMessage | AnyScrubReply | QuorumReadRequest | QuorumReadReply | HintRequest | HintsReply;
 
 export type PeerMessage = PartitionMessage | Digest | Forward | ForwardReply | ControlMessage;

@@ -4,7 +4,7 @@ import type { Configuration } from "../ring/configuration.js";
 import type { Family } from "../storage/store.js";
 import { isReplica, isVoter, replicasOf } from "./consensus/quorum.js";
 import type { NodeContext } from "./context/node-context.js";
-import { amnesiac, isBlank, restorePartition } from "./log/restore.js";
+import { withLostState, isBlank, restorePartition } from "./log/restore.js";
 import type { PartitionMachine } from "./machine.js";
 import type { OnApplied } from "./partition/applied-state.js";
 import { PartitionReplica } from "./partition/partition-replica.js";
@@ -160,7 +160,7 @@ export class OpenReplicas {
     const { machine, systemMachine, onSystemApplied } = this.#options;
     const family: Family = system ? store.systemFamily : partition;
     const read = await restorePartition(store, family, settings);
-    const found = this.#options.distrusted?.() === true ? amnesiac(read) : read;
+    const found = this.#options.distrusted?.() === true ? withLostState(read) : read;
     // A new learner starts with a snapshot, because the log may have been trimmed (R18).
     const waits = configuration.learners.includes(this.#context.self) && isBlank(found);
     const hasDamagedTail = !found.forgotten && this.#options.hasDamagedTail?.() === true;

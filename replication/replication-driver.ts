@@ -17,10 +17,10 @@ import { HandoffCounters } from "./context/handoff-counters.js";
 import { IntegrityCounters, type Corruption } from "./context/integrity.js";
 import type { CachedView } from "./machine.js";
 import { EarlyMessages } from "./early-messages.js";
-import type { Hints } from "./log/log-keeper.js";
+import type { Hints } from "./log/log-retention.js";
 import type { PartitionMessage, PeerMessage } from "./messages.js";
 import type { NodeContext, NodeParts } from "./context/node-context.js";
-import { Pace } from "./context/pace.js";
+import { RateLimiter } from "./context/pace.js";
 import { QuorumReads, type QuorumReadCounters } from "./requests/quorum-reads.js";
 import { OpenReplicas, type OpenReplicasOptions } from "./open-replicas.js";
 import type { PartitionReplica } from "./partition/partition-replica.js";
@@ -31,7 +31,7 @@ import { keptHints } from "./kept-hints.js";
 import { Maintenance } from "./maintenance.js";
 import { resign } from "./partition/resignation.js";
 import { Scrub, type ScrubReport } from "./scrub/scrub.js";
-import { StandIns, type Neighbourhood } from "./catch-up/stand-ins.js";
+import { StandIns, type RingView } from "./catch-up/stand-ins.js";
 import { Ticker } from "../core/ticker.js";
 import { TurnScheduler } from "./context/turn-scheduler.js";
 import { FailedAssertion } from "./consensus/assertion.js";
@@ -40,7 +40,7 @@ export interface ReplicationOptions extends NodeParts, OpenReplicasOptions {
   /** Random hex digits, unique to this start (R38). */
   readonly startId: string;
   /** If omitted, this node never acts as a stand-in. */
-  readonly neighbourhood?: Neighbourhood;
+  readonly neighbourhood?: RingView;
   /** Called at most once, when the store fails or an invariant breaks. The node must then stop (R15). */
   readonly onFailure: (error: unknown) => void;
   /**
@@ -111,12 +111,12 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       continueTrace,
       agreedTime: new AgreedTime(self, clock),
       catchUpSlots: new CatchUpSlots(settings.catchUpsMax),
-      catchUpPace: new Pace(clock, settings.catchUpBytesPerSecond),
+      catchUpPace: new RateLimiter(clock, settings.catchUpBytesPerSecond),
       elections: this.elections,
       handoff: this.handoff,
-      scrubPace: new Pace(clock, settings.scrubBytesPerSecond),
+      scrubPace: new RateLimiter(clock, settings.scrubBytesPerSecond),
       counters: this.counters,
-      yields: (configuration) =>
+      shouldYield: (configuration) =>
         options.diskStalled?.() === true ||
         (this.#successor !== undefined && votersOf(configuration).some(this.#successor)),
       onCommandBug: (partition, error) => {
@@ -127,7 +127,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
       onOutbox: (partition, added) => options.onOutbox?.(partition, added),
       onCorruption: (found) => options.onCorruption?.(found),
       wake: (replica) => {
-        this.#ticker.hurry();
+        this.#ticker.speedUp();
         this.#turnScheduler.wake(replica);
       },
       fail,
@@ -258,8 +258,8 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   }
 
   /** Returns the node believed to lead the partition, or undefined if none is known. */
-  proposerOf(partition: PartitionId): NodeId | undefined {
-    return this.#forwarding.proposerOf(partition);
+  leaderOf(partition: PartitionId): NodeId | undefined {
+    return this.#forwarding.leaderOf(partition);
   }
 
   /** Returns a peer's applied index from its latest digest, or 0 if it has reported none. */
@@ -313,12 +313,12 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
   // Requests.
 
   write(partition: PartitionId, command: Uint8Array, options: WriteOptions): Promise<Uint8Array> {
-    this.#ticker.hurry();
+    this.#ticker.speedUp();
     return this.#clientRequests.write(partition, command, options);
   }
 
   read(partition: PartitionId, command: Uint8Array, options: ReadOptions): Promise<Uint8Array> {
-    this.#ticker.hurry();
+    this.#ticker.speedUp();
     return this.#clientRequests.read(partition, command, options);
   }
 
@@ -338,10 +338,10 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     if (this.#failed || this.#stopped) return;
     switch (message.kind) {
       case "forward":
-        this.#ticker.hurry();
+        this.#ticker.speedUp();
         return this.#forwarding.receive(from, message);
       case "forwardReply":
-        return this.#forwarding.answered(from, message);
+        return this.#forwarding.onReply(from, message);
       case "digest":
         this.#context.agreedTime.heard(from, message.wallMs);
         return this.#digests.receive(from, message);
@@ -372,12 +372,12 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
     switch (message.kind) {
       case "scrubReply":
       case "scrubRows":
-        return this.#scrub.answered(from, message);
+        return this.#scrub.onReply(from, message);
       case "quorumRead":
       case "quorumReadReply":
         return this.#quorumReads.receive(from, message);
       case "hintRequest":
-        return this.#standIns?.answer(from, message);
+        return this.#standIns?.reply(from, message);
       case "hints":
         return this.#standIns?.take(from, message);
       case "catchUp":

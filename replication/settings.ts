@@ -66,7 +66,7 @@ export interface ReplicationSettings {
    * Timeout for a replica's reply to a scrub request, after which it is left out. The replica must read its whole state
    * before it can reply. It keeps an idle snapshot open for twice this time.
    */
-  readonly scrubAnswerMs: number;
+  readonly scrubReplyTimeoutMs: number;
   /** Rate limit on disk reads by all of a node's scrubs. */
   readonly scrubBytesPerSecond: number;
   /** How long a leader keeps its ballot before it hands it back to the preferred replica (R12). */
@@ -96,7 +96,7 @@ export const DEFAULT_REPLICATION_SETTINGS: ReplicationSettings = {
   catchUpsMax: 16,
   chunkBytesMax: 512 * 1024,
   scrubIntervalMs: 6 * 3_600_000,
-  scrubAnswerMs: 15 * 60_000,
+  scrubReplyTimeoutMs: 15 * 60_000,
   scrubBytesPerSecond: 16 * 1024 * 1024,
   handOverAfterMs: 15_000,
 };

@@ -9,7 +9,7 @@ import type { PartitionConfiguration, Topology } from "./topology.js";
 export interface Configuration {
   readonly epoch: Epoch;
   /** The epoch at which the last unsafe recovery took effect, if any. Positions restart from that epoch. */
-  readonly era?: Epoch;
+  readonly recoveryEpoch?: Epoch;
   /**
    * A quorum needs a majority of each set. There is one set normally, and two (old and new) in a joint configuration.
    */
@@ -22,7 +22,7 @@ export interface Configuration {
 
 export function configurationOf(partition: PartitionConfiguration): Configuration {
   const { epoch, replicas, phase, next = [], recoveredAt } = partition;
-  const versions = { epoch, ...(recoveredAt !== undefined && { era: recoveredAt }) };
+  const versions = { epoch, ...(recoveredAt !== undefined && { recoveryEpoch: recoveredAt }) };
   switch (phase) {
     case "stable":
       return { ...versions, voters: [replicas], learners: [] };

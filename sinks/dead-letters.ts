@@ -13,7 +13,7 @@ export class DeadLetters {
   readonly #client: CoveyClient;
   readonly #clock: Clock;
   readonly #tableName: string;
-  #isThere = false;
+  #tableExists = false;
 
   constructor(client: CoveyClient, clock: Clock, tableName: string) {
     this.#client = client;
@@ -25,9 +25,9 @@ export class DeadLetters {
   async add(refusals: readonly Refusal[], streamArn: string): Promise<void> {
     if (refusals.length === 0) return;
     const [client, tableName] = [this.#client, this.#tableName];
-    if (!this.#isThere) await createKeyTable({ client, clock: this.#clock, tableName, key: KEY });
+    if (!this.#tableExists) await createKeyTable({ client, clock: this.#clock, tableName, key: KEY });
     // If a put fails, the table may have been deleted, so the next call must check again.
-    this.#isThere = false;
+    this.#tableExists = false;
     await Promise.all(
       refusals.map(async ({ record, reason }) => {
         const whole = JSON.stringify(changeEvent(record, streamArn));
@@ -42,6 +42,6 @@ export class DeadLetters {
         });
       }),
     );
-    this.#isThere = true;
+    this.#tableExists = true;
   }
 }

@@ -1,7 +1,7 @@
 import { CoveyClient, type CoveyClientOptions } from "../client/index.js";
 import { CoveyError } from "../core/errors.js";
 import { StartError } from "../core/start-error.js";
-import { SinkWorker, type SinkFigures, type SinkWorkerOptions } from "./sink-worker.js";
+import { SinkWorker, type SinkStats, type SinkWorkerOptions } from "./sink-worker.js";
 
 interface RunOptions
   extends Omit<SinkWorkerOptions, "client">, Pick<CoveyClientOptions, "tls" | "credentials"> {
@@ -12,7 +12,7 @@ interface RunOptions
 export interface RunningSink {
   /** Resolves once the stream is disabled or deleted and nothing is left to deliver. */
   readonly ended: Promise<void>;
-  figures(): SinkFigures;
+  stats(): SinkStats;
   /** Stops the sink. Takes a few seconds, or longer if a delivery hangs. */
   stop(): Promise<void>;
 }
@@ -24,7 +24,7 @@ export async function runSink({ endpoints, tls, credentials, ...options }: RunOp
     const worker = await SinkWorker.start({ ...options, client });
     return {
       ended: worker.ended,
-      figures: () => worker.figures(),
+      stats: () => worker.stats(),
       stop: async () => {
         await worker.stop();
         client.close();

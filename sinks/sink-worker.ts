@@ -3,7 +3,7 @@ import type { Clock } from "../core/clock.js";
 import { StartError } from "../core/start-error.js";
 import { StreamConsumer, type CoveyClient, type StreamRecord } from "../client/index.js";
 import { DeadLetters } from "./dead-letters.js";
-import { Gatherer } from "./gatherer.js";
+import { Batcher } from "./batcher.js";
 import type { Sink, SinkSource } from "./sink.js";
 
 /** Grace period on stop. Unfinished deliveries are then aborted, and are repeated after the next start. */
@@ -26,7 +26,7 @@ export interface SinkWorkerOptions {
 }
 
 /** This worker's stats since it started. */
-export interface SinkFigures {
+export interface SinkStats {
   /** Records that the receiver accepted. */
   readonly delivered: number;
   /** Records written to the dead-letter table. */
@@ -39,7 +39,7 @@ export class SinkWorker {
   /** Resolves once the stream is disabled or deleted and nothing is left to deliver. */
   readonly ended: Promise<void>;
   readonly #consumer: StreamConsumer;
-  readonly #gatherer: Gatherer;
+  readonly #gatherer: Batcher;
   readonly #clock: Clock;
   readonly #abort = new AbortController();
   #refused = 0;
@@ -80,7 +80,7 @@ export class SinkWorker {
       const [first] = refusals;
       if (first !== undefined) onRefused?.(refusals.length, deadLetterTable, first.reason);
     };
-    this.#gatherer = new Gatherer({ clock, recordsMin: sink.recordsMin, waitMs: sink.waitMs, deliver });
+    this.#gatherer = new Batcher({ clock, recordsMin: sink.recordsMin, waitMs: sink.waitMs, deliver });
     let onEnd = (): void => undefined;
     this.ended = new Promise((resolve) => (onEnd = resolve));
     this.#consumer = new StreamConsumer({
@@ -99,14 +99,14 @@ export class SinkWorker {
 
   /** Resolves once in-flight deliveries have finished and the checkpoints are saved. */
   async stop(): Promise<void> {
-    this.#gatherer.hurry();
+    this.#gatherer.stopBatching();
     const cancel = this.#clock.after(STOP_MS, () => this.#abort.abort());
     await this.#consumer.stop();
     cancel();
   }
 
-  figures(): SinkFigures {
-    const { records, behindMs } = this.#consumer.figures();
+  stats(): SinkStats {
+    const { records, behindMs } = this.#consumer.stats();
     return { delivered: Math.max(0, records - this.#refused), refused: this.#refused, behindMs };
   }
 }

@@ -42,7 +42,7 @@ export class StuckRecords {
   }
 
   /** Call after a request with only `record` fails. Returns whether to give up on the record. */
-  isHopeless(record: StreamRecord): boolean {
+  shouldGiveUp(record: StreamRecord): boolean {
     if (!this.isStuck(record)) return false;
     const { sinceMs, minutes: before } = this.#failures.get(record)!;
     const minutes = before + (this.#acceptedMs > sinceMs ? 1 : 0);

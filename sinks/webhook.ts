@@ -110,7 +110,7 @@ export class Webhook implements Sink {
       } catch (error) {
         signal.throwIfAborted();
         if (events.length > 1 && (isSearching || this.#stuck.isStuck(record))) return await sendHalves(true);
-        if (events.length > 1 || !this.#stuck.isHopeless(record)) throw error;
+        if (events.length > 1 || !this.#stuck.shouldGiveUp(record)) throw error;
         this.#settled.set(record, `gave up: ${(error as Error).message}`);
         return;
       }

@@ -2,7 +2,7 @@
 import type { Account } from "../identities/account.js";
 import type { Entity, EntityOf, Kind, User } from "../identities/entity.js";
 import type { Change } from "../identities/identity-catalog.js";
-import type { Need } from "../need.js";
+import type { Permission } from "../permission.js";
 import type { Principal } from "../principal.js";
 import type { ClusterSecrets } from "../secret/cluster-secrets.js";
 import { IamError } from "./iam-error.js";
@@ -21,7 +21,7 @@ export interface Call {
    * Every action must call this. The permission's `action` defaults to the request's action. Throws CoveyError
    * AccessDeniedException.
    */
-  readonly authorize: (resource: string, need?: Partial<Need>) => void;
+  readonly authorize: (resource: string, permission?: Partial<Permission>) => void;
 }
 
 export interface ActionResult extends Change {
@@ -36,13 +36,17 @@ export type Action = (call: Call) => ActionResult;
 export type Actions = Readonly<Record<string, Action>>;
 
 /** Authorizes the call against the entity named in its parameters, and returns that entity. */
-export function target<K extends Kind>(call: Call, kind: K, need: Partial<Need> = {}): EntityOf<K> {
+export function target<K extends Kind>(
+  call: Call,
+  kind: K,
+  permission: Partial<Permission> = {},
+): EntityOf<K> {
   const { parameters, account } = call;
   const isPolicy = kind === "Policy";
   const name = parameters.required(isPolicy ? "PolicyArn" : `${kind}Name`);
   const entity = isPolicy ? account.byArn(kind, name) : account.byName(kind, name);
-  if (entity !== undefined) return authorized(call, entity, need);
-  call.authorize(isPolicy ? name : account.arnOf({ kind, path: "/", name }), need);
+  if (entity !== undefined) return authorized(call, entity, permission);
+  call.authorize(isPolicy ? name : account.arnOf({ kind, path: "/", name }), permission);
   throw notFound(kind, name);
 }
 
@@ -54,8 +58,8 @@ export function targetOrSelf(call: Call): User {
   throw new IamError("ValidationError", "Must specify userName when calling with non-User credentials");
 }
 
-export function authorized<T extends Entity>(call: Call, entity: T, need: Partial<Need> = {}): T {
-  call.authorize(call.account.arnOf(entity), { ...need, resourceTags: () => new Map(entity.tags) });
+export function authorized<T extends Entity>(call: Call, entity: T, permission: Partial<Permission> = {}): T {
+  call.authorize(call.account.arnOf(entity), { ...permission, resourceTags: () => new Map(entity.tags) });
   return entity;
 }
 

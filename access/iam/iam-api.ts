@@ -3,7 +3,7 @@ import type { Clock } from "../../core/clock.js";
 import { CoveyError, quoted } from "../../core/errors.js";
 import type { Account } from "../identities/account.js";
 import type { Identities } from "../identities/identities.js";
-import type { Authorize } from "../need.js";
+import type { Authorize } from "../permission.js";
 import { accountIdOf, type Caller } from "../principal.js";
 import type { Call, ActionResult } from "./action.js";
 import { ACTIONS } from "./actions/index.js";
@@ -110,8 +110,8 @@ export class IamApi {
         secrets,
         nowMs: this.#clock.wallMs(),
         agreedMs: this.#agreedMs(),
-        authorize: (resource, need) => {
-          authorize?.({ action: `${serviceOf(name)}:${name}`, resource, ...need });
+        authorize: (resource, permission) => {
+          authorize?.({ action: `${serviceOf(name)}:${name}`, resource, ...permission });
           isAuthorized = true;
         },
       });

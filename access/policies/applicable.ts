@@ -40,7 +40,7 @@ let ruleCharacters = 0;
 
 export function applicableTo(request: PolicyRequest): Applicable {
   const { principal } = request.caller;
-  const { action, resource, resourcePolicy, trustPolicy } = request.need;
+  const { action, resource, resourcePolicy, trustPolicy } = request.permission;
   const known = byPrincipal.get(principal)?.get(action)?.get(resource);
   if (known !== undefined && known.resourcePolicy === resourcePolicy && known.trustPolicy === trustPolicy)
     return known;
@@ -56,7 +56,7 @@ export function applicableTo(request: PolicyRequest): Applicable {
 
 function find(request: PolicyRequest): Applicable {
   const { principal } = request.caller;
-  const { action, resourcePolicy, trustPolicy } = request.need;
+  const { action, resourcePolicy, trustPolicy } = request.permission;
   const rules: Rule[] = [];
   let unreadable: Source | undefined;
   const add = (json: string, source: Source): void => {

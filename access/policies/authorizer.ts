@@ -1,5 +1,5 @@
 /** Decides whether policies allow a request, as IAM does within one account (P1). */
-import type { Need } from "../need.js";
+import type { Permission } from "../permission.js";
 import type { Caller } from "../principal.js";
 import { applicableTo, type Source } from "./applicable.js";
 import type { Statement } from "./policy.js";
@@ -13,33 +13,33 @@ const POLICY_NAMES: Readonly<Record<Source, string>> = {
 };
 
 /** Work limits. A caller may control both the request and a policy, and must not be able to stall the node (P6). */
-const NEED_STEPS_MAX = 1_000_000;
+const PERMISSION_STEPS_MAX = 1_000_000;
 const REQUEST_STEPS_MAX = 4_000_000;
 
 /** Returns the AccessDeniedException message, or undefined if the request is allowed. `nowMs` is Unix time. */
 export function refusalOf(
   caller: Caller,
-  need: Need,
+  permission: Permission,
   nowMs: number,
-  needCount: number = 1,
+  permissionCount: number = 1,
 ): string | undefined {
   if (caller.principal.kind === "administrator") return undefined;
-  const stepsLeft = Math.min(NEED_STEPS_MAX, Math.floor(REQUEST_STEPS_MAX / needCount));
-  const reason = reasonToRefuse({ caller, need, nowMs, stepsLeft });
+  const stepsLeft = Math.min(PERMISSION_STEPS_MAX, Math.floor(REQUEST_STEPS_MAX / permissionCount));
+  const reason = reasonToRefuse({ caller, permission, nowMs, stepsLeft });
   if (reason === undefined) return undefined;
   return (
-    need.refusal ??
-    `User: ${caller.principal.arn} is not authorized to perform: ${need.action} on resource: ${need.resource} ${reason}`
+    permission.refusal ??
+    `User: ${caller.principal.arn} is not authorized to perform: ${permission.action} on resource: ${permission.resource} ${reason}`
   );
 }
 
 function reasonToRefuse(request: PolicyRequest): string | undefined {
-  const { caller, need } = request;
+  const { caller, permission } = request;
   const { rules, unreadable } = applicableTo(request);
   if (unreadable !== undefined) return `because ${POLICY_NAMES[unreadable]} cannot be read`;
   let isGranted = false;
   let isInSession = caller.principal.sessionPolicies === undefined;
-  let isTrusted = need.trustPolicy === undefined;
+  let isTrusted = permission.trustPolicy === undefined;
   for (const { statement, source, isDirect } of rules) {
     if (!holds(statement, request)) continue;
     if (statement.isDeny) return `with an explicit deny in ${POLICY_NAMES[source]}`;
@@ -50,7 +50,7 @@ function reasonToRefuse(request: PolicyRequest): string | undefined {
   }
   // With this order, a caller without permissions gets the same message whether or not the resource exists.
   const lacking = !isGranted ? "identity-based" : !isInSession ? "session" : "role trust";
-  return `because no ${lacking} policy allows the ${need.action} action`;
+  return `because no ${lacking} policy allows the ${permission.action} action`;
 }
 
 function holds(statement: Statement, request: PolicyRequest): boolean {

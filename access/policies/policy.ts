@@ -18,11 +18,11 @@ export type PolicyKind = "identity" | "resource" | "trust";
  * How a statement refers to a principal. An Allow that names only the account defers to the principal's identity
  * policies.
  */
-type Naming = "itself" | "account" | "not";
+type PrincipalMatch = "itself" | "account" | "not";
 
 export interface Statement extends StatementArns {
   readonly isDeny: boolean;
-  readonly names: (principal: Principal) => Naming;
+  readonly names: (principal: Principal) => PrincipalMatch;
   readonly coversAction: (action: string) => boolean;
   readonly coversResource: (request: PolicyRequest) => boolean;
   /** True if `coversResource` depends on policy variables as well as the resource. */
@@ -142,7 +142,7 @@ function compileResource(
     isNotResource: isNot,
     hasVariableResource: texts.some((text) => text.includes("${")),
     coversResource(request) {
-      const isMatch = matchesAny(templates, request.need.resource, request);
+      const isMatch = matchesAny(templates, request.permission.resource, request);
       return isMatch === null ? isDeny : isMatch !== isNot;
     },
   };

@@ -1,10 +1,10 @@
 /** Resolves condition keys and policy variables for a request. */
-import type { ConditionValue, Need } from "../need.js";
+import type { ConditionValue, Permission } from "../permission.js";
 import { accountIdOf, type Caller } from "../principal.js";
 
 export interface PolicyRequest {
   readonly caller: Caller;
-  readonly need: Need;
+  readonly permission: Permission;
   readonly nowMs: number;
   /** Remaining work budget for matching (P6). */
   stepsLeft: number;
@@ -28,29 +28,34 @@ const GLOBAL_KEYS = new Map<string, KeyReader>([
   ["aws:principalaccount", ({ caller }) => accountIdOf(caller.principal)],
   ["aws:resourceaccount", ({ caller }) => accountIdOf(caller.principal)],
   // The cluster's region, not the one in the signature, which the caller chooses.
-  ["aws:requestedregion", ({ need }) => need.resource.split(":", 4)[3] || undefined],
+  ["aws:requestedregion", ({ permission }) => permission.resource.split(":", 4)[3] || undefined],
   // Policies that deny by IP address often use these keys to exempt AWS services. If the keys were missing, those
   // policies would deny nothing.
   ["aws:viaawsservice", () => "false"],
   ["aws:principalisawsservice", () => "false"],
-  ["aws:tagkeys", ({ need }) => need.values?.["aws:tagkeys"]?.() ?? [...(need.requestTags?.().keys() ?? [])]],
+  [
+    "aws:tagkeys",
+    ({ permission }) =>
+      permission.values?.["aws:tagkeys"]?.() ?? [...(permission.requestTags?.().keys() ?? [])],
+  ],
 ]);
 
 const TAG_KEYS = new Map<string, (request: PolicyRequest) => Tags>([
   ["aws:principaltag/", ({ caller }) => caller.principal.tags],
-  ["aws:resourcetag/", ({ need }) => need.resourceTags?.()],
+  ["aws:resourcetag/", ({ permission }) => permission.resourceTags?.()],
   [
     "iam:resourcetag/",
-    ({ need }) => (need.resource.startsWith("arn:aws:iam:") ? need.resourceTags?.() : undefined),
+    ({ permission }) =>
+      permission.resource.startsWith("arn:aws:iam:") ? permission.resourceTags?.() : undefined,
   ],
-  ["aws:requesttag/", ({ need }) => need.requestTags?.()],
+  ["aws:requesttag/", ({ permission }) => permission.requestTags?.()],
 ]);
 
 /** Returns a function that reads a condition key from a request. `key` must be lowercase. */
 export function keyReader(key: string): KeyReader {
   return (
     globalKeyReader(key) ??
-    (({ need: { values } }) =>
+    (({ permission: { values } }) =>
       values !== undefined && Object.hasOwn(values, key) ? values[key]!() : undefined)
   );
 }

@@ -23,7 +23,7 @@ export interface Piece {
 }
 
 /** A pattern segment between two stars, split at each `?`. */
-type Run = readonly string[];
+type Segment = readonly string[];
 
 /** The last field is the resource, which may contain colons. */
 const ARN_FIELDS = 6;
@@ -80,7 +80,7 @@ export function arnMatcher(pieces: readonly Piece[]): Matcher {
   });
 }
 
-function runsOf(pieces: readonly Piece[]): Run[] {
+function runsOf(pieces: readonly Piece[]): Segment[] {
   const runs = [[""]];
   for (const { text, isLiteral } of pieces) {
     for (const part of text.split(/([*?])/)) {
@@ -93,11 +93,11 @@ function runsOf(pieces: readonly Piece[]): Run[] {
   return runs;
 }
 
-function lengthOf(run: Run): number {
+function lengthOf(run: Segment): number {
   return run.reduce((sum, text) => sum + text.length, run.length - 1);
 }
 
-function fitsAt(run: Run, text: string, start: number): boolean {
+function fitsAt(run: Segment, text: string, start: number): boolean {
   let at = start;
   for (const part of run) {
     if (!text.startsWith(part, at)) return false;

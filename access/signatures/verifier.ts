@@ -33,7 +33,7 @@ export interface SignatureClaim {
   readonly date: string;
   readonly sessionToken: string | undefined;
   /** How long the signature stays valid after `date`. */
-  readonly lifeMs: number;
+  readonly validForMs: number;
 }
 
 interface CachedSigner extends Signer {
@@ -66,10 +66,10 @@ export class Verifier {
   /** Runs the checks that need neither the key nor the body. `nowMs` is wall time. Throws CoveyError. */
   claimOf(head: SignedHead, nowMs: number): SignatureClaim {
     const claim = this.#read(head);
-    const { signer, date, lifeMs } = claim;
+    const { signer, date, validForMs } = claim;
     signedValue(head, signer, "x-amz-target");
     if (date !== this.#last?.date) this.#last = { date, epochMs: epochMsOf(date) };
-    checkTime(this.#last.epochMs, lifeMs, nowMs);
+    checkTime(this.#last.epochMs, validForMs, nowMs);
     if (!head.services.includes(signer.service))
       throw invalid(`Credential should be scoped to correct service: '${head.services[0]}'. `);
     if (signer.day !== date.slice(0, 8))
@@ -144,7 +144,7 @@ function claimInHeaders(
   date: string,
 ): SignatureClaim {
   const sessionToken = signedValue(head, signer, "x-amz-security-token");
-  return { signer, signature, date, sessionToken, lifeMs: SKEW_MS };
+  return { signer, signature, date, sessionToken, validForMs: SKEW_MS };
 }
 
 function claimInQuery(head: SignedHead): SignatureClaim {
@@ -158,7 +158,7 @@ function claimInQuery(head: SignedHead): SignatureClaim {
     signature: get("Signature"),
     date: get("Date"),
     sessionToken: get("Security-Token") || signedValue(head, signer, "x-amz-security-token"),
-    lifeMs: expires === "" ? SKEW_MS : Math.min(SKEW_MS, 1_000 * Number(expires)),
+    validForMs: expires === "" ? SKEW_MS : Math.min(SKEW_MS, 1_000 * Number(expires)),
   };
 }
 
@@ -177,13 +177,13 @@ function signedValue({ rawHeaders }: SignedHead, signer: Signer, name: string): 
   throw incomplete(`'${name}' must be a 'SignedHeader' in the AWS Authorization.`);
 }
 
-function checkTime(signedMs: number, lifeMs: number, nowMs: number): void {
-  if (signedMs >= nowMs - lifeMs && signedMs <= nowMs + SKEW_MS) return;
+function checkTime(signedMs: number, validForMs: number, nowMs: number): void {
+  if (signedMs >= nowMs - validForMs && signedMs <= nowMs + SKEW_MS) return;
   const [date, now] = [signatureDate(signedMs), signatureDate(nowMs)];
-  const life = lifeMs === SKEW_MS ? "5 min." : `${lifeMs / 1_000} sec.`;
+  const life = validForMs === SKEW_MS ? "5 min." : `${validForMs / 1_000} sec.`;
   throw invalid(
     signedMs < nowMs
-      ? `Signature expired: ${date} is now earlier than ${signatureDate(nowMs - lifeMs)} (${now} - ${life})`
+      ? `Signature expired: ${date} is now earlier than ${signatureDate(nowMs - validForMs)} (${now} - ${life})`
       : `Signature not yet current: ${date} is still later than ${signatureDate(nowMs + SKEW_MS)} (${now} + 5 min.)`,
   );
 }

@@ -87,8 +87,8 @@ export async function openIdle(address: string, count: number): Promise<Release>
 export function statusOf(address: string, request: Buffer): Promise<string> {
   return new Promise((resolve) => {
     const socket = open(address);
-    socket.once("data", (answer) => {
-      resolve(answer.toString("latin1", 9, 12));
+    socket.once("data", (response) => {
+      resolve(response.toString("latin1", 9, 12));
       socket.destroy();
     });
     socket.once("close", () => resolve("closed"));

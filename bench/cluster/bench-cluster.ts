@@ -144,7 +144,7 @@ async function securedPlan(directory: string, { tls, auth, encryptAtRest }: Secu
 }
 
 function cpuSecondsIn(text: string): number {
-  const figures = [...text.matchAll(CPU_SECONDS)].map(([, seconds]) => Number(seconds));
-  if (figures.length !== 2) throw new Error("a node does not report its CPU time");
-  return figures[0]! + figures[1]!;
+  const stats = [...text.matchAll(CPU_SECONDS)].map(([, seconds]) => Number(seconds));
+  if (stats.length !== 2) throw new Error("a node does not report its CPU time");
+  return stats[0]! + stats[1]!;
 }

@@ -46,7 +46,7 @@ async function writeBatch(client: CoveyClient, first: number, length: number): P
     putRequest: { item: itemOf(first + i, FIRST_REVISION) },
   })) as Parameters<CoveyClient["batchWriteItem"]>[0]["requestItems"][string];
   while (requests.length > 0) {
-    const answer = await client.batchWriteItem({ requestItems: { [TABLE]: requests } });
-    requests = answer.unprocessedItems[TABLE] ?? [];
+    const response = await client.batchWriteItem({ requestItems: { [TABLE]: requests } });
+    requests = response.unprocessedItems[TABLE] ?? [];
   }
 }

@@ -9,7 +9,7 @@ const SLICE_MS = 700;
 const WARM_UP_ROUNDS = 15;
 
 /** Runs the rounds and returns the windows, indexed by side and then by round. Rejects if an operation fails. */
-export async function windowsInTurns(
+export async function alternatingWindows(
   sides: readonly Side[],
   rounds: number,
   windowMs: number,
@@ -28,9 +28,9 @@ export async function windowsInTurns(
 }
 
 /** Returns CPU microseconds per operation, indexed by round and then by side. Rejects if an operation fails. */
-export async function costsInTurns(sides: readonly Side[], rounds: number): Promise<number[][]> {
-  await windowsInTurns(sides, WARM_UP_ROUNDS, SLICE_MS);
-  const bySide = await windowsInTurns(sides, rounds, SLICE_MS);
+export async function alternatingCosts(sides: readonly Side[], rounds: number): Promise<number[][]> {
+  await alternatingWindows(sides, WARM_UP_ROUNDS, SLICE_MS);
+  const bySide = await alternatingWindows(sides, rounds, SLICE_MS);
   const costOf = (window: Window) => window.serverCpuMicroseconds / window.operations;
   return Array.from({ length: rounds }, (_, round) => bySide.map((windows) => costOf(windows[round]!)));
 }

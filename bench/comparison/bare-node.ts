@@ -45,7 +45,7 @@ function send(to: number, kind: number, id: number): void {
 }
 
 /** Returns a new message id, and calls `then` after `count` replies with that id. */
-function expectAnswers(count: number, then: () => void): number {
+function expectReplies(count: number, then: () => void): number {
   const id = ++lastId;
   awaited.set(id, () => {
     if (--count > 0) return;
@@ -69,7 +69,7 @@ function writeGroup(): void {
 }
 
 function propose(then: () => void): void {
-  const id = expectAnswers(MAJORITY, then);
+  const id = expectReplies(MAJORITY, then);
   for (const peer of peers) send(peer, Kind.accept, id);
   sync(() => awaited.get(id)?.());
 }
@@ -78,9 +78,9 @@ function link(peer: number, stream: Http2Stream): void {
   links.set(peer, { stream, outbox: [] });
   const reader = new MessageReader(MESSAGE_BYTES, (message) => {
     const id = message.readUInt32LE(1);
-    const answer = (): void => send(peer, Kind.done, id);
-    if (message[0] === Kind.forward) propose(answer);
-    else if (message[0] === Kind.accept) sync(answer);
+    const reply = (): void => send(peer, Kind.done, id);
+    if (message[0] === Kind.forward) propose(reply);
+    else if (message[0] === Kind.accept) sync(reply);
     else awaited.get(id)?.();
   });
   stream.on("data", (chunk: Buffer) => reader.read(chunk));
@@ -94,10 +94,10 @@ async function listen(server: Server): Promise<number> {
 // On loopback, each request arrives in a single chunk.
 const clientServer = createServer({ noDelay: true }, (socket) =>
   socket.on("data", (request) => {
-    const proposer = request[0]!;
+    const leader = request[0]!;
     const respond = (): void => void socket.write(RESPONSE, "latin1");
-    if (proposer === self) propose(respond);
-    else if (links.has(proposer)) send(proposer, Kind.forward, expectAnswers(1, respond));
+    if (leader === self) propose(respond);
+    else if (links.has(leader)) send(leader, Kind.forward, expectReplies(1, respond));
     else respond();
   }),
 );

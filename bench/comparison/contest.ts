@@ -2,7 +2,7 @@
  * Runs the loads given on the command line against several servers in alternating windows, and formats the comparisons.
  */
 import { randomInt } from "node:crypto";
-import { windowsInTurns } from "../cluster/side-by-side.js";
+import { alternatingWindows } from "../cluster/side-by-side.js";
 import type { Metered, Side, Window } from "../cluster/window.js";
 import { LoadProcess } from "../load/load-process.js";
 import { loadName, loadsOf, type BenchOptions, type Load } from "../options.js";
@@ -50,8 +50,8 @@ async function runRounds(
       const addresses = protocol === "http" ? cluster.httpAddresses : cluster.grpcAddresses;
       sides.push({ cluster, load: await LoadProcess.start(protocol, { ...workload, addresses }) });
     }
-    await windowsInTurns(sides, 1, WINDOW_MS / 2); // Warm up the new load generators.
-    const windows = await windowsInTurns(sides, rounds, rate === undefined ? WINDOW_MS : RATE_WINDOW_MS);
+    await alternatingWindows(sides, 1, WINDOW_MS / 2); // Warm up the new load generators.
+    const windows = await alternatingWindows(sides, rounds, rate === undefined ? WINDOW_MS : RATE_WINDOW_MS);
     await Promise.all(sides.map(({ load }) => load.verify()));
     return windows;
   } finally {

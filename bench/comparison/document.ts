@@ -31,7 +31,7 @@ export function resultsMarkdown({
     "| --- | ---: | ---: | ---: | ---: | ---: | ---: |",
     ...results.map(rowOf),
     "",
-    `Pairs are Covey / dynalite. ${figure(items, 0)} items, ${keys} keys, durability \`${durability}\`, encryption at rest ${encryptAtRest ? "on" : "off"}, ${rounds} rounds.`,
+    `Pairs are Covey / dynalite. ${stat(items, 0)} items, ${keys} keys, durability \`${durability}\`, encryption at rest ${encryptAtRest ? "on" : "off"}, ${rounds} rounds.`,
     `${machineLines(machine).join("; ")}.`,
     "",
     disturbanceOf(results.flatMap(({ own, other }) => [own, other])),
@@ -50,7 +50,7 @@ export function withResults(page: string, markdown: string): string {
 
 function rowOf(result: Result): string {
   const pair = (digits: number, of: (summary: Summary) => number) =>
-    `${figure(of(result.own), digits)} / ${figure(of(result.other), digits)}`;
+    `${stat(of(result.own), digits)} / ${stat(of(result.other), digits)}`;
   const cells = [
     loadName(result),
     result.nodes,
@@ -67,9 +67,9 @@ function disturbanceOf(summaries: readonly Summary[]): string {
   const other = Math.max(...summaries.map((summary) => summary.otherCores));
   const stolen = Math.max(...summaries.map((summary) => summary.stolenCores));
   const verdict = other + stolen < DISTURBING_CORES ? "quiet" : "**disturbed**";
-  return `The machine was ${verdict}: during any one load, other processes used up to ${figure(other, 2)} cores, and the hypervisor withheld up to ${figure(stolen, 2)}.`;
+  return `The machine was ${verdict}: during any one load, other processes used up to ${stat(other, 2)} cores, and the hypervisor withheld up to ${stat(stolen, 2)}.`;
 }
 
-function figure(value: number, digits: number): string {
+function stat(value: number, digits: number): string {
   return value.toLocaleString("en-US", { minimumFractionDigits: digits, maximumFractionDigits: digits });
 }

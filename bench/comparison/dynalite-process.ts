@@ -8,13 +8,13 @@ export async function startDynalite(): Promise<Contender & { stop(): Promise<voi
   const child = fork(fileURLToPath(new URL("dynalite-server.js", import.meta.url)));
   const ended = new AbortController();
   child.once("exit", (code, signal) => ended.abort(new Error(`dynalite exited with ${signal ?? code}`)));
-  const answer = async () => (await once(child, "message", { signal: ended.signal }))[0] as number;
+  const respond = async () => (await once(child, "message", { signal: ended.signal }))[0] as number;
   return {
-    httpAddresses: [`127.0.0.1:${await answer()}`],
+    httpAddresses: [`127.0.0.1:${await respond()}`],
     grpcAddresses: [],
     cpuMicroseconds() {
       if (child.connected) child.send("cpu");
-      return answer();
+      return respond();
     },
     async stop() {
       if (child.kill()) await once(child, "exit");

@@ -31,8 +31,8 @@ export interface Comparison {
 
 /** Compares two servers. Windows with the same index must come from the same round. */
 export function compareWindows(own: readonly Window[], other: readonly Window[]): Comparison {
-  const ratio = (figureOf: (window: Window) => number): Ratio => {
-    const ratios = own.map((window, round) => figureOf(window) / figureOf(other[round]!));
+  const ratio = (statOf: (window: Window) => number): Ratio => {
+    const ratios = own.map((window, round) => statOf(window) / statOf(other[round]!));
     return { median: median(ratios), low: quantile(ratios, 0.25), high: quantile(ratios, 0.75) };
   };
   return {
@@ -52,8 +52,8 @@ export function ratioText({ median, low, high }: Ratio): string {
 }
 
 function summarize(windows: readonly Window[]): Summary {
-  const sum = (figure: Exclude<keyof Window, `latenc${string}` | "firstError">) =>
-    windows.reduce((total, window) => total + window[figure], 0);
+  const sum = (stat: Exclude<keyof Window, `latenc${string}` | "firstError">) =>
+    windows.reduce((total, window) => total + window[stat], 0);
   return {
     operationsPerSecond: (sum("operations") / sum("chargedMs")) * 1000,
     serverCpuMicroseconds: sum("serverCpuMicroseconds") / sum("operations"),

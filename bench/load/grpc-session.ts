@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { CoveyClient } from "../../client/index.js";
-import { checkNativeItem, checkPage } from "./answer-check.js";
+import { checkNativeItem, checkPage } from "./response-check.js";
 import { itemOf, ITEMS_PER_KEY, keyOf, TABLE } from "./items.js";
 import type { LoadOptions, Session } from "./load.js";
 import { stepsOf, type Step } from "./operations.js";

@@ -10,9 +10,9 @@ const HEAD_END = Buffer.from("\r\n\r\n");
 const CONTENT_LENGTH = /\r\ncontent-length: *(\d+)/i;
 const STATUS_AT = "HTTP/1.1 ".length;
 const READ_BYTES = 64 * 1024;
-const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
+const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   /** Valid until the next exchange on the connection. */
   readonly body: Buffer;
@@ -24,7 +24,7 @@ export class HttpConnection {
   /** Total length of the response, including headers. 0 until the headers are complete. */
   #expectedBytes = 0;
   #bodyAt = 0;
-  #waiting: { resolve: (answer: HttpAnswer) => void; reject: (error: Error) => void } | undefined;
+  #waiting: { resolve: (response: HttpResponse) => void; reject: (error: Error) => void } | undefined;
   #ended: Error | undefined;
 
   private constructor(address: string, ca: string | undefined) {
@@ -59,7 +59,7 @@ export class HttpConnection {
    * Sends a request and resolves to its response. `request` must not be modified until then. Rejects if the connection
    * closes.
    */
-  exchange(request: Buffer): Promise<HttpAnswer> {
+  exchange(request: Buffer): Promise<HttpResponse> {
     if (this.#ended) return Promise.reject(this.#ended);
     return new Promise((resolve, reject) => {
       this.#waiting = { resolve, reject };
@@ -76,7 +76,7 @@ export class HttpConnection {
     this.#received = received;
     if (this.#expectedBytes === 0 && !this.#readHead(received)) return;
     if (received.length < this.#expectedBytes) return;
-    const answer = {
+    const response = {
       status:
         (received[STATUS_AT]! - 48) * 100 +
         (received[STATUS_AT + 1]! - 48) * 10 +
@@ -88,7 +88,7 @@ export class HttpConnection {
     this.#expectedBytes = 0;
     const waiting = this.#waiting;
     this.#waiting = undefined;
-    waiting?.resolve(answer);
+    waiting?.resolve(response);
   }
 
   /** Parses the headers. Returns false if they are incomplete or invalid. */
@@ -96,7 +96,7 @@ export class HttpConnection {
     const headEnd = received.indexOf(HEAD_END);
     if (headEnd < 0) return false;
     const length = Number(CONTENT_LENGTH.exec(received.toString("latin1", 0, headEnd))?.[1]);
-    if (!(length <= ANSWER_BYTES_MAX)) {
+    if (!(length <= RESPONSE_BYTES_MAX)) {
       this.#end(new Error("response without a valid Content-Length"));
       this.close();
       return false;

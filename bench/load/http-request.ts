@@ -58,7 +58,7 @@ export class HttpRequest {
   }
 
   /** Points the request at another item from `items.ts`, or at that item's page. */
-  aimAt(item: number): this {
+  setItem(item: number): this {
     const { customer, sortKey, title } = (this.#itemPlaces ??= {
       customer: this.#after('"customer-'),
       sortKey: this.#after('"sk":{"N":"'),

@@ -1,7 +1,7 @@
 /** Runs operations against the DynamoDB endpoint, with one connection per worker, spread over all nodes. */
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { checkPage, checkWireItem } from "./answer-check.js";
+import { checkPage, checkWireItem } from "./response-check.js";
 import { HttpConnection } from "./http-connection.js";
 import { HttpRequest } from "./http-request.js";
 import { FIRST_REVISION, itemOf, ITEMS_PER_KEY, keyOf, partitionKeyOf, TABLE, toWireItem } from "./items.js";
@@ -13,7 +13,7 @@ import { Revisions } from "./revisions.js";
 const VERIFIED_ITEMS = 200;
 const ITEM_JSON_BYTES = JSON.stringify(toWireItem(itemOf(0, FIRST_REVISION))).length;
 
-interface Answer {
+interface ApiResponse {
   readonly Item?: Record<string, unknown>;
   readonly Items?: Record<string, unknown>[];
 }
@@ -50,7 +50,7 @@ export class HttpSession implements Session {
     const step = this.#nextStep();
     const { kind, item } = step;
     const request = (this.#requests[worker]![kind] ??= this.#prepare(kind, worker));
-    if (kind !== "Counter") request.aimAt(item);
+    if (kind !== "Counter") request.setItem(item);
     const revision = kind === "PutItem" || kind === "UpdateItem" ? this.#revisions.begin(item) : undefined;
     const { status, body } = await this.#connections[worker]!.exchange(request.next(revision, this.#signer));
     if (status !== 200) throw new Error(`status ${status}: ${body.toString()}`);
@@ -79,7 +79,7 @@ export class HttpSession implements Session {
     for (const connection of this.#connections) connection.close();
   }
 
-  async #readBack(Key: object, worker: number): Promise<Answer["Item"]> {
+  async #readBack(Key: object, worker: number): Promise<ApiResponse["Item"]> {
     const request = this.#request(worker, "GetItem", { Key, ConsistentRead: true });
     const { status, body } = await this.#connections[worker]!.exchange(request.next(undefined, this.#signer));
     assert.equal(status, 200, body.toString());
@@ -131,6 +131,6 @@ function check({ kind, item, isChecked }: Step, body: Buffer): void {
   } else if (isChecked) assert.deepEqual(parse(body), {});
 }
 
-function parse(body: Buffer): Answer {
-  return JSON.parse(body.toString()) as Answer;
+function parse(body: Buffer): ApiResponse {
+  return JSON.parse(body.toString()) as ApiResponse;
 }

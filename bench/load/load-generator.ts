@@ -1,7 +1,7 @@
 /** Generates load in a separate process, so that its CPU time is measured separately. Exits when the benchmark does. */
 import { GrpcSession } from "./grpc-session.js";
 import { HttpSession } from "./http-session.js";
-import type { LoadAnswer, LoadOrder } from "./load-messages.js";
+import type { LoadResponse, LoadCommand } from "./load-messages.js";
 import { runLoad, type LoadOptions, type Session } from "./load.js";
 
 let session: Session | undefined;
@@ -11,13 +11,13 @@ process.once("disconnect", () => {
   session?.close();
   process.exit(0);
 });
-process.on("message", (order: LoadOrder) => {
-  void obey(order)
-    .catch((error: unknown): LoadAnswer => ({ kind: "failed", message: (error as Error).message }))
-    .then((answer) => process.send!(answer));
+process.on("message", (order: LoadCommand) => {
+  void handleCommand(order)
+    .catch((error: unknown): LoadResponse => ({ kind: "failed", message: (error as Error).message }))
+    .then((response) => process.send!(response));
 });
 
-async function obey(order: LoadOrder): Promise<LoadAnswer> {
+async function handleCommand(order: LoadCommand): Promise<LoadResponse> {
   switch (order.kind) {
     case "open":
       ({ options } = order);

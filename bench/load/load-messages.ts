@@ -2,12 +2,12 @@
 import type { LoadOptions, LoadResult } from "./load.js";
 import type { Protocol } from "./operations.js";
 
-export type LoadOrder =
+export type LoadCommand =
   | { readonly kind: "open"; readonly protocol: Protocol; readonly options: LoadOptions }
   | { readonly kind: "run"; readonly forMs: number }
   | { readonly kind: "verify" };
 
-export type LoadAnswer =
+export type LoadResponse =
   | { readonly kind: "opened" }
   | { readonly kind: "ran"; readonly result: LoadResult }
   | { readonly kind: "verified"; readonly items: number }

@@ -2,7 +2,7 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
-import type { LoadAnswer, LoadOrder } from "./load-messages.js";
+import type { LoadResponse, LoadCommand } from "./load-messages.js";
 import type { LoadOptions, LoadResult } from "./load.js";
 import type { Protocol } from "./operations.js";
 
@@ -37,24 +37,26 @@ export class LoadProcess {
     await exit;
   }
 
-  #order(order: { kind: "open" } & LoadOrder): Promise<LoadAnswer & { kind: "opened" }>;
-  #order(order: { kind: "run" } & LoadOrder): Promise<LoadAnswer & { kind: "ran" }>;
-  #order(order: { kind: "verify" } & LoadOrder): Promise<LoadAnswer & { kind: "verified" }>;
-  async #order(order: LoadOrder): Promise<LoadAnswer> {
+  #order(order: { kind: "open" } & LoadCommand): Promise<LoadResponse & { kind: "opened" }>;
+  #order(order: { kind: "run" } & LoadCommand): Promise<LoadResponse & { kind: "ran" }>;
+  #order(order: { kind: "verify" } & LoadCommand): Promise<LoadResponse & { kind: "verified" }>;
+  async #order(order: LoadCommand): Promise<LoadResponse> {
     const waiting = new AbortController();
     const { signal } = waiting;
     try {
-      const answered = once(this.#process, "message", { signal }).then(([answer]) => answer as LoadAnswer);
-      const ended = once(this.#process, "exit", { signal }).then(([code]): LoadAnswer => {
+      const responded = once(this.#process, "message", { signal }).then(
+        ([response]) => response as LoadResponse,
+      );
+      const ended = once(this.#process, "exit", { signal }).then(([code]): LoadResponse => {
         return { kind: "failed", message: `the load generator ended with exit code ${code}` };
       });
       // The promise that loses the race rejects when the signal is aborted.
-      answered.catch(() => undefined);
+      responded.catch(() => undefined);
       ended.catch(() => undefined);
       this.#process.send(order);
-      const answer = await Promise.race([answered, ended]);
-      if (answer.kind === "failed") throw new Error(`${order.kind}: ${answer.message}`);
-      return answer;
+      const response = await Promise.race([responded, ended]);
+      if (response.kind === "failed") throw new Error(`${order.kind}: ${response.message}`);
+      return response;
     } finally {
       waiting.abort();
     }

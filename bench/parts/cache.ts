@@ -59,6 +59,6 @@ for (let gigabytes = 1; gigabytes <= 5; gigabytes++) {
     write(newKey);
   });
 }
-const { hits } = cache.figures;
+const { hits } = cache.stats;
 for (const { range } of collections) cache.scan(0, range);
-console.log(`ranges still cached: ${cache.figures.hits - hits} of ${COLLECTIONS}`);
+console.log(`ranges still cached: ${cache.stats.hits - hits} of ${COLLECTIONS}`);

@@ -181,16 +181,16 @@ function bareCalls(client: Client, body: Buffer, calls: number): () => Promise<u
 }
 
 async function serve(): Promise<void> {
-  const answers = new Map(
+  const responses = new Map(
     Object.entries({
       GetItem: { Item: toWire({ item })["Item"] },
       PutItem: {},
       DescribeTable: describeTable(),
-    }).map(([operation, answer]) => [operation, Buffer.from(JSON.stringify(answer))]),
+    }).map(([operation, response]) => [operation, Buffer.from(JSON.stringify(response))]),
   );
   const database = {
-    operations: new Set(answers.keys()),
-    execute: (operation: string) => Promise.resolve(answers.get(operation)!),
+    operations: new Set(responses.keys()),
+    execute: (operation: string) => Promise.resolve(responses.get(operation)!),
   };
   const node: NodeView = {
     nodeId: "a",
@@ -204,12 +204,12 @@ async function serve(): Promise<void> {
   const cluster: ClusterView = {
     nodeId: node.nodeId,
     epoch: 1,
-    proposerOf: () => node.nodeId,
+    leaderOf: () => node.nodeId,
     topology: () => ({
       clusterId: "bench",
       epoch: 1,
       nodes: [{ ...node, grpcAddress: address }],
-      partitions: Array.from({ length: 128 }, () => ({ replicas: [node.nodeId], proposer: node.nodeId })),
+      partitions: Array.from({ length: 128 }, () => ({ replicas: [node.nodeId], leader: node.nodeId })),
     }),
     status: () => ({
       node,
@@ -236,7 +236,7 @@ async function serve(): Promise<void> {
     host: "127.0.0.1",
     port: 0,
     services: [
-      createDatabaseService({ runner, pipeline, clock, answers: memory.answers }),
+      createDatabaseService({ runner, pipeline, clock, responses: memory.responses }),
       createClusterService(cluster),
     ],
     clock,

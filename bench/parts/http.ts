@@ -26,10 +26,10 @@ if (process.argv[2] === "--server") await serve();
 else await measure();
 
 async function serve(): Promise<void> {
-  const answer = Buffer.from(JSON.stringify({ Item: { text: { S: "x".repeat(BODY_BYTES - 25) } } }));
+  const response = Buffer.from(JSON.stringify({ Item: { text: { S: "x".repeat(BODY_BYTES - 25) } } }));
   const clock = new SystemClock();
   const server = createDynamoDbServer({
-    database: { operations: new Set(["GetItem"]), execute: () => Promise.resolve(answer) },
+    database: { operations: new Set(["GetItem"]), execute: () => Promise.resolve(response) },
     clock,
     arrivedMs: () => clock.monotonicMs(),
     logger: createLogger({ level: "warn", node: "bench" }),
@@ -126,21 +126,21 @@ function client(port: number, endMs: number): Promise<number> {
   );
   return new Promise((resolve, reject) => {
     const socket = connect({ port, host: "127.0.0.1", noDelay: true });
-    let answers = 0;
+    let responses = 0;
     let expected = 0;
     let received = 0;
     socket.on("connect", () => socket.write(request));
     socket.on("data", (chunk) => {
       received += chunk.length;
       // All responses have the same length as the first, which arrives in a single chunk.
-      if (answers === 0 && expected === 0) expected = chunk.length;
+      if (responses === 0 && expected === 0) expected = chunk.length;
       if (received < expected) return;
       received = 0;
-      answers++;
+      responses++;
       if (performance.now() < endMs) socket.write(request);
       else socket.end();
     });
-    socket.on("close", () => resolve(answers));
+    socket.on("close", () => resolve(responses));
     socket.on("error", reject);
   });
 }

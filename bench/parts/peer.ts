@@ -16,7 +16,7 @@ import { createLogger } from "../../node/logging.js";
 import { readFrame } from "../../node/peer/frame-reader.js";
 import { FrameWriter } from "../../node/peer/frame-writer.js";
 import { PeerTransport } from "../../node/peer/peer-transport.js";
-import { RememberedStrings } from "../../node/peer/remembered-strings.js";
+import { StringCache } from "../../node/peer/string-cache.js";
 import type { Accept, PeerMessage } from "../../replication/messages.js";
 
 const SENDER = "00000000000000aa";
@@ -49,16 +49,16 @@ else await measure();
 async function receive(): Promise<void> {
   const clock = new SystemClock();
   let received = 0;
-  let answering = false;
-  const answer = (): void => {
-    answering = false;
+  let responding = false;
+  const reply = (): void => {
+    responding = false;
     const { ballot } = accepts[0]!;
     transport.send(SENDER, { kind: "accepted", partition: 1, epoch: 1, ballot, matchIndex: received });
   };
   const transport = transportOf(RECEIVER, () => {
     received++;
-    if (!answering) clock.atTurnEnd(answer);
-    answering = true;
+    if (!responding) clock.atTurnEnd(reply);
+    responding = true;
   });
   const server = createGrpcServer({
     host: "127.0.0.1",
@@ -132,7 +132,7 @@ async function measure(): Promise<void> {
 function codecCost(recordsPerFrame: number): { writing: number; reading: number } {
   const list = accepts.slice(0, recordsPerFrame);
   const writer = new FrameWriter();
-  const strings = new RememberedStrings();
+  const strings = new StringCache();
   const write = (): Buffer => {
     for (const message of list) writer.message(message);
     return writer.take();
@@ -154,7 +154,7 @@ function cpuPer(records: number, work: () => unknown): number {
 
 function transportOf(nodeId: string, onMessage: (message: PeerMessage) => void): PeerTransport {
   const transport = new PeerTransport({
-    self: { nodeId, storeId: `store-${nodeId}`, bootCount: 1, startId: "s", startEdition: 1 },
+    self: { nodeId, storeId: `store-${nodeId}`, bootCount: 1, startId: "s", startGeneration: 1 },
     clock: new SystemClock(),
     random: systemRandom(),
     logger: createLogger({ level: "warn", node: nodeId }),

@@ -33,12 +33,12 @@ async function startNode(number: number) {
   const directory = await mkdtemp(join(tmpdir(), "covey-bench-"));
   const program = fileURLToPath(new URL("../comparison/bare-node.js", import.meta.url));
   const child = fork(program, [String(number), directory], { execArgv: [...V8_FLAGS] });
-  const answer = async <T>() => (await once(child, "message"))[0] as T;
+  const reply = async <T>() => (await once(child, "message"))[0] as T;
   return {
-    ports: await answer<Ports>(),
+    ports: await reply<Ports>(),
     ask<T>(question: Serializable): Promise<T> {
       child.send(question);
-      return answer<T>();
+      return reply<T>();
     },
     async stop() {
       if (child.kill()) await once(child, "exit");

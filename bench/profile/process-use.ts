@@ -26,7 +26,7 @@ export function threadUse(processId: number): ThreadUse[] {
       id,
       name: read("comm").trim(),
       cpuMs: Number(read("schedstat").split(" ")[0]) / 1e6,
-      wakes: figureIn(read("status"), "voluntary_ctxt_switches"),
+      wakes: statIn(read("status"), "voluntary_ctxt_switches"),
     };
   });
 }
@@ -46,7 +46,7 @@ export function cpuMicrosecondsOf(processIds: readonly number[]): number {
 
 export function memoryOf(processId: number): MemoryUse {
   const sums = readFileSync(`/proc/${processId}/smaps_rollup`, "utf8");
-  const mebibytes = (name: string): number => figureIn(sums, name) / KIBIBYTES_PER_MEBIBYTE;
+  const mebibytes = (name: string): number => statIn(sums, name) / KIBIBYTES_PER_MEBIBYTE;
   return {
     residentMib: mebibytes("Rss"),
     proportionalMib: mebibytes("Pss"),
@@ -54,6 +54,6 @@ export function memoryOf(processId: number): MemoryUse {
   };
 }
 
-function figureIn(text: string, name: string): number {
+function statIn(text: string, name: string): number {
   return Number(new RegExp(`^${name}:\\s+(\\d+)`, "m").exec(text)![1]);
 }

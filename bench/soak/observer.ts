@@ -90,6 +90,6 @@ function metricIn(page: string, name: string): number {
   return [...lines].reduce((sum, [, value]) => sum + Number(value), 0);
 }
 
-function whole(figure: number | undefined): string {
-  return figure === undefined || Number.isNaN(figure) ? "-" : figure.toFixed();
+function whole(stat: number | undefined): string {
+  return stat === undefined || Number.isNaN(stat) ? "-" : stat.toFixed();
 }

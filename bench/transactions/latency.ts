@@ -40,8 +40,8 @@ export async function measureLatency({ httpAddresses }: BenchCluster): Promise<v
   console.table(
     Object.fromEntries(
       rows.flatMap(({ size, puts, bare, token }) => [
-        [`${size} without token`, figuresOf(bare, puts)],
-        [`${size} with token`, { ...figuresOf(token, puts), "× without token": ratioOf(token, bare) }],
+        [`${size} without token`, statsOf(bare, puts)],
+        [`${size} with token`, { ...statsOf(token, puts), "× without token": ratioOf(token, bare) }],
       ]),
     ),
   );
@@ -58,7 +58,7 @@ async function runWindow(write: () => Promise<Written>): Promise<number[]> {
   return latenciesMs;
 }
 
-function figuresOf(windows: Windows, puts: Windows): Record<string, number> {
+function statsOf(windows: Windows, puts: Windows): Record<string, number> {
   const latenciesMs = windows.slice(WARM_UP_ROUNDS).flat();
   return {
     requests: latenciesMs.length,
@@ -74,6 +74,6 @@ function ratioOf(windows: Windows, base: Windows): number {
   return rounded(median(ratios.slice(WARM_UP_ROUNDS)));
 }
 
-function rounded(figure: number): number {
-  return Number(figure.toFixed(2));
+function rounded(stat: number): number {
+  return Number(stat.toFixed(2));
 }

@@ -9,7 +9,7 @@ import {
   type RouteOutput,
 } from "../../node/admin/api/routes.js";
 import type { Connection, HttpReply } from "../connection.js";
-import { CommandError } from "../surroundings.js";
+import { CommandError } from "../command-context.js";
 
 /** For routes without a timeout of their own. */
 export const DEFAULT_TIMEOUT_MS = 10_000;

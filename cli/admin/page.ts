@@ -1,6 +1,6 @@
 /** `covey admin` fetches any path from the admin port, handling TLS and request signing. */
 import { Connection, type ConnectionOptions } from "../connection.js";
-import { CommandError, type Surroundings } from "../surroundings.js";
+import { CommandError, type CommandContext } from "../command-context.js";
 
 /**
  * Sends a GET, or a POST if `json` is given. Always prints the response, and rejects with CommandError if the request
@@ -9,7 +9,7 @@ import { CommandError, type Surroundings } from "../surroundings.js";
 export async function printPage(
   { path, json }: { readonly path: string; readonly json: string | undefined },
   { admin, ...options }: ConnectionOptions & { readonly admin: string },
-  { print }: Pick<Surroundings, "print">,
+  { print }: Pick<CommandContext, "print">,
 ): Promise<void> {
   if (!path.startsWith("/")) throw new CommandError("the path must begin with a slash, as in /topology");
   const post = json === undefined ? {} : { headers: { "content-type": "application/json" }, body: json };

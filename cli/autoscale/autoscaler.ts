@@ -10,7 +10,7 @@
 import type { Clock } from "../../core/clock.js";
 import type { RouteInput } from "../../node/admin/api/routes.js";
 import { AdminError, type AdminClient } from "../admin/admin-client.js";
-import type { Log } from "../surroundings.js";
+import type { Log } from "../command-context.js";
 import { ApiError } from "./kubernetes/api-client.js";
 import type { Lease } from "./kubernetes/lease.js";
 import type { StatefulSet, StatefulSetView } from "./kubernetes/stateful-set.js";
@@ -28,7 +28,7 @@ import { LoadHistory, type Windows } from "./rules/load-history.js";
 
 export interface AutoscalerOptions {
   readonly clock: Clock;
-  readonly observer: Pick<Observer, "look">;
+  readonly observer: Pick<Observer, "observe">;
   readonly statefulSet: StatefulSet;
   /** Absent in a dry run, which changes nothing. */
   readonly lease: Lease | undefined;
@@ -41,7 +41,7 @@ export class Autoscaler {
   readonly #options: AutoscalerOptions;
   readonly #history: LoadHistory;
   /** The last message logged, without its metrics. Used to suppress repeats. */
-  #said = "";
+  #lastLogged = "";
 
   constructor(options: AutoscalerOptions) {
     this.#options = options;
@@ -52,17 +52,17 @@ export class Autoscaler {
    * Polls once and takes at most one step. Transient errors, such as an unresponsive API server, are logged instead of
    * thrown.
    */
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     try {
       const { lease } = this.#options;
       if (lease !== undefined && !(await lease.hold())) {
-        this.#say(`waiting, because ${lease.holder} is active`, {});
+        this.#logOnce(`waiting, because ${lease.holder} is active`, {});
         return;
       }
       await this.#step();
     } catch (error) {
       if (!(error instanceof AdminError || error instanceof ApiError)) throw error;
-      this.#say(error.message, {});
+      this.#logOnce(error.message, {});
     }
   }
 
@@ -70,10 +70,10 @@ export class Autoscaler {
     const { clock, observer, statefulSet, lease, limits } = this.#options;
     // Read this first, so that any later change to the StatefulSet makes our update fail.
     const set = await statefulSet.read();
-    const seen = await observer.look();
+    const seen = await observer.observe();
     if ("expect" in seen) {
       const decision = decideWithoutCluster(set, seen.expect);
-      this.#say(describe(decision, set), {});
+      this.#logOnce(describe(decision, set), {});
       if (lease !== undefined && decision.kind === "setReplicas")
         await statefulSet.setReplicas(decision.replicas, set);
       return;
@@ -85,7 +85,7 @@ export class Autoscaler {
     const load = this.#history.load();
     const decision = decide(cluster, pods, load, limits);
     const nodes = cluster.members.length;
-    this.#say(
+    this.#logOnce(
       describe(decision, set),
       { replicas: set.replicas, nodes, cpu: rounded(load.cpu) },
       decision.kind,
@@ -125,12 +125,12 @@ export class Autoscaler {
   }
 
   /** Logs a message unless it repeats the last one. The idle state is logged only when it begins. */
-  #say(message: string, figures: object, state = message): void {
+  #logOnce(message: string, stats: object, state = message): void {
     const isState = state === "rest";
-    const said = isState ? state : message;
-    if (said === this.#said) return;
-    this.#said = said;
-    this.#options.log(figures, message);
+    const lastLogged = isState ? state : message;
+    if (lastLogged === this.#lastLogged) return;
+    this.#lastLogged = lastLogged;
+    this.#options.log(stats, message);
   }
 }
 

@@ -2,10 +2,10 @@
 import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
 import { type Command, InvalidArgumentError } from "commander";
-import { AnyNode } from "../admin/any-node.js";
+import { FailoverClient } from "../admin/failover-client.js";
 import { Connection, withConnectionOptions, type ConnectionOptions } from "../connection.js";
 import { durationOption } from "../duration.js";
-import { CommandError, type Surroundings } from "../surroundings.js";
+import { CommandError, type CommandContext } from "../command-context.js";
 import { Autoscaler } from "./autoscaler.js";
 import { ApiClient } from "./kubernetes/api-client.js";
 import { apiServer, ownNamespace } from "./kubernetes/in-pod.js";
@@ -14,7 +14,7 @@ import { StatefulSet } from "./kubernetes/stateful-set.js";
 import { Observer } from "./observation.js";
 
 /** The lease lasts this many polls, but at least `LEASE_MS_MIN`. After that, another instance takes over. */
-const LOOKS_PER_LEASE = 4;
+const POLLS_PER_LEASE = 4;
 const LEASE_MS_MIN = 15_000;
 const INTERVAL_MS_MIN = 1_000;
 
@@ -36,7 +36,7 @@ interface AutoscaleOptions extends ConnectionOptions {
 /** Registers `covey autoscale`. `run` awaits the command and reports any failure. */
 export function addAutoscaleCommand(
   program: Command,
-  surroundings: Surroundings,
+  context: CommandContext,
   run: (running: Promise<void>) => Promise<void>,
 ): void {
   withConnectionOptions(program.command("autoscale"))
@@ -62,10 +62,10 @@ export function addAutoscaleCommand(
     .addOption(durationOption("--interval", "time between checks of the cluster", { defaultMs: 10_000 }))
     .option("--api-server <url>", "Kubernetes API server, such as kubectl proxy; default: the in-cluster one")
     .option("--dry-run", "log what would be done, and change nothing")
-    .action((options: AutoscaleOptions) => run(autoscale(options, surroundings)));
+    .action((options: AutoscaleOptions) => run(autoscale(options, context)));
 }
 
-async function autoscale(options: AutoscaleOptions, { clock, createLog }: Surroundings): Promise<void> {
+async function autoscale(options: AutoscaleOptions, { clock, createLog }: CommandContext): Promise<void> {
   const { statefulset, min, max, interval, upAfter, downAfter } = options;
   if (max < min) throw new CommandError("--max must not be below --min");
   if (interval < INTERVAL_MS_MIN) throw new CommandError("--interval must be at least 1s");
@@ -77,14 +77,14 @@ async function autoscale(options: AutoscaleOptions, { clock, createLog }: Surrou
   const api = new ApiClient(apiServer(options.apiServer, process.env));
   const namespace = options.namespace ?? ownNamespace();
   const identity = `${hostname()}_${randomUUID()}`;
-  const durationMs = Math.max(LEASE_MS_MIN, LOOKS_PER_LEASE * interval);
+  const durationMs = Math.max(LEASE_MS_MIN, POLLS_PER_LEASE * interval);
   const lease =
     options.dryRun === true
       ? undefined
       : new Lease({ api, clock, namespace, name: `${statefulset}-autoscaler`, identity, durationMs });
   const autoscaler = new Autoscaler({
     clock,
-    observer: new Observer(new AnyNode(options.admin.split(","), connection), statefulset),
+    observer: new Observer(new FailoverClient(options.admin.split(","), connection), statefulset),
     statefulSet: new StatefulSet(api, namespace, statefulset),
     lease,
     limits: { min, max, cpu: options.targetCpu / 100, disk: options.targetDisk / 100 },
@@ -99,7 +99,7 @@ async function autoscale(options: AutoscaleOptions, { clock, createLog }: Surrou
       wake();
     });
   for (;;) {
-    await autoscaler.look();
+    await autoscaler.poll();
     // A signal may have arrived during the poll.
     if (isStopping as boolean) break;
     await new Promise<void>((resolve) => {

@@ -1,6 +1,6 @@
 /** The result of one poll: the cluster's members, their load and their health. */
 import { AdminError, type AdminClient } from "../admin/admin-client.js";
-import type { AnyNode } from "../admin/any-node.js";
+import type { FailoverClient } from "../admin/failover-client.js";
 import type { RouteOutput } from "../../node/admin/api/routes.js";
 import { isAtRest } from "../member-change.js";
 import type { Cluster, Member } from "./rules/decision.js";
@@ -17,7 +17,7 @@ export interface Observation {
 }
 
 /** Nodes that do not belong to a cluster yet. */
-export interface Founders {
+export interface InitialMembers {
   /** Number of nodes needed to bootstrap a cluster. */
   readonly expect: number;
 }
@@ -28,18 +28,18 @@ interface Reading {
 }
 
 export class Observer {
-  readonly #nodes: AnyNode;
+  readonly #nodes: FailoverClient;
   readonly #statefulSet: string;
   /** The previous readings, keyed by node id. */
   #loads: ReadonlyMap<string, RouteOutput<"load">> = new Map();
 
-  constructor(nodes: AnyNode, statefulSet: string) {
+  constructor(nodes: FailoverClient, statefulSet: string) {
     this.#nodes = nodes;
     this.#statefulSet = statefulSet;
   }
 
   /** Polls the cluster. Throws AdminError if no node responds. */
-  async look(): Promise<Observation | Founders> {
+  async observe(): Promise<Observation | InitialMembers> {
     const { members: known } = await this.#nodes.ask((node) => node.call("status"));
     const readings = await readingsOf(known, this.#nodes);
     const node = newestOf(readings.values());
@@ -60,7 +60,7 @@ export class Observer {
     const { lostMajority, replicationFactor } = topology;
     const cluster: Cluster = {
       members,
-      strangers: found.flatMap(({ name, ordinal }) => (ordinal === undefined ? [name] : [])),
+      unmanaged: found.flatMap(({ name, ordinal }) => (ordinal === undefined ? [name] : [])),
       replicationFactor,
       isMoving: !isAtRest(topology),
       withoutMajority: lostMajority.partitions.length + (lostMajority.systemGroup ? 1 : 0),
@@ -78,7 +78,7 @@ export function ordinalOf(name: string, statefulSet: string): number | undefined
 /** Returns the load of each node that responds, keyed by node id. */
 async function readingsOf(
   members: RouteOutput<"status">["members"],
-  nodes: AnyNode,
+  nodes: FailoverClient,
 ): Promise<ReadonlyMap<string, Reading>> {
   const readings = new Map<string, Reading>();
   await Promise.all(

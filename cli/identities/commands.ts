@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { Connection, withConnectionOptions, type ConnectionOptions } from "../connection.js";
 import { durationOption } from "../duration.js";
-import { CommandError, type Surroundings } from "../surroundings.js";
+import { CommandError, type CommandContext } from "../command-context.js";
 import { credentialLines, list, readDocument, type Kind } from "./holders.js";
 import { IamClient, textOf } from "./iam-client.js";
 import { assumeRole, createRole, deleteRole, revokeSessions, showRole } from "./roles.js";
@@ -20,7 +20,7 @@ type Add = <Arguments extends unknown[]>(
 
 export function addIdentityCommands(
   program: Command,
-  surroundings: Surroundings,
+  context: CommandContext,
   report: (done: Promise<void>) => Promise<void>,
 ): void {
   const under =
@@ -29,35 +29,25 @@ export function addIdentityCommands(
       const command = parent
         .command(usage)
         .description(description)
-        .option(
-          "--endpoint <host:port>",
-          "DynamoDB endpoint of any node, or its URL",
-          surroundings.httpAddress,
-        );
+        .option("--endpoint <host:port>", "DynamoDB endpoint of any node, or its URL", context.httpAddress);
       return withConnectionOptions(command).action((...given) => {
         const options = command.opts<ConnectionOptions & { endpoint: string }>();
         const iam = new IamClient(options.endpoint, Connection.of(options));
-        return report(run(iam, ...(given as never)).then(surroundings.print));
+        return report(run(iam, ...(given as never)).then(context.print));
       });
     };
-  addUserCommands(
-    under(program.command("user").description("manage users and their access keys")),
-    surroundings,
-  );
-  addRoleCommands(
-    under(program.command("role").description("manage roles and their sessions")),
-    surroundings,
-  );
+  addUserCommands(under(program.command("user").description("manage users and their access keys")), context);
+  addRoleCommands(under(program.command("role").description("manage roles and their sessions")), context);
 }
 
-function addUserCommands(add: Add, surroundings: Surroundings): void {
+function addUserCommands(add: Add, context: CommandContext): void {
   add(
     "create <name>",
     "create a user without keys or permissions",
     async (iam, UserName: string) => `${textOf(await iam.call("CreateUser", { UserName }), "Arn")}\n`,
   );
   add("show <name>", "show its access keys, groups and policies", showUser);
-  addCommonCommands(add, "User", deleteUser, surroundings);
+  addCommonCommands(add, "User", deleteUser, context);
   add(
     "create-key <name>",
     "create an access key and print it; it is never shown again",
@@ -84,13 +74,13 @@ function addUserCommands(add: Add, surroundings: Surroundings): void {
   );
 }
 
-function addRoleCommands(add: Add, surroundings: Surroundings): void {
+function addRoleCommands(add: Add, context: CommandContext): void {
   add("create <name>", "create a role without permissions", createRole)
     .option("--trust <users...>", "users who may assume it")
     .option("--trust-policy <file>", "its trust policy, instead of --trust")
     .addOption(durationOption("--max-duration", "longest session, from 1h (default) to 12h"));
   add("show <name>", "show its trust policy and policies", showRole);
-  addCommonCommands(add, "Role", deleteRole, surroundings);
+  addCommonCommands(add, "Role", deleteRole, context);
   add("assume <name-or-arn>", "print temporary credentials", assumeRole)
     .option("--session-name <name>", "names the session in the audit log", "covey")
     .addOption(durationOption("--duration", "how long they are valid, at least 15m (default: 1h)"))
@@ -100,7 +90,7 @@ function addRoleCommands(add: Add, surroundings: Surroundings): void {
     "revoke-sessions <name>",
     "deny everything to the sessions issued so far",
     (iam, name: string, { margin }: { margin: number }) =>
-      revokeSessions(iam, name, surroundings.clock.wallMs() + margin),
+      revokeSessions(iam, name, context.clock.wallMs() + margin),
   ).addOption(
     durationOption("--margin", "also revoke sessions issued up to this much later, to allow for clock skew", {
       defaultMs: REVOCATION_MARGIN_MS,
@@ -112,7 +102,7 @@ function addCommonCommands(
   add: Add,
   kind: Kind,
   remove: (iam: IamClient, name: string) => Promise<string>,
-  { confirm }: Surroundings,
+  { confirm }: CommandContext,
 ): void {
   const noun = kind.toLowerCase();
   add("list", `list all ${noun}s`, (iam) => list(iam, kind));

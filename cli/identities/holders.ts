@@ -2,8 +2,8 @@
  * Code shared by `covey user` and `covey role`. The functions return the text to print, or reject with CommandError.
  */
 import { readFile } from "node:fs/promises";
-import { table } from "../figures.js";
-import { CommandError } from "../surroundings.js";
+import { table } from "../format.js";
+import { CommandError } from "../command-context.js";
 import { textOf, type IamClient } from "./iam-client.js";
 
 export type Kind = "User" | "Role";

@@ -1,6 +1,6 @@
 /** Client for a node's IAM and STS API, with just enough XML parsing for the commands. */
 import type { Connection } from "../connection.js";
-import { CommandError } from "../surroundings.js";
+import { CommandError } from "../command-context.js";
 
 const VERSIONS = { iam: "2010-05-08", sts: "2011-06-15" };
 const ENTITIES: Readonly<Record<string, string>> = { "&amp;": "&", "&lt;": "<", "&gt;": ">", "&#13;": "\r" };

@@ -1,5 +1,5 @@
 /** The `covey role` subcommands. They return the text to print, or reject with CommandError. */
-import { CommandError } from "../surroundings.js";
+import { CommandError } from "../command-context.js";
 import { credentialLines, deleteWithPolicies, documentOf, readDocument, showPolicies } from "./holders.js";
 import { textOf, type IamClient } from "./iam-client.js";
 

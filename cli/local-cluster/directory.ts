@@ -7,20 +7,20 @@ import { join } from "node:path";
 import { z } from "zod";
 import { parseDocument } from "../../core/json-document.js";
 import { StartError } from "../../core/start-error.js";
-import { NODES_STANDARD } from "./options.js";
+import { DEFAULT_NODES } from "./options.js";
 
 const MARKER = "local-cluster.json";
 const MARKER_BYTES_MAX = 4_096;
 const FORMAT = 1;
 
 const markerSchema = z
-  .object({ format: z.literal(FORMAT), nodes: z.int().min(1), founders: z.int().min(1).optional() })
-  .refine(({ nodes, founders = nodes }) => founders <= nodes, "more founders than nodes");
+  .object({ format: z.literal(FORMAT), nodes: z.int().min(1), initialMembers: z.int().min(1).optional() })
+  .refine(({ nodes, initialMembers = nodes }) => initialMembers <= nodes, "more founders than nodes");
 
 export interface ClusterSize {
   readonly nodes: number;
   /** Number of bootstrap nodes. They come first, and the remaining nodes join later. */
-  readonly founders: number;
+  readonly initialMembers: number;
 }
 
 /** The target size of the cluster and its previous size. */
@@ -37,8 +37,8 @@ export interface ClusterGrowth extends ClusterSize {
 export function sizeOfDirectory(path: string, nodesAsked: number | undefined): ClusterGrowth {
   const names = list(path);
   if (names.length === 0) {
-    const nodes = nodesAsked ?? NODES_STANDARD;
-    return { nodes, founders: nodes, nodesBefore: 0 };
+    const nodes = nodesAsked ?? DEFAULT_NODES;
+    return { nodes, initialMembers: nodes, nodesBefore: 0 };
   }
   if (!names.includes(MARKER)) {
     throw new StartError(
@@ -46,21 +46,21 @@ export function sizeOfDirectory(path: string, nodesAsked: number | undefined): C
       `${path} contains other files ("${names[0]}"): choose another directory with --data`,
     );
   }
-  const { nodes, founders } = recordedSize(path);
+  const { nodes, initialMembers } = recordedSize(path);
   if (nodesAsked !== undefined && nodesAsked < nodes) {
     throw new StartError(
       "directory-foreign",
       `${path} contains a cluster of ${nodes} nodes and cannot be started with ${nodesAsked}, because every node holds data: omit --nodes, or choose another directory with --data`,
     );
   }
-  return { nodes: nodesAsked ?? nodes, founders, nodesBefore: nodes };
+  return { nodes: nodesAsked ?? nodes, initialMembers, nodesBefore: nodes };
 }
 
 /** Creates the directory if necessary and writes the marker file. Throws StartError if it is not writable. */
-export function claimDirectory(path: string, { nodes, founders }: ClusterSize): void {
+export function claimDirectory(path: string, { nodes, initialMembers }: ClusterSize): void {
   try {
     mkdirSync(path, { recursive: true, mode: 0o700 });
-    writeFileSync(join(path, MARKER), `${JSON.stringify({ format: FORMAT, nodes, founders })}\n`);
+    writeFileSync(join(path, MARKER), `${JSON.stringify({ format: FORMAT, nodes, initialMembers })}\n`);
   } catch (error) {
     throw unusable(path, error);
   }
@@ -78,8 +78,12 @@ function list(path: string): string[] {
 function recordedSize(path: string): ClusterSize {
   const file = join(path, MARKER);
   try {
-    const { nodes, founders = nodes } = parseDocument(markerSchema, readFileSync(file), MARKER_BYTES_MAX);
-    return { nodes, founders };
+    const { nodes, initialMembers = nodes } = parseDocument(
+      markerSchema,
+      readFileSync(file),
+      MARKER_BYTES_MAX,
+    );
+    return { nodes, initialMembers };
   } catch (cause) {
     throw new StartError(
       "directory-foreign",

@@ -31,7 +31,7 @@ export async function launch(
 ): Promise<number> {
   // Run all checks before writing anything.
   const size = sizeOfDirectory(options.data, options.nodes);
-  const placed = planNodes(options, size.nodes, size.founders);
+  const placed = planNodes(options, size.nodes, size.initialMembers);
   await requireFreePorts(placed);
   claimDirectory(options.data, size);
   const { secretFile, lines } = await prepareSecurity(options);

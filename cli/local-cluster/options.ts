@@ -2,7 +2,7 @@
 import { Command, InvalidArgumentError } from "commander";
 
 export interface LocalClusterOptions {
-  /** If `undefined`, the size recorded in the directory, or else `NODES_STANDARD`. */
+  /** If `undefined`, the size recorded in the directory, or else `DEFAULT_NODES`. */
   readonly nodes: number | undefined;
   readonly data: string;
   /** Ports of the first node. Each further node adds one. */
@@ -17,7 +17,7 @@ export interface LocalClusterOptions {
   readonly verbose: boolean;
 }
 
-export const NODES_STANDARD = 3;
+export const DEFAULT_NODES = 3;
 const NODES_MAX = 32;
 
 /** Creates the launcher's command line, which calls `run` with the validated options. */
@@ -29,7 +29,7 @@ export function createLauncherProgram(run: (options: LocalClusterOptions) => Pro
     )
     .option(
       "--nodes <number>",
-      `number of nodes (default: as before, or ${NODES_STANDARD} in a new data directory); additional nodes join the cluster`,
+      `number of nodes (default: as before, or ${DEFAULT_NODES} in a new data directory); additional nodes join the cluster`,
       wholeNumber(1, NODES_MAX),
     )
     .option("--data <directory>", "directory for the data and logs of all nodes", ".covey")

@@ -38,7 +38,7 @@ export type Placement = Pick<
 >;
 
 /** Returns the plans in order, starting with node-1. Throws StartError if the port ranges overlap or exceed 65535. */
-export function planNodes(options: Placement, nodes: number, founders: number = nodes): NodePlan[] {
+export function planNodes(options: Placement, nodes: number, initialMembers: number = nodes): NodePlan[] {
   const plans = Array.from({ length: nodes }, (_, i): NodePlan => {
     const name = `node-${i + 1}`;
     return {
@@ -49,7 +49,7 @@ export function planNodes(options: Placement, nodes: number, founders: number = 
       grpcPort: options.grpcPort + i,
       adminPort: options.adminPort + i,
       gossipPort: options.gossipPort + i,
-      expect: i < founders ? founders : 0,
+      expect: i < initialMembers ? initialMembers : 0,
     };
   });
   requireDistinctPorts(plans);

@@ -3,8 +3,8 @@ import type { AdminClient } from "../admin/admin-client.js";
 import type { StatefulSet } from "../autoscale/kubernetes/stateful-set.js";
 import { decideWithoutCluster } from "../autoscale/rules/decision.js";
 import { textOf, type IamClient } from "../identities/iam-client.js";
-import { CommandError } from "../surroundings.js";
-import type { Objects } from "./objects.js";
+import { CommandError } from "../command-context.js";
+import type { KubernetesObjects } from "./objects.js";
 
 const SECRET = "covey-autoscaler-key";
 const USER = { UserName: "covey-autoscaler" };
@@ -20,9 +20,12 @@ export interface ProvisionedCluster {
 }
 
 /** Resolves to the line to print. Rejects with CommandError, ApiError or AdminError, and is safe to retry. */
-export async function provisionAutoscalerKey(objects: Objects, cluster: ProvisionedCluster): Promise<string> {
+export async function provisionAutoscalerKey(
+  objects: KubernetesObjects,
+  cluster: ProvisionedCluster,
+): Promise<string> {
   if (await objects.has("Secret", SECRET)) return `kept the Secret ${SECRET}`;
-  await requireFounded(cluster);
+  await requireBootstrapped(cluster);
   const { iam } = cluster;
   const users = await iam.list("ListUsers");
   if (!users.some((xml) => textOf(xml, "UserName") === USER.UserName)) await iam.call("CreateUser", USER);
@@ -46,7 +49,7 @@ export async function provisionAutoscalerKey(objects: Objects, cluster: Provisio
  * An autoscaled StatefulSet starts with one pod, so this adds the other bootstrap nodes. The autoscaler cannot do it,
  * because its key cannot be stored until the cluster exists.
  */
-async function requireFounded({ admin, statefulSet }: ProvisionedCluster): Promise<void> {
+async function requireBootstrapped({ admin, statefulSet }: ProvisionedCluster): Promise<void> {
   const set = await statefulSet.read();
   if ((await admin.call("load")).epoch > 0) return;
   const { members } = await admin.call("status");

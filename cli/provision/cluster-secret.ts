@@ -5,8 +5,8 @@ import { existsSync } from "node:fs";
 import { ClusterSecret } from "../../access/secret/cluster-secret.js";
 import { readSecrets } from "../../access/secret/secret-source.js";
 import { authorityCertificates } from "../../access/tls/authority.js";
-import { CommandError } from "../surroundings.js";
-import type { Objects } from "./objects.js";
+import { CommandError } from "../command-context.js";
+import type { KubernetesObjects } from "./objects.js";
 
 const SECRET = "covey-cluster-secret";
 const KEY = "cluster-secret";
@@ -25,7 +25,7 @@ export interface ClusterSecretOptions {
 
 /** Resolves to the line to print. Rejects with CommandError, ApiError or StartError, and is safe to retry. */
 export async function provisionClusterSecret(
-  objects: Objects,
+  objects: KubernetesObjects,
   options: ClusterSecretOptions,
 ): Promise<string> {
   const existing = existsSync(options.mounted)
@@ -36,7 +36,10 @@ export async function provisionClusterSecret(
   return existing ? `kept the Secret ${SECRET}` : `created the Secret ${SECRET}: back it up`;
 }
 
-async function create(objects: Objects, { mounted, protect }: ClusterSecretOptions): Promise<ClusterSecret> {
+async function create(
+  objects: KubernetesObjects,
+  { mounted, protect }: ClusterSecretOptions,
+): Promise<ClusterSecret> {
   if (await objects.has("Secret", SECRET))
     throw new CommandError(`the Secret ${SECRET} exists, but its key ${KEY} has not appeared as ${mounted}`);
   if (await objects.has("ConfigMap", AUTHORITIES))

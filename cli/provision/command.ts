@@ -10,10 +10,10 @@ import { apiServer, ownNamespace } from "../autoscale/kubernetes/in-pod.js";
 import { StatefulSet } from "../autoscale/kubernetes/stateful-set.js";
 import { Connection, withConnectionOptions, type ConnectionOptions } from "../connection.js";
 import { IamClient } from "../identities/iam-client.js";
-import { CommandError, type Surroundings } from "../surroundings.js";
+import { CommandError, type CommandContext } from "../command-context.js";
 import { provisionAutoscalerKey } from "./autoscaler-key.js";
 import { provisionClusterSecret, type ClusterSecretOptions } from "./cluster-secret.js";
-import { Objects } from "./objects.js";
+import { KubernetesObjects } from "./objects.js";
 
 const RETRY_MS = 2_000;
 
@@ -32,7 +32,7 @@ type Attempt = (api: ApiClient, namespace: string) => Promise<string>;
 
 export function addProvisionCommands(
   program: Command,
-  surroundings: Surroundings,
+  context: CommandContext,
   report: (done: Promise<void>) => Promise<void>,
 ): void {
   const parent = program
@@ -48,13 +48,15 @@ export function addProvisionCommands(
         "Kubernetes API server, such as kubectl proxy; default: the in-cluster one",
       );
   const run = (options: KubernetesOptions, attempt: Attempt): Promise<void> =>
-    report(untilDone(attempt, options, surroundings));
+    report(untilDone(attempt, options, context));
 
   add("cluster-secret", "create the cluster secret unless it exists, and publish the certificates to trust")
     .requiredOption("--mounted <file>", "where the Secret is mounted if it exists (required)")
     .option("--protect", "give a new Secret a finalizer, which blocks its deletion")
     .action((options: KubernetesOptions & ClusterSecretOptions) =>
-      run(options, (api, namespace) => provisionClusterSecret(new Objects(api, namespace), options)),
+      run(options, (api, namespace) =>
+        provisionClusterSecret(new KubernetesObjects(api, namespace), options),
+      ),
     );
 
   withConnectionOptions(add("autoscaler-key", "create the autoscaler's access key unless it exists"))
@@ -64,7 +66,7 @@ export function addProvisionCommands(
     .action((options: KeyOptions) => {
       const connection = Connection.of(options);
       return run(options, (api, namespace) =>
-        provisionAutoscalerKey(new Objects(api, namespace), {
+        provisionAutoscalerKey(new KubernetesObjects(api, namespace), {
           admin: new AdminClient(options.admin, connection),
           iam: new IamClient(options.endpoint, connection),
           statefulSet: new StatefulSet(api, namespace, options.statefulset),
@@ -77,7 +79,7 @@ export function addProvisionCommands(
 async function untilDone(
   attempt: Attempt,
   options: KubernetesOptions,
-  { clock, print }: Surroundings,
+  { clock, print }: CommandContext,
 ): Promise<void> {
   const api = new ApiClient(apiServer(options.apiServer, process.env));
   let said = "";

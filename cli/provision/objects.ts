@@ -5,7 +5,7 @@ type Kind = "Secret" | "ConfigMap";
 type Texts = Readonly<Record<string, string>>;
 
 /** Every method throws ApiError. */
-export class Objects {
+export class KubernetesObjects {
   readonly #api: ApiClient;
   readonly #namespace: string;
 

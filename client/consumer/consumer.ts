@@ -44,7 +44,7 @@ export interface ConsumerOptions {
   readonly clock?: Clock;
 }
 
-export interface ConsumerFigures {
+export interface ConsumerStats {
   /** Number of shards this worker is reading. */
   readonly shards: number;
   /** Records handled since the start. */
@@ -122,7 +122,7 @@ export class StreamConsumer {
     ]);
   }
 
-  figures(): ConsumerFigures {
+  stats(): ConsumerStats {
     const readers = [...this.#held.values()].map(({ reader }) => reader);
     return {
       shards: readers.length,
@@ -148,15 +148,15 @@ export class StreamConsumer {
 
   async #run(): Promise<void> {
     while (!this.#isStopped) {
-      await this.#tried(() => this.#round());
+      await this.#reportErrors(() => this.#round());
       if (!this.#isStopped) await this.#pause();
     }
-    for (const [name, shard] of this.#held) this.#letGo(name, shard);
+    for (const [name, shard] of this.#held) this.#releaseShard(name, shard);
     while (this.#held.size > 0) {
       await this.#pause();
-      if (this.#held.size > 0) await this.#tried(() => this.#keepAll());
+      if (this.#held.size > 0) await this.#reportErrors(() => this.#renewAll());
     }
-    await this.#tried(() => this.#leases.leave());
+    await this.#reportErrors(() => this.#leases.leave());
   }
 
   async #pause(): Promise<void> {
@@ -168,7 +168,7 @@ export class StreamConsumer {
 
   /** Renews this worker's leases and saves their checkpoints, then acquires or releases shards to balance the load. */
   async #round(): Promise<void> {
-    const leases = await this.#keepAll();
+    const leases = await this.#renewAll();
     const shards = leases.filter(({ checkpoint }) => checkpoint !== SHARD_END);
     if ((shards.length === 0 || (await this.#isGone())) && !this.#hasEnded) {
       this.#hasEnded = true;
@@ -176,7 +176,7 @@ export class StreamConsumer {
     }
     const share = Math.ceil(shards.length / this.#leases.workerCount);
     const staying = [...this.#held].filter(([, { isLeaving }]) => !isLeaving);
-    for (const [name, shard] of staying.slice(share)) this.#letGo(name, shard);
+    for (const [name, shard] of staying.slice(share)) this.#releaseShard(name, shard);
     for (const lease of shards) {
       if (this.#held.size >= share || this.#isStopped) return;
       // If we own a lease but are not reading its shard, an earlier write with an unknown outcome succeeded.
@@ -221,15 +221,15 @@ export class StreamConsumer {
   }
 
   /** Renews this worker's leases. Resolves to all leases as they were before the renewal. */
-  async #keepAll(): Promise<readonly Lease[]> {
+  async #renewAll(): Promise<readonly Lease[]> {
     const leases = await this.#leases.list();
     const byName = new Map(leases.map((lease) => [lease.name, lease]));
     const kept = [...this.#held].map(async ([name, shard]) => {
       if (shard.isReleasing) return;
-      shard.keeping = this.#tried(() => this.#keep(name, shard, byName.get(name)));
+      shard.keeping = this.#reportErrors(() => this.#keep(name, shard, byName.get(name)));
       await shard.keeping;
     });
-    await Promise.all([this.#leases.showPresence(), ...kept]);
+    await Promise.all([this.#leases.heartbeat(), ...kept]);
     return leases;
   }
 
@@ -239,7 +239,7 @@ export class StreamConsumer {
    */
   async #keep(name: string, shard: HeldShard, listed: Lease | undefined): Promise<void> {
     if (listed?.owner !== this.#workerId) {
-      this.#letGo(name, shard);
+      this.#releaseShard(name, shard);
       return;
     }
     const { checkpoint } = shard.reader;
@@ -247,17 +247,17 @@ export class StreamConsumer {
     // If the write is rejected, the next listing will show the new owner.
     if (checkpoint !== listed.checkpoint)
       shard.lease = (await this.#leases.keep(listed, checkpoint)) ?? listed;
-    if (checkpoint === SHARD_END) this.#letGo(name, shard);
+    if (checkpoint === SHARD_END) this.#releaseShard(name, shard);
   }
 
   /**
    * Releases a shard with its final checkpoint once the handler finishes. Runs in the background because the handler
    * may be slow.
    */
-  #letGo(name: string, shard: HeldShard): void {
+  #releaseShard(name: string, shard: HeldShard): void {
     if (shard.isLeaving) return;
     shard.isLeaving = true;
-    void this.#tried(async () => {
+    void this.#reportErrors(async () => {
       const { reader } = shard;
       await reader.stop();
       shard.isReleasing = true;
@@ -271,7 +271,7 @@ export class StreamConsumer {
   }
 
   /** Runs `step` and reports any error to `onError`. The next round retries the work. */
-  async #tried(step: () => Promise<unknown>): Promise<void> {
+  async #reportErrors(step: () => Promise<unknown>): Promise<void> {
     try {
       await step();
     } catch (error) {

@@ -3,7 +3,7 @@ import { CoveyError } from "../../core/errors.js";
 import { pause } from "../../core/pause.js";
 import type { CoveyClient } from "../covey-client.js";
 
-const LOOK_AGAIN_MS = 50;
+const POLL_MS = 50;
 const ATTEMPTS_MAX = 5;
 
 /**
@@ -29,10 +29,10 @@ export async function createKeyTable(options: {
       if (!(error instanceof CoveyError)) throw error;
       if (error.code === "ResourceInUseException") break;
       if (error.outcome !== "unknown" || attempt === ATTEMPTS_MAX) throw error;
-      await pause(clock, LOOK_AGAIN_MS);
+      await pause(clock, POLL_MS);
     }
   }
   while ((await client.describeTable({ tableName })).table.tableStatus === "CREATING") {
-    await pause(clock, LOOK_AGAIN_MS);
+    await pause(clock, POLL_MS);
   }
 }

@@ -10,7 +10,7 @@
 import type { Clock } from "../../core/clock.js";
 import type { CoveyClient } from "../covey-client.js";
 import { ConditionalCheckFailedError } from "../errors.js";
-import type { AnsweredItem } from "../requests.js";
+import type { ReturnedItem } from "../requests.js";
 import { createKeyTable } from "./key-table.js";
 
 const KEY = "lease";
@@ -60,13 +60,13 @@ export class LeaseTable {
     const nowMs = clock.monotonicMs();
     const before = this.#workers;
     this.#workers = new Map(
-      leases.filter(isPresence).map((presence) => {
+      leases.filter(isHeartbeat).map((presence) => {
         const seen = before.get(presence.owner);
         const isStill = seen?.presence.counter === presence.counter;
         return [presence.owner, isStill ? seen : { presence, sinceMs: nowMs }];
       }),
     );
-    return leases.filter((lease) => !isPresence(lease));
+    return leases.filter((lease) => !isHeartbeat(lease));
   }
 
   /** Whether the lease's owner is alive, based on the last `list` call. */
@@ -85,7 +85,7 @@ export class LeaseTable {
   }
 
   /** Writes a heartbeat, which renews all of this worker's leases. Also deletes the heartbeat items of dead workers. */
-  async showPresence(): Promise<void> {
+  async heartbeat(): Promise<void> {
     const { workerId } = this.#options;
     const own = this.#workers.get(workerId)?.presence;
     this.#presence = own ? await this.keep(own) : await this.add(WORKER_PREFIX + workerId, workerId);
@@ -101,14 +101,14 @@ export class LeaseTable {
   /** Creates a lease, unowned by default. Resolves to `undefined` if it already exists. */
   async add(name: string, owner = ""): Promise<Lease | undefined> {
     const lease = { name, owner, counter: 0, checkpoint: "" };
-    const answer = await unlessRefused(
+    const response = await bestEffort(
       this.#options.client.putItem({
         tableName: this.#options.tableName,
         item: itemOf(lease),
         conditionExpression: `attribute_not_exists(${KEY})`,
       }),
     );
-    return answer && lease;
+    return response && lease;
   }
 
   /** Acquires or renews the lease. Resolves to `undefined` if another worker has changed it. */
@@ -123,7 +123,7 @@ export class LeaseTable {
 
   /** Deletes the item unless it has changed since it was read. */
   async #remove({ name, counter }: Lease): Promise<void> {
-    await unlessRefused(
+    await bestEffort(
       this.#options.client.deleteItem({
         tableName: this.#options.tableName,
         key: { [KEY]: name },
@@ -136,7 +136,7 @@ export class LeaseTable {
 
   async #change(lease: Lease, owner: string, checkpoint: string): Promise<Lease | undefined> {
     const changed = { ...lease, owner, checkpoint, counter: lease.counter + 1 };
-    const answer = await unlessRefused(
+    const response = await bestEffort(
       this.#options.client.putItem({
         tableName: this.#options.tableName,
         item: itemOf(changed),
@@ -145,15 +145,15 @@ export class LeaseTable {
         expressionAttributeValues: { ":counter": lease.counter },
       }),
     );
-    return answer && changed;
+    return response && changed;
   }
 }
 
-function isPresence({ name }: Lease): boolean {
+function isHeartbeat({ name }: Lease): boolean {
   return name.startsWith(WORKER_PREFIX);
 }
 
-async function unlessRefused<T>(write: Promise<T>): Promise<T | undefined> {
+async function bestEffort<T>(write: Promise<T>): Promise<T | undefined> {
   try {
     return await write;
   } catch (error) {
@@ -162,11 +162,11 @@ async function unlessRefused<T>(write: Promise<T>): Promise<T | undefined> {
   }
 }
 
-function itemOf({ name, owner, counter, checkpoint }: Lease): AnsweredItem {
+function itemOf({ name, owner, counter, checkpoint }: Lease): ReturnedItem {
   return { [KEY]: name, owner, counter, checkpoint };
 }
 
-function leaseOf(item: AnsweredItem): Lease {
+function leaseOf(item: ReturnedItem): Lease {
   return {
     name: item[KEY] as string,
     owner: item["owner"] as string,

@@ -13,7 +13,7 @@ import type { FollowedRecords, FollowStreamInput, GetRecordsOutput } from "./str
 const RETRY_MS_MIN = 50;
 const RETRY_MS_MAX = 2_000;
 /** Errors that a retry may fix, on the same node or another one. */
-const PASSING: ReadonlySet<ErrorCode> = new Set([
+const TRANSIENT_ERRORS: ReadonlySet<ErrorCode> = new Set([
   "ServiceUnavailable",
   "InternalServerError",
   "ThrottlingException",
@@ -51,7 +51,7 @@ export async function* followStream(
       return;
     } catch (error) {
       if (isStopped()) return;
-      if (!(error instanceof CoveyError) || !PASSING.has(error.code) || cluster.closed) throw error;
+      if (!(error instanceof CoveyError) || !TRANSIENT_ERRORS.has(error.code) || cluster.closed) throw error;
       await pause(clock, retryMs, signal);
       retryMs = Math.min(2 * retryMs, RETRY_MS_MAX);
     }
@@ -65,12 +65,12 @@ function pageOf(message: {
   readonly isClosed?: boolean | null;
 }): FollowedRecords {
   const { shardId, body, position, isClosed } = message;
-  const answer = body?.length
+  const response = body?.length
     ? (fromWire(JSON.parse(Buffer.from(body).toString("utf8")) as Json) as unknown as GetRecordsOutput)
     : undefined;
   return {
     shardId: shardId!,
-    records: answer?.records ?? [],
+    records: response?.records ?? [],
     position: position!,
     isClosed: isClosed === true,
   };

@@ -1,5 +1,5 @@
 /** Request and response types for streams; see ../requests.ts. */
-import type { AnsweredItem, KeySchemaElement, StreamViewType } from "../requests.js";
+import type { ReturnedItem, KeySchemaElement, StreamViewType } from "../requests.js";
 
 export interface ListStreamsInput {
   readonly tableName?: string;
@@ -79,9 +79,9 @@ export interface StreamRecord {
   readonly dynamodb: {
     /** Has one-second resolution. */
     readonly approximateCreationDateTime: Date;
-    readonly keys: AnsweredItem;
-    readonly newImage?: AnsweredItem;
-    readonly oldImage?: AnsweredItem;
+    readonly keys: ReturnedItem;
+    readonly newImage?: ReturnedItem;
+    readonly oldImage?: ReturnedItem;
     readonly sequenceNumber: string;
     readonly sizeBytes: number;
     readonly streamViewType: StreamViewType;

@@ -2,7 +2,7 @@
 import { newId } from "../../core/system.js";
 import type { NativeValue } from "../marshalling.js";
 import { fromWire, statementOf, toWire, type Json } from "../request-shape.js";
-import type { AnsweredItem } from "../requests.js";
+import type { ReturnedItem } from "../requests.js";
 import type * as actions from "./actions.js";
 import { TransactionRequest, type TransactionSender } from "./transaction-request.js";
 
@@ -69,7 +69,7 @@ export class SqlTransaction {
    * Resolves to one item per SELECT, in order, with `undefined` for missing items. Resolves to an empty list for
    * writes. Retries and errors are the same as for `Transaction.commit`.
    */
-  async commit(): Promise<(AnsweredItem | undefined)[]> {
+  async commit(): Promise<(ReturnedItem | undefined)[]> {
     return itemsOf(await this.#draft.commit());
   }
 }
@@ -79,15 +79,15 @@ export async function readTransaction(
   sender: TransactionSender,
   gets: readonly actions.GetAction[],
   timeoutMs: number | undefined,
-): Promise<(AnsweredItem | undefined)[]> {
+): Promise<(ReturnedItem | undefined)[]> {
   const input = toWire({ transactItems: gets.map((get) => ({ get })) });
   return itemsOf(
     await new TransactionRequest(sender, { operation: "TransactGetItems", input }).run(timeoutMs),
   );
 }
 
-function itemsOf(response: Json): (AnsweredItem | undefined)[] {
-  const { responses = [] } = fromWire(response) as { responses?: { item?: AnsweredItem }[] };
+function itemsOf(response: Json): (ReturnedItem | undefined)[] {
+  const { responses = [] } = fromWire(response) as { responses?: { item?: ReturnedItem }[] };
   return responses.map(({ item }) => item);
 }
 

@@ -191,12 +191,16 @@ function replace(
     return refused("wrongState", `${successor.nodeId} already replaces ${old.nodeId}`);
   }
   const leaving = withMember(topology, { ...old, state: "leaving" });
-  const joined = succeed(leaving, change.member, old.nodeId);
+  const joined = addSuccessor(leaving, change.member, old.nodeId);
   if ("kind" in joined || !change.fence || joined.fenced.includes(old.storeId)) return joined;
   return fence(joined, old.storeId);
 }
 
-function succeed(topology: Topology, description: MemberDescription, replaces: NodeId): Topology | Refused {
+function addSuccessor(
+  topology: Topology,
+  description: MemberDescription,
+  replaces: NodeId,
+): Topology | Refused {
   const member = memberOf(topology, description.nodeId);
   if (member?.storeId !== description.storeId) return join(topology, description, replaces);
   const { nodeId, state } = member;

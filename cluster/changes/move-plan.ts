@@ -74,7 +74,7 @@ export function planMoves(
 }
 
 /** Returns the changes that commit a plan. They must be applied together. */
-export function commitmentOf({ basedOn, changes, targets }: MovePlan): TopologyChange[] {
+export function commitChangesOf({ basedOn, changes, targets }: MovePlan): TopologyChange[] {
   return [...changes, { kind: "commitPlan", basedOn, targets }];
 }
 

@@ -116,11 +116,11 @@ function stepUnderWay(move: Move, { persisted, matched, opened }: MoveObservatio
   if (target === undefined || !sameNodes(target, next)) return { kind: "cancelMove", partition, epoch };
   if (!isSettled(move, persisted)) return `waiting for a majority to store epoch ${epoch} (${phase})`;
   if (phase === "learners") {
-    const behind = comingTo(configuration).filter((nodeId) => matched.get(partition)?.has(nodeId) !== true);
+    const behind = addedNodes(configuration).filter((nodeId) => matched.get(partition)?.has(nodeId) !== true);
     if (behind.length > 0) return `waiting for the copy to ${behind.join(", ")}`;
     return { kind: "enterJoint", partition, epoch };
   }
-  if ((opened.get(partition) ?? 0) < epoch) return `waiting for a proposer in epoch ${epoch}`;
+  if ((opened.get(partition) ?? 0) < epoch) return `waiting for a leader in epoch ${epoch}`;
   return { kind: "finishMove", partition, epoch };
 }
 
@@ -158,7 +158,7 @@ function isSettled(
 }
 
 /** Returns the nodes that the move adds. */
-function comingTo({ replicas, next = [] }: PartitionConfiguration): NodeId[] {
+function addedNodes({ replicas, next = [] }: PartitionConfiguration): NodeId[] {
   return next.filter((nodeId) => !replicas.includes(nodeId));
 }
 

@@ -14,7 +14,7 @@ export function currentWarnings(topology: Topology): string[] {
 }
 
 /** The warnings that will remain when all committed moves are complete. */
-export function lastingWarnings(topology: Topology): string[] {
+export function remainingWarnings(topology: Topology): string[] {
   const partitions = topology.partitions.map(({ epoch, replicas, target }): PartitionConfiguration => ({
     epoch,
     replicas: target ?? replicas,

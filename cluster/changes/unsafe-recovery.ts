@@ -98,8 +98,8 @@ export function planRecovery(
   const topology = newestOf(states);
   if (topology === undefined) return refused("tooFewMembers", "no survivor has reported its copies");
   const isLost = (nodeId: NodeId): boolean => lost.includes(nodeId);
-  const stranger = lost.find((nodeId) => memberOf(topology, nodeId) === undefined);
-  if (stranger !== undefined) return refused("unknownMember", `${stranger} is not a member`);
+  const nonMember = lost.find((nodeId) => memberOf(topology, nodeId) === undefined);
+  if (nonMember !== undefined) return refused("unknownMember", `${nonMember} is not a member`);
   const survivors = topology.members.filter(({ nodeId }) => !isLost(nodeId));
   const silent = survivors.filter(({ nodeId }) => !states.has(nodeId));
   if (silent.length > 0) {

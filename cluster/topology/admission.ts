@@ -4,7 +4,7 @@
  */
 import type { PartitionId, StoreId } from "../../core/ids.js";
 import type { MembershipChange } from "../changes/membership-change.js";
-import { commitmentOf, planMoves } from "../changes/move-plan.js";
+import { commitChangesOf, planMoves } from "../changes/move-plan.js";
 import { refused, type Refused } from "../changes/refusal.js";
 import type { TopologyChange } from "../changes/topology-change.js";
 import type { MemberDescription, Topology, TopologyMember } from "../../ring/topology.js";
@@ -16,7 +16,7 @@ export interface JoinPolicy {
   readonly replace: "automatic" | "manual";
 }
 
-export interface JoinSurroundings {
+export interface JoinContext {
   readonly policy: JoinPolicy;
   /** Whether a member appears dead according to gossip and the peer links. */
   readonly isDead: (member: TopologyMember) => boolean;
@@ -27,7 +27,7 @@ export interface JoinSurroundings {
 export function admissionOf(
   topology: Topology,
   newcomer: MemberDescription,
-  { policy, isDead, bytesOf }: JoinSurroundings,
+  { policy, isDead, bytesOf }: JoinContext,
 ): readonly TopologyChange[] | Refused {
   const { nodeId, storeId, name } = newcomer;
   if (isMember(topology, nodeId, storeId)) return [];
@@ -52,7 +52,7 @@ export function admissionOf(
   }
   if (policy.rebalance === "manual" && namesake === undefined) return [change];
   const plan = planMoves(topology, [change], bytesOf);
-  return plan.kind === "plan" ? commitmentOf(plan) : plan;
+  return plan.kind === "plan" ? commitChangesOf(plan) : plan;
 }
 
 export function isMember(topology: Topology, nodeId: string, storeId: StoreId): boolean {

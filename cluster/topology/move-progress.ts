@@ -27,7 +27,7 @@ export class MoveProgress {
     for (const [partition, configuration] of topology.partitions.entries()) {
       if (!isToMove(configuration)) continue;
       const known = this.#left.get(partition);
-      const bytes = known?.bytes ?? comingTo(configuration).length * bytesOf(partition);
+      const bytes = known?.bytes ?? addedNodes(configuration).length * bytesOf(partition);
       const sinceMs = configuration.phase === "stable" ? undefined : (known?.sinceMs ?? nowMs);
       left.set(partition, { bytes, sinceMs, configuration });
     }
@@ -89,7 +89,7 @@ function viewOf(
     phase: phase === "stable" ? ("waiting" as const) : phase,
     /** The replicas being removed and added. */
     from: replicas.filter((nodeId) => !after.includes(nodeId)),
-    to: comingTo(configuration),
+    to: addedNodes(configuration),
     /** Estimated total bytes, and bytes copied so far. */
     bytes,
     bytesDone,
@@ -105,6 +105,6 @@ function isToMove({ phase, target }: PartitionConfiguration): boolean {
   return phase !== "stable" || target !== undefined;
 }
 
-function comingTo({ replicas, next, target }: PartitionConfiguration): NodeId[] {
+function addedNodes({ replicas, next, target }: PartitionConfiguration): NodeId[] {
   return (target ?? next ?? []).filter((nodeId) => !replicas.includes(nodeId));
 }

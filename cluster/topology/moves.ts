@@ -20,7 +20,7 @@ import type { TopologyReport } from "./topology-report.js";
 import type { TopologyWriter } from "./topology-writer.js";
 
 /** Poll interval of the node on duty. A report triggers an earlier check. */
-const LOOK_MS = 250;
+const POLL_MS = 250;
 /** Delay between a report and the check, so that reports about the same step are handled together. */
 const SETTLE_MS = 20;
 
@@ -37,7 +37,7 @@ export interface MoveDriverOptions {
   /** Whether this node leads the system group and has committed an entry under its ballot (R29). */
   readonly leadsSystemGroup: () => boolean;
   /** Ensures that the system group has a leader. */
-  readonly rouseSystemGroup: () => Promise<void>;
+  readonly wakeSystemGroup: () => Promise<void>;
   readonly sendDrop: (
     to: NodeId,
     partitions: readonly { readonly partition: PartitionId; readonly epoch: Epoch }[],
@@ -72,8 +72,8 @@ export class Moves {
   }
 
   start(): void {
-    this.#stopTimer = this.#options.clock.every(LOOK_MS, () => {
-      if (!this.#isAtRest) this.#look();
+    this.#stopTimer = this.#options.clock.every(POLL_MS, () => {
+      if (!this.#isAtRest) this.#check();
     });
   }
 
@@ -101,21 +101,21 @@ export class Moves {
   reported(from: NodeId, report: TopologyReport): void {
     const isRepeated = JSON.stringify(report) === JSON.stringify(this.#reports.get(from));
     this.#reports.set(from, report);
-    if (!isRepeated || !this.#isAtRest) this.lookSoon();
+    if (!isRepeated || !this.#isAtRest) this.pollSoon();
   }
 
-  lookSoon(): void {
+  pollSoon(): void {
     this.#isAtRest = false;
     if (this.#scheduled || this.#stopped || !this.#options.onDuty()) return;
     this.#scheduled = true;
     this.#options.clock.after(SETTLE_MS, () => {
       this.#scheduled = false;
       this.#isAtRest = false;
-      this.#look();
+      this.#check();
     });
   }
 
-  #look(): void {
+  #check(): void {
     if (this.#running || this.#stopped || !this.#options.onDuty()) return;
     this.#running = true;
     this.#work()
@@ -128,7 +128,7 @@ export class Moves {
   }
 
   async #work(): Promise<void> {
-    const { self, topology, report, writer, leadsSystemGroup, rouseSystemGroup, log } = this.#options;
+    const { self, topology, report, writer, leadsSystemGroup, wakeSystemGroup, log } = this.#options;
     const { members } = topology();
     for (const nodeId of this.#reports.keys())
       if (!members.some((member) => member.nodeId === nodeId)) this.#reports.delete(nodeId);
@@ -136,7 +136,7 @@ export class Moves {
     this.#sendDrops();
 
     // A voter change requires an entry committed under the current ballot, and an idle group has no ballot.
-    if (!leadsSystemGroup() && this.#voterChange(topology(), true) !== undefined) await rouseSystemGroup();
+    if (!leadsSystemGroup() && this.#voterChange(topology(), true) !== undefined) await wakeSystemGroup();
     let taken: readonly TopologyChange[] = [];
     const outcome = await writer.change((newest) => (taken = this.#steps(newest)));
     if (outcome.kind === "refused")

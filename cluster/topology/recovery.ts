@@ -41,7 +41,7 @@ import { findMember } from "./topology-request.js";
 import type { TopologyDriver } from "./topology-driver.js";
 
 /** Timeout for all survivors to reply. */
-const ANSWER_MS = 5_000;
+const REPLY_MS = 5_000;
 /** Timeout for the recovered system group to record its first topology. */
 const RECORD_MS = 20_000;
 const RECORD_RETRY_MS = 200;
@@ -62,8 +62,8 @@ interface Attempt {
   readonly id: string;
   readonly states: Map<NodeId, SurvivorState>;
   /** Replies to `install`: "" for success, or the reason for refusing. */
-  readonly answers: Map<NodeId, string>;
-  onAnswer: () => void;
+  readonly replies: Map<NodeId, string>;
+  onReply: () => void;
 }
 
 export class Recovery {
@@ -122,15 +122,15 @@ export class Recovery {
         return this.#send(from, { kind: "state", id, state: this.#state() });
       case "state":
         attempt?.states.set(from, message.state);
-        return attempt?.onAnswer();
+        return attempt?.onReply();
       case "install":
         void this.#take(id, message.topology).then((refusal) =>
           this.#send(from, { kind: "installed", id, refusal }),
         );
         return;
       case "installed":
-        attempt?.answers.set(from, message.refusal);
-        return attempt?.onAnswer();
+        attempt?.replies.set(from, message.refusal);
+        return attempt?.onReply();
     }
   }
 
@@ -156,15 +156,15 @@ export class Recovery {
     const attempt: Attempt = {
       id: randomUUID(),
       states: new Map([[self, this.#state()]]),
-      answers: new Map(),
-      onAnswer: () => undefined,
+      replies: new Map(),
+      onReply: () => undefined,
     };
     this.#attempt = attempt;
     this.#promisedTo = attempt.id;
     const others = members.map(({ nodeId }) => nodeId).filter((id) => id !== self);
     const survivors = others.filter((id) => !lost.some(({ nodeId }) => nodeId === id));
     for (const to of survivors) if (transport.isLinked(to)) this.#send(to, { kind: "ask", id: attempt.id });
-    await this.#answered(attempt, () => survivors.every((id) => attempt.states.has(id)));
+    await this.#awaitReplies(attempt, () => survivors.every((id) => attempt.states.has(id)));
     const bytesOf = await driver.estimateSizes();
     const plan = planRecovery(
       attempt.states,
@@ -184,9 +184,9 @@ export class Recovery {
     for (const { nodeId } of others) this.#send(nodeId, { kind: "install", id: attempt.id, topology });
     const own = await this.#take(attempt.id, topology);
     if (own !== "") return refused("stale", `this node refused the recovery: ${own}`);
-    await this.#answered(attempt, () => others.every(({ nodeId }) => attempt.answers.has(nodeId)));
+    await this.#awaitReplies(attempt, () => others.every(({ nodeId }) => attempt.replies.has(nodeId)));
     for (const { nodeId, name } of others) {
-      const refusal = attempt.answers.get(nodeId);
+      const refusal = attempt.replies.get(nodeId);
       if (refusal === undefined) {
         // The node will notice the newer epoch and catch up, like any node that was offline.
         this.#options.log(
@@ -230,12 +230,12 @@ export class Recovery {
     }
   }
 
-  /** Resolves when `isComplete` returns true, or after `ANSWER_MS`. */
-  #answered(attempt: Attempt, isComplete: () => boolean): Promise<void> {
+  /** Resolves when `isComplete` returns true, or after `REPLY_MS`. */
+  #awaitReplies(attempt: Attempt, isComplete: () => boolean): Promise<void> {
     if (isComplete()) return Promise.resolve();
     return new Promise((resolve) => {
-      const cancel = this.#options.clock.after(ANSWER_MS, resolve);
-      attempt.onAnswer = () => {
+      const cancel = this.#options.clock.after(REPLY_MS, resolve);
+      attempt.onReply = () => {
         if (!isComplete()) return;
         cancel();
         resolve();

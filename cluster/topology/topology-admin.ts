@@ -4,11 +4,11 @@
  * on, and is refused as stale if the topology has changed since.
  */
 import type { Epoch } from "../../core/ids.js";
-import { commitmentOf, type MovePlan } from "../changes/move-plan.js";
+import { commitChangesOf, type MovePlan } from "../changes/move-plan.js";
 import type { Refused } from "../changes/refusal.js";
 import { refused } from "../changes/refusal.js";
 import { applyChanges, type ChangeOutcome, type TopologyChange } from "../changes/topology-change.js";
-import { currentWarnings, lastingWarnings } from "../changes/topology-warnings.js";
+import { currentWarnings, remainingWarnings } from "../changes/topology-warnings.js";
 import { partitionsOf, type Topology } from "../../ring/topology.js";
 import { describeUpdate, pendingUpdates, updateWarning } from "./member-updates.js";
 import { planIdOf, recoveryIdOf } from "./plan-id.js";
@@ -46,7 +46,7 @@ export class TopologyAdmin {
   view() {
     const { self, topology, progress, moves, onDuty, leftovers } = this.#driver;
     const without = this.#driver.withoutMajority();
-    const updates = pendingUpdates(topology, this.#driver.surroundings().runningAs);
+    const updates = pendingUpdates(topology, this.#driver.context().runningAs);
     return {
       /** The responding node. */
       nodeId: self,
@@ -91,11 +91,11 @@ export class TopologyAdmin {
   async plan(request: TopologyRequest): Promise<NamedPlan | Refused> {
     const bytesOf = await this.#driver.estimateSizes();
     const { topology } = this.#driver;
-    const plan = planOf(topology, request, { ...this.#driver.surroundings(), bytesOf });
+    const plan = planOf(topology, request, { ...this.#driver.context(), bytesOf });
     if (plan.kind === "refused") return plan;
-    const outcome = applyChanges(topology, commitmentOf(plan));
+    const outcome = applyChanges(topology, commitChangesOf(plan));
     if (outcome.kind === "refused") return outcome;
-    const warnings = lastingWarnings(outcome.topology);
+    const warnings = remainingWarnings(outcome.topology);
     return { ...plan, planId: planIdOf(plan), summary: summaryOf(topology, plan), warnings };
   }
 
@@ -112,11 +112,11 @@ export class TopologyAdmin {
           "stale",
           `the plan is based on epoch ${basis.basedOn}, but the topology is at epoch ${topology.epoch}: plan again`,
         );
-      const plan = planOf(topology, request, { ...this.#driver.surroundings(), bytesOf });
+      const plan = planOf(topology, request, { ...this.#driver.context(), bytesOf });
       if (plan.kind === "refused") return plan;
       if ("planId" in basis && planIdOf(plan) !== basis.planId)
         return refused("stale", `plan ${basis.planId} is out of date at epoch ${topology.epoch}: plan again`);
-      return commitmentOf(plan);
+      return commitChangesOf(plan);
     });
   }
 

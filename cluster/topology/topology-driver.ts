@@ -17,13 +17,13 @@ import type { MoveLimits } from "../changes/move-schedule.js";
 import { isQuorum, majorityOf } from "../../ring/configuration.js";
 import { memberOf, takesPart, type MemberDescription, type Topology } from "../../ring/topology.js";
 import type { Store } from "../../storage/store.js";
-import { admissionOf, type JoinSurroundings } from "./admission.js";
+import { admissionOf, type JoinContext } from "./admission.js";
 import type { RunningAs } from "./member-updates.js";
 import { Moves } from "./moves.js";
 import { MoveProgress } from "./move-progress.js";
 import { Newcomers } from "./newcomers.js";
 import { estimateSizes } from "./partition-sizes.js";
-import { TopologyKeeper } from "./topology-keeper.js";
+import { TopologyApplier } from "./topology-applier.js";
 import {
   decodeTopologyMessage,
   encodeTopologyMessage,
@@ -31,7 +31,7 @@ import {
   type TopologyMessage,
 } from "./topology-message.js";
 import { recordedTopology, TOPOLOGY_RECORD } from "./topology-record.js";
-import type { RequestSurroundings } from "./topology-request.js";
+import type { TopologyRequestContext } from "./topology-request.js";
 import { reportOf, type TopologyReport } from "./topology-report.js";
 import { TopologyWriter } from "./topology-writer.js";
 
@@ -56,7 +56,7 @@ export interface TopologyDriverOptions {
   readonly systemGroup: SystemGroup;
   /** The topology that replication was started with. */
   readonly topology: Topology;
-  readonly joining: Omit<JoinSurroundings, "bytesOf">;
+  readonly joining: Omit<JoinContext, "bytesOf">;
   readonly runningAs: RunningAs;
   /** Extra changes to write to the system group with the first record of a lineage (R33). */
   readonly lineageChanges?: () => readonly SystemChange[];
@@ -70,7 +70,7 @@ export class TopologyDriver {
   readonly writer: TopologyWriter;
   readonly moves: Moves;
   readonly #options: TopologyDriverOptions;
-  readonly #keeper: TopologyKeeper;
+  readonly #applier: TopologyApplier;
   #leftovers: readonly PartitionId[] = [];
   #lastReport = "";
   #reportedMs = -Infinity;
@@ -90,7 +90,7 @@ export class TopologyDriver {
   constructor(options: TopologyDriverOptions) {
     const { self, replication, systemGroup } = options;
     this.#options = options;
-    this.#keeper = new TopologyKeeper({
+    this.#applier = new TopologyApplier({
       ...options,
       onChange: (after, before) => this.#changed(after, before),
     });
@@ -101,19 +101,19 @@ export class TopologyDriver {
     });
     this.writer = new TopologyWriter({
       systemGroup,
-      known: () => this.#keeper.topology,
+      known: () => this.#applier.topology,
       lineageChanges: options.lineageChanges ?? (() => []),
     });
     this.moves = new Moves({
       ...options,
       writer: this.writer,
-      topology: () => this.#keeper.topology,
+      topology: () => this.#applier.topology,
       limits: MOVE_LIMITS,
       isReachable: (nodeId) => options.transport.isLinked(nodeId),
       report: () => this.#report(),
       onDuty: () => this.onDuty === self,
       leadsSystemGroup: () => replication.replicaOf(replication.systemPartition)?.consensus.isOpen ?? false,
-      rouseSystemGroup: () => systemGroup.refresh(),
+      wakeSystemGroup: () => systemGroup.refresh(),
       sendDrop: (to, partitions) => {
         if (to === self) void this.#drop(partitions);
         else this.#send(to, { kind: "drop", partitions });
@@ -126,16 +126,16 @@ export class TopologyDriver {
   }
 
   get topology(): Topology {
-    return this.#keeper.topology;
+    return this.#applier.topology;
   }
 
   /** The node that currently executes moves, as far as this node knows. Undefined if no voter is reachable. */
   get onDuty(): NodeId | undefined {
     const { self, replication, transport } = this.#options;
     const isThere = (nodeId: NodeId): boolean => nodeId === self || transport.isLinked(nodeId);
-    const proposer = replication.proposerOf(replication.systemPartition);
+    const leader = replication.leaderOf(replication.systemPartition);
     const { voters } = this.topology;
-    if (proposer !== undefined && voters.includes(proposer) && isThere(proposer)) return proposer;
+    if (leader !== undefined && voters.includes(leader) && isThere(leader)) return leader;
     return voters.find(isThere);
   }
 
@@ -143,7 +143,7 @@ export class TopologyDriver {
   get newestEpoch(): Epoch {
     const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
     const recorded = record === undefined ? 1 : recordedTopology(record).epoch;
-    return Math.max(this.#keeper.newestEpoch, recorded);
+    return Math.max(this.#applier.newestEpoch, recorded);
   }
 
   /** The system group log index that `newestEpoch` reflects. It can lag the applied index while the disk is slow. */
@@ -166,8 +166,8 @@ export class TopologyDriver {
    * this node.
    */
   take(topology: Topology): Promise<void> {
-    this.#keeper.offer(topology);
-    return this.#keeper.run(() => Promise.resolve());
+    this.#applier.offer(topology);
+    return this.#applier.run(() => Promise.resolve());
   }
 
   /**
@@ -176,7 +176,7 @@ export class TopologyDriver {
    */
   withoutMajority(): PartitionId[] {
     const { replication } = this.#options;
-    const { isReachable } = this.surroundings();
+    const { isReachable } = this.context();
     return this.#watchedGroups().filter(
       (group) => !isQuorum(replication.configurationOf(group), isReachable),
     );
@@ -185,7 +185,7 @@ export class TopologyDriver {
   /** Returns the groups that already have unreachable voters and would lose their majority if one more failed. */
   atRisk(): PartitionId[] {
     const { replication } = this.#options;
-    const { isReachable } = this.surroundings();
+    const { isReachable } = this.context();
     const isAtRisk = (voters: readonly NodeId[]): boolean => {
       const reachable = voters.filter(isReachable).length;
       return reachable < voters.length && reachable === majorityOf(voters.length);
@@ -209,7 +209,7 @@ export class TopologyDriver {
   }
 
   /** Returns the context needed to plan an operator's request. */
-  surroundings(): Omit<RequestSurroundings, "bytesOf"> {
+  context(): Omit<TopologyRequestContext, "bytesOf"> {
     const { self, transport, clock, joining, runningAs } = this.#options;
     return {
       runningAs,
@@ -222,8 +222,8 @@ export class TopologyDriver {
   /** Resolves once the current topology is on disk. */
   async start(): Promise<void> {
     const { systemGroup } = this.#options;
-    await this.#keeper.start();
-    await this.#keeper.run(() => this.#findLeftovers());
+    await this.#applier.start();
+    await this.#applier.run(() => this.#findLeftovers());
     this.#stops.push(
       systemGroup.onChange((keys) => {
         if (keys.includes(TOPOLOGY_RECORD)) this.#followRecord();
@@ -239,14 +239,14 @@ export class TopologyDriver {
   async stop(): Promise<void> {
     for (const stop of this.#stops.splice(0)) stop();
     this.moves.stop();
-    await this.#keeper.run(() => Promise.resolve());
+    await this.#applier.run(() => Promise.resolve());
   }
 
   /** Handles a control message on `TOPOLOGY_TOPIC`. Throws FormatError if it is malformed. */
   receive(from: NodeId, bytes: Uint8Array): void {
     const message = decodeTopologyMessage(bytes);
     if (message.kind === "join") return this.#admit(from, message.clusterName, message.member);
-    if (memberOf(this.topology, from) !== undefined) return this.#hear(from, message);
+    if (memberOf(this.topology, from) !== undefined) return this.#handleMessage(from, message);
     // The sender was removed but does not know it yet. Send it our topology, and never accept one from a non-member.
     if (message.kind !== "document") this.#send(from, { kind: "document", topology: this.topology });
   }
@@ -264,20 +264,20 @@ export class TopologyDriver {
   }
 
   /** Fetches the topology if a peer is known to have a newer epoch, for example through gossip. */
-  heardOfEpoch(peer: NodeId, epoch: Epoch): void {
+  onPeerEpoch(peer: NodeId, epoch: Epoch): void {
     if (epoch > this.topology.epoch) this.#send(peer, { kind: "fetch" });
   }
 
-  #hear(from: NodeId, message: Exclude<TopologyMessage, { kind: "join" }>): void {
+  #handleMessage(from: NodeId, message: Exclude<TopologyMessage, { kind: "join" }>): void {
     switch (message.kind) {
       case "announce":
-        return this.heardOfEpoch(from, message.epoch);
+        return this.onPeerEpoch(from, message.epoch);
       case "fetch":
         return this.#send(from, { kind: "document", topology: this.topology });
       case "document":
-        return this.#keeper.offer(message.topology);
+        return this.#applier.offer(message.topology);
       case "report":
-        this.heardOfEpoch(from, message.report.epoch);
+        this.onPeerEpoch(from, message.report.epoch);
         return this.moves.reported(from, message.report);
       case "drop":
         void this.#drop(message.partitions);
@@ -289,7 +289,7 @@ export class TopologyDriver {
 
   #followRecord(): void {
     const record = this.#options.systemGroup.get(TOPOLOGY_RECORD);
-    if (record !== undefined) this.#keeper.offer(recordedTopology(record));
+    if (record !== undefined) this.#applier.offer(recordedTopology(record));
   }
 
   #changed(topology: Topology, before: Topology): void {
@@ -299,9 +299,9 @@ export class TopologyDriver {
         this.#send(nodeId, { kind: "document", topology });
     this.#observeProgress();
     this.#options.onChange(topology, before);
-    void this.#keeper.run(() => this.#findLeftovers());
-    this.#reporting.hurry();
-    this.moves.lookSoon();
+    void this.#applier.run(() => this.#findLeftovers());
+    this.#reporting.speedUp();
+    this.moves.pollSoon();
   }
 
   #observeProgress(): void {
@@ -327,7 +327,7 @@ export class TopologyDriver {
       this.#reportedMs = nowMs;
       for (const voter of this.topology.voters)
         if (voter !== self && transport.isLinked(voter)) this.#send(voter, { kind: "report", report });
-      this.moves.lookSoon();
+      this.moves.pollSoon();
     }
     return isNew || this.topology.partitions.some(({ phase }) => phase !== "stable");
   }
@@ -338,7 +338,7 @@ export class TopologyDriver {
 
   #drop(partitions: readonly { readonly partition: PartitionId; readonly epoch: Epoch }[]): Promise<void> {
     const { self, replication, log } = this.#options;
-    return this.#keeper.run(async () => {
+    return this.#applier.run(async () => {
       for (const { partition, epoch } of partitions) {
         const known = this.topology.partitions[partition];
         // Skip a drop that was based on a different configuration. It will be reissued if it still applies.

@@ -23,7 +23,7 @@ export type TopologyRequest =
    */
   | { readonly change: "replace"; readonly node: string; readonly successor: string };
 
-export interface RequestSurroundings {
+export interface TopologyRequestContext {
   readonly isReachable: (nodeId: NodeId) => boolean;
   /**
    * Whether a member appears dead according to gossip and the peer links. Being unreachable from this node alone does
@@ -40,21 +40,19 @@ export interface RequestSurroundings {
 export function planOf(
   topology: Topology,
   request: TopologyRequest,
-  surroundings: RequestSurroundings,
+  context: TopologyRequestContext,
 ): MovePlan | Refused {
-  const changes = changesOf(topology, request, surroundings);
+  const changes = changesOf(topology, request, context);
   if ("kind" in changes) return changes;
-  const plan = planMoves(topology, changes, surroundings.bytesOf);
+  const plan = planMoves(topology, changes, context.bytesOf);
   if (plan.kind === "refused") return plan;
   const lost = plan.targets.filter(({ partition }) => {
     const configuration = configurationOf(topology.partitions[partition]!);
-    return !isQuorum(configuration, surroundings.isReachable);
+    return !isQuorum(configuration, context.isReachable);
   });
   if (lost.length === 0) return plan;
   const named = lost.slice(0, 10).map(({ partition }) => partition);
-  const away = topology.members
-    .filter(({ nodeId }) => !surroundings.isReachable(nodeId))
-    .map(({ name }) => name);
+  const away = topology.members.filter(({ nodeId }) => !context.isReachable(nodeId)).map(({ name }) => name);
   return refused(
     "lostMajority",
     `${lost.length} partitions have lost their majority (${named.join(", ")}${lost.length > 10 ? ", …" : ""}) because this node cannot reach ${away.join(", ")}: bring these nodes back or, if they are gone for good, run an unsafe recovery`,
@@ -64,7 +62,7 @@ export function planOf(
 function changesOf(
   topology: Topology,
   request: TopologyRequest,
-  { isDead, newcomers, runningAs }: RequestSurroundings,
+  { isDead, newcomers, runningAs }: TopologyRequestContext,
 ): readonly MembershipChange[] | Refused {
   if (request.change === "rebalance") return [];
   // Repeating either of the next two requests plans any moves that are still missing.

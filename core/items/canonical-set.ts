@@ -24,7 +24,7 @@ export function sortSet(type: SetType, members: string[]): void {
 }
 
 /** Returns the sorted union of two sets. */
-export function uniteSets(type: SetType, a: readonly string[], b: readonly string[]): readonly string[] {
+export function unionSets(type: SetType, a: readonly string[], b: readonly string[]): readonly string[] {
   return [...new Set([...a, ...b])].sort(ORDERS[type]);
 }
 

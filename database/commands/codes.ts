@@ -13,7 +13,7 @@ export const WriteCode = uniqueCodes({
   retain: 7,
   adopt: 8,
   feed: 9,
-  fill: 10,
+  backfill: 10,
   fence: 11,
   transaction: 12,
   reseal: 13,
@@ -26,7 +26,7 @@ export const ReadCode = uniqueCodes({
   statistics: 3,
   keys: 4,
   stream: 5,
-  attachment: 6,
+  derived: 6,
   transaction: 7,
 });
 export type ReadCode = (typeof ReadCode)[keyof typeof ReadCode];

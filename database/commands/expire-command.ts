@@ -12,16 +12,16 @@ export interface ExpireCommand {
   /** The item's storage key. */
   readonly key: Uint8Array;
   /** Id of the table's expiry index. */
-  readonly attachmentId: number;
+  readonly derivedId: number;
   /** Expiry time recorded in the index, in seconds since the epoch. */
   readonly second: number;
 }
 
-export function encodeExpire({ key, attachmentId, second }: ExpireCommand): Uint8Array {
+export function encodeExpire({ key, derivedId, second }: ExpireCommand): Uint8Array {
   return new ByteWriter(24 + key.length)
     .byte(WriteCode.expire)
     .bytes(key)
-    .varint(attachmentId)
+    .varint(derivedId)
     .varint(second)
     .finish();
 }
@@ -31,7 +31,7 @@ export function readExpire(reader: ByteReader): ExpireCommand {
   return {
     kind: "expire",
     key: reader.bytes(),
-    attachmentId: reader.varint(),
+    derivedId: reader.varint(),
     second: reader.varint(),
   };
 }

@@ -6,7 +6,7 @@
  *     statistics  table id, count of local indexes, numbers of global indexes
  *     keys        gte, lt, limit: only the keys of a range
  *     stream      see stream-request.ts
- *     attachment  table id, attachment: its fill record (fill-record.ts) and its statistics
+ *     attachment  table id, attachment: its fill record (backfill-record.ts) and its statistics
  *     look, record, claim  see transaction-read.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
@@ -66,10 +66,10 @@ export interface KeysRequest {
   readonly limit: number;
 }
 
-export interface AttachmentRequest {
-  readonly kind: "attachment";
+export interface DerivedReadRequest {
+  readonly kind: "derived";
   readonly tableId: number;
-  readonly attachmentId: number;
+  readonly derivedId: number;
 }
 
 export type ReadRequest =
@@ -77,7 +77,7 @@ export type ReadRequest =
   | PageRequest
   | StatisticsRequest
   | KeysRequest
-  | AttachmentRequest
+  | DerivedReadRequest
   | TransactionRead
   | StreamPageRequest
   | StreamTimeRequest;
@@ -128,13 +128,13 @@ export function encodeReadRequest(request: ReadRequest): Uint8Array {
     case "streamPage":
     case "streamTime":
       return encodeStreamRequest(request);
-    case "attachment":
+    case "derived":
       return new ByteWriter(8)
-        .byte(ReadCode.attachment)
+        .byte(ReadCode.derived)
         .uint32(request.tableId)
-        .varint(request.attachmentId)
+        .varint(request.derivedId)
         .finish();
-    case "look":
+    case "inspect":
     case "record":
     case "claim":
       return encodeTransactionRead(request);
@@ -179,8 +179,8 @@ export function decodeReadRequest(bytes: Uint8Array): ReadRequest {
       return readStreamRequest(reader);
     case ReadCode.transaction:
       return readTransactionRead(reader);
-    case ReadCode.attachment:
-      return { kind: "attachment", tableId: reader.uint32(), attachmentId: reader.varint() };
+    case ReadCode.derived:
+      return { kind: "derived", tableId: reader.uint32(), derivedId: reader.varint() };
     default:
       throw new MalformedRecordError(`unknown read request code ${code satisfies never}`);
   }

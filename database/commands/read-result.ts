@@ -8,7 +8,7 @@
  *     keys        key count, keys
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
-import type { Figures } from "../records/table-statistics-record.js";
+import type { ItemStats } from "../records/table-statistics-record.js";
 
 export interface FoundItem {
   /** DynamoDB size of the stored item, before any projection. */
@@ -97,17 +97,17 @@ export function decodePage(bytes: Uint8Array): Page {
   };
 }
 
-export function encodeFigures(figures: readonly Figures[]): Uint8Array {
-  const writer = new ByteWriter(16 * figures.length);
-  for (const { count, bytes } of figures) writer.varint(count).varint(bytes);
+export function encodeStats(stats: readonly ItemStats[]): Uint8Array {
+  const writer = new ByteWriter(16 * stats.length);
+  for (const { count, bytes } of stats) writer.varint(count).varint(bytes);
   return writer.finish();
 }
 
-export function decodeFigures(bytes: Uint8Array): readonly Figures[] {
+export function decodeStats(bytes: Uint8Array): readonly ItemStats[] {
   const reader = new ByteReader(bytes);
-  const figures: Figures[] = [];
-  while (!reader.atEnd) figures.push({ count: reader.varint(), bytes: reader.varint() });
-  return figures;
+  const stats: ItemStats[] = [];
+  while (!reader.atEnd) stats.push({ count: reader.varint(), bytes: reader.varint() });
+  return stats;
 }
 
 export function encodeKeys(keys: readonly Uint8Array[]): Uint8Array {

@@ -49,7 +49,7 @@ export interface StreamPage {
   readonly records: readonly StreamPageRecord[];
 }
 
-export interface StreamPlace {
+export interface StreamSeekResult {
   readonly point: StreamPoint;
   readonly trimmedTo: StreamPoint;
 }
@@ -119,11 +119,11 @@ export function decodeStreamPage(bytes: Uint8Array): StreamPage {
   return { isFed, trimmedTo, isAtEnd, records };
 }
 
-export function encodeStreamPlace({ point, trimmedTo }: StreamPlace): Uint8Array {
+export function encodeStreamPlace({ point, trimmedTo }: StreamSeekResult): Uint8Array {
   return new ByteWriter(24).raw(encodePoint(point)).raw(encodePoint(trimmedTo)).finish();
 }
 
-export function decodeStreamPlace(bytes: Uint8Array): StreamPlace {
+export function decodeStreamPlace(bytes: Uint8Array): StreamSeekResult {
   const reader = new ByteReader(bytes);
   return { point: readPoint(reader), trimmedTo: readPoint(reader) };
 }

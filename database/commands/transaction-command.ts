@@ -24,7 +24,7 @@ import {
   writeAttempt,
   writePlaces,
   type Attempt,
-  type Place,
+  type PrepareLocation,
 } from "../records/transaction-record.js";
 import { WriteCode } from "./codes.js";
 import { decodeItemCommand, encodeItemCommand, type ItemWriteCommand } from "./item-command.js";
@@ -63,7 +63,7 @@ export interface DecideCommand extends ForToken {
   readonly step: "decide";
   readonly hash: Uint8Array;
   readonly attempt: Attempt;
-  readonly places: readonly Place[];
+  readonly places: readonly PrepareLocation[];
   /** Keys of the items prepared in this partition. */
   readonly keys: readonly Uint8Array[];
 }

@@ -12,8 +12,8 @@ import { readClauses, writeClauses, type Clauses } from "./clauses.js";
 import { ReadCode } from "./codes.js";
 import type { FoundItem } from "./read-result.js";
 
-export interface LookRequest {
-  readonly kind: "look";
+export interface VersionedGetRequest {
+  readonly kind: "inspect";
   /** The result lists the items for these keys in order and stops early at READ_BYTES_MAX. */
   readonly keys: readonly Uint8Array[];
   /** Only the projection is used. */
@@ -27,7 +27,7 @@ export interface RecordRequest {
   readonly token: string;
 }
 
-export type TransactionRead = LookRequest | RecordRequest;
+export type TransactionRead = VersionedGetRequest | RecordRequest;
 
 /** An item's state as observed by one strong read. */
 export interface SeenItem {
@@ -40,11 +40,11 @@ export interface SeenItem {
   readonly item: FoundItem | undefined;
 }
 
-const Kind = { look: 0, record: 1, claim: 2 } as const;
+const Kind = { inspect: 0, record: 1, claim: 2 } as const;
 
 export function encodeTransactionRead(request: TransactionRead): Uint8Array {
   const writer = new ByteWriter(128).byte(ReadCode.transaction).byte(Kind[request.kind]);
-  if (request.kind !== "look") return writer.string(request.token).finish();
+  if (request.kind !== "inspect") return writer.string(request.token).finish();
   writeClauses(writer.byte(request.showsItems ? 1 : 0), request.clauses);
   writer.varint(request.keys.length);
   for (const key of request.keys) writer.bytes(key);
@@ -54,11 +54,12 @@ export function encodeTransactionRead(request: TransactionRead): Uint8Array {
 /** Decodes the fields after the request code. */
 export function readTransactionRead(reader: ByteReader): TransactionRead {
   const kind = reader.byte();
-  if (kind !== Kind.look) return { kind: kind === Kind.record ? "record" : "claim", token: reader.string() };
+  if (kind !== Kind.inspect)
+    return { kind: kind === Kind.record ? "record" : "claim", token: reader.string() };
   const showsItems = reader.byte() === 1;
   const clauses = readClauses(reader);
   return {
-    kind: "look",
+    kind: "inspect",
     showsItems,
     clauses,
     keys: Array.from({ length: reader.varint() }, () => reader.bytes()),

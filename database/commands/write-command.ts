@@ -1,5 +1,5 @@
 /**
- * The writes that travel to a partition's proposer. Each begins with its code (codes.ts).
+ * The writes that travel to a partition's leader. Each begins with its code (codes.ts).
  *
  *     put, update, delete  see item-command.ts
  *     sweep   keys: deletes rows, whatever they are
@@ -7,19 +7,19 @@
  *     expire  see expire-command.ts
  *     retain  see retain-command.ts
  *     feed, fence  see feed-command.ts
- *     adopt, fill  see attachment-commands.ts
+ *     adopt, fill  see derived-commands.ts
  *     reseal  see reseal-command.ts
  *     transactions  see transaction-command.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import {
   encodeAdopt,
-  encodeFill,
+  encodeBackfill,
   readAdopt,
-  readFill,
+  readBackfill,
   type AdoptCommand,
-  type FillCommand,
-} from "./attachment-commands.js";
+  type BackfillCommand,
+} from "./derived-commands.js";
 import { WriteCode } from "./codes.js";
 import { encodeExpire, readExpire, type ExpireCommand } from "./expire-command.js";
 import { encodeReseal, readReseal, type ResealCommand } from "./reseal-command.js";
@@ -55,7 +55,7 @@ export type DatabaseCommand =
   | FeedCommand
   | FenceCommand
   | AdoptCommand
-  | FillCommand
+  | BackfillCommand
   | ResealCommand
   | TransactionCommand;
 
@@ -82,8 +82,8 @@ export function encodeCommand(command: DatabaseCommand): Uint8Array {
       return encodeFenceCommand(command);
     case "adopt":
       return encodeAdopt(command);
-    case "fill":
-      return encodeFill(command);
+    case "backfill":
+      return encodeBackfill(command);
     case "reseal":
       return encodeReseal(command);
     case "transaction":
@@ -116,8 +116,8 @@ export function decodeCommand(bytes: Uint8Array): DatabaseCommand {
       return readFenceCommand(reader);
     case WriteCode.adopt:
       return readAdopt(reader);
-    case WriteCode.fill:
-      return readFill(reader);
+    case WriteCode.backfill:
+      return readBackfill(reader);
     case WriteCode.reseal:
       return readReseal(reader);
     case WriteCode.transaction:

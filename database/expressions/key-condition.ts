@@ -46,7 +46,7 @@ export type KeyTerms = ReadonlyMap<string, SortCondition | undefined>;
 const INVALID = "Invalid condition in KeyConditionExpression: ";
 const INVALID_OPERATOR = "Invalid operator used in KeyConditionExpression: ";
 /** Maps each comparator to its equivalent with the operands swapped. */
-export const TURNED = { "=": "=", "<": ">", "<=": ">=", ">": "<", ">=": "<=" } as const;
+export const FLIPPED = { "=": "=", "<": ">", "<=": ">=", ">": "<", ">=": "<=" } as const;
 
 /**
  * Splits a bound key condition into one term per attribute. Throws ValidationException if it cannot be a valid key
@@ -170,7 +170,7 @@ function termOf(predicate: Predicate): [name: string, term: SortCondition] {
       const name = nameAmong([left, right]);
       return left.kind === "path"
         ? [name, { operator: comparator, value: literal(right) }]
-        : [name, { operator: TURNED[comparator], value: literal(left) }];
+        : [name, { operator: FLIPPED[comparator], value: literal(left) }];
     }
     case "between": {
       const { operand, low, high } = predicate;

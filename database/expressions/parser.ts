@@ -35,10 +35,10 @@ const CONDITION_FUNCTIONS = new Set([
 const UPDATE_FUNCTIONS = new Set(["if_not_exists", "list_append"]);
 
 /** Categories of error that the parser can detect without the request's names and values. */
-type Sort = "operators" | "parentheses" | "function" | "misuse" | "reserved" | "section" | "other";
+type ProblemCategory = "operators" | "parentheses" | "function" | "misuse" | "reserved" | "section" | "other";
 
 /** DynamoDB's error precedence, which differs between conditions and updates. */
-const CONDITION_SORTS: readonly Sort[] = [
+const CONDITION_PROBLEM_ORDER: readonly ProblemCategory[] = [
   "operators",
   "parentheses",
   "function",
@@ -46,7 +46,7 @@ const CONDITION_SORTS: readonly Sort[] = [
   "reserved",
   "other",
 ];
-const UPDATE_SORTS: readonly Sort[] = [
+const UPDATE_PROBLEM_ORDER: readonly ProblemCategory[] = [
   "operators",
   "parentheses",
   "reserved",
@@ -58,7 +58,7 @@ const UPDATE_SORTS: readonly Sort[] = [
 
 export class Parser {
   readonly kind: ExpressionKind;
-  readonly problems: Problems<Sort>;
+  readonly problems: Problems<ProblemCategory>;
   readonly #text: string;
   readonly #tokens: readonly Token[];
   /** The grammar's keywords, in upper case. They cannot be used as attribute names. */
@@ -80,7 +80,10 @@ export class Parser {
       );
     }
     this.kind = kind;
-    this.problems = new Problems(kind, kind === "UpdateExpression" ? UPDATE_SORTS : CONDITION_SORTS);
+    this.problems = new Problems(
+      kind,
+      kind === "UpdateExpression" ? UPDATE_PROBLEM_ORDER : CONDITION_PROBLEM_ORDER,
+    );
     this.#text = text;
     this.#tokens = tokenize(text);
     this.#keywords = keywords;

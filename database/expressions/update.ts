@@ -12,7 +12,7 @@ import {
   type Item,
   type MutableItem,
 } from "../../core/items/attribute-value.js";
-import { uniteSets } from "../../core/items/canonical-set.js";
+import { unionSets } from "../../core/items/canonical-set.js";
 import { addNumbers, subtractNumbers } from "../../core/items/decimal.js";
 import { validationError } from "../../core/errors.js";
 import { checkNesting } from "../../core/items/item-codec.js";
@@ -211,9 +211,9 @@ function valueOf(node: UpdateValue, old: Item, work: WorkBudget): AttributeValue
 function sum(existing: AttributeValue, added: AttributeValue, mismatch: string): AttributeValue {
   if (typeOf(existing) !== typeOf(added)) throw validationError(mismatch);
   if (added.N !== undefined) return { N: addNumbers(existing.N!, added.N) };
-  if (added.SS !== undefined) return { SS: uniteSets("SS", existing.SS!, added.SS) };
-  if (added.NS !== undefined) return { NS: uniteSets("NS", existing.NS!, added.NS) };
-  if (added.BS !== undefined) return { BS: uniteSets("BS", existing.BS!, added.BS) };
+  if (added.SS !== undefined) return { SS: unionSets("SS", existing.SS!, added.SS) };
+  if (added.NS !== undefined) return { NS: unionSets("NS", existing.NS!, added.NS) };
+  if (added.BS !== undefined) return { BS: unionSets("BS", existing.BS!, added.BS) };
   return { L: [...existing.L!, ...added.L!] };
 }
 

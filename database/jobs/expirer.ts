@@ -1,6 +1,6 @@
 /**
  * Deletes items that have expired. Every 10 s, one replica of each partition reads the rows of the expiry indexes that are
- * due, and sends a command for each item; the proposer checks again whether the item has expired (X15, X16).
+ * due, and sends a command for each item; the leader checks again whether the item has expired (X15, X16).
  *
  * Expiry must keep up with the writes that make items, but has no hurry: it rests for as long as its commands took. So it
  * gets slower as the cluster gets busier. Partitions do not wait for each other, and share what may be under way at once. One
@@ -13,7 +13,7 @@ import type { PartitionId } from "../../core/ids.js";
 import type { LocalPartition } from "../../replication/local-partitions.js";
 import { encodeExpire } from "../commands/expire-command.js";
 import { decodeWriteResult } from "../commands/write-result.js";
-import { addressOfExpiryKey, rangeOfExpiries } from "../records/attachment-key.js";
+import { addressOfExpiryKey, rangeOfExpiries } from "../records/derived-key.js";
 import { keyAfter, type KeyRange } from "../records/record-key.js";
 import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
 
@@ -36,7 +36,7 @@ const EXPECTED_REFUSALS: ReadonlySet<ErrorCode> = new Set([
 /** The expiry index rows that are due for one table in one partition. */
 interface Due {
   readonly replica: LocalPartition;
-  readonly attachmentId: number;
+  readonly derivedId: number;
   readonly range: KeyRange;
 }
 
@@ -88,10 +88,10 @@ export class Expirer implements Job {
     const agreedMs = replica?.agreedMs();
     if (replica === undefined || agreedMs === undefined) return [];
     const second = Math.floor(agreedMs / 1_000);
-    return tables.expiring().map(({ id, attachments }) => {
-      const attachmentId = attachments!.expiry!.id;
-      const range = rangeOfExpiries(id, attachmentId, Math.max(0, second - AGE_MAX), second);
-      return { replica, attachmentId, range };
+    return tables.expiring().map(({ id, derived }) => {
+      const derivedId = derived!.expiry!.id;
+      const range = rangeOfExpiries(id, derivedId, Math.max(0, second - AGE_MAX), second);
+      return { replica, derivedId, range };
     });
   }
 
@@ -126,13 +126,9 @@ export class Expirer implements Job {
     return read;
   }
 
-  async #expire(
-    { replica, attachmentId }: Due,
-    key: Uint8Array,
-    attempt: Attempt,
-  ): Promise<"done" | "refused"> {
+  async #expire({ replica, derivedId }: Due, key: Uint8Array, attempt: Attempt): Promise<"done" | "refused"> {
     const { second, itemKey } = addressOfExpiryKey(key);
-    const command = encodeExpire({ kind: "expire", key: itemKey, attachmentId, second });
+    const command = encodeExpire({ kind: "expire", key: itemKey, derivedId, second });
     const { partitions, clock } = this.#context;
     const deadlineMs = clock.monotonicMs() + COMMAND_TIMEOUT_MS;
     const result = decodeWriteResult(await partitions.write(replica.partition, command, { deadlineMs }));

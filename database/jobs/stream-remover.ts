@@ -2,7 +2,7 @@
 import { encodeRetain, isRetainDone } from "../commands/retain-command.js";
 import { STREAM_END } from "../records/stream-record.js";
 import { STREAM_RETENTION_MS } from "../replica/retain-write.js";
-import { attachmentsOf, removeStream, withAttachments } from "../tables/attachments.js";
+import { derivedDataOf, removeStream, withDerivedData } from "../tables/derived-data.js";
 import { tableTask, type Job, type JobContext, type TableTask } from "./runner/job.js";
 
 interface StreamTask extends TableTask {
@@ -25,7 +25,7 @@ export class StreamRemover implements Job<StreamTask> {
   find(): readonly StreamTask[] {
     const { partitions, tables, clock } = this.#context;
     return tables.withStreams().flatMap((table) =>
-      attachmentsOf(table).streams.flatMap(({ id: streamId, disabledAtMs }) => {
+      derivedDataOf(table).streams.flatMap(({ id: streamId, disabledAtMs }) => {
         if (disabledAtMs === undefined || clock.wallMs() - disabledAtMs < STREAM_RETENTION_MS) return [];
         const task = tableTask(table, partitions);
         return { ...task, id: `stream ${streamId} of ${task.id}`, streamId, disabledAtMs };
@@ -50,9 +50,9 @@ export class StreamRemover implements Job<StreamTask> {
       if (!isRetainDone(await partitions.write(partition, command, {}))) return;
     }
     await tables.change(table.name, ({ table: current }) => {
-      const attachments = attachmentsOf(current);
-      const isThere = current.id === tableId && attachments.streams.some(({ id }) => id === streamId);
-      return isThere ? withAttachments(current, removeStream(attachments, streamId)) : current;
+      const derived = derivedDataOf(current);
+      const isThere = current.id === tableId && derived.streams.some(({ id }) => id === streamId);
+      return isThere ? withDerivedData(current, removeStream(derived, streamId)) : current;
     });
   }
 }

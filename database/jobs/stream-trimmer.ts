@@ -7,7 +7,7 @@ import { encodeRetain } from "../commands/retain-command.js";
 import { pointAfter } from "../records/stream-record.js";
 import { STREAM_RETENTION_MS } from "../replica/retain-write.js";
 import { findRecordAt, type TimedRecord } from "../replica/stream-read.js";
-import { attachmentsOf } from "../tables/attachments.js";
+import { derivedDataOf } from "../tables/derived-data.js";
 import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
 
 /** A follower trims records that the leader has kept this much too long. */
@@ -71,7 +71,7 @@ export class StreamTrimmer implements Job {
     const found: OldRecords[] = [];
     try {
       for (const table of tables.withStreams()) {
-        for (const { id: streamId } of attachmentsOf(table).streams) {
+        for (const { id: streamId } of derivedDataOf(table).streams) {
           const { before } = await findRecordAt(replica.view, table.id, streamId, clock.wallMs() - ageMs);
           if (before !== undefined) found.push({ tableId: table.id, streamId, newest: before });
         }

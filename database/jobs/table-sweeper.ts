@@ -8,7 +8,7 @@
  * last, so that every partition refuses the old table before a new one exists (F1).
  */
 import { forEachBounded } from "../../core/for-each-bounded.js";
-import { rangesOfTable } from "../records/attachment-key.js";
+import { rangesOfTable } from "../records/derived-key.js";
 import { sweepRange } from "../tables/range-sweep.js";
 import { tableTask, type Job, type JobContext, type TableTask } from "./runner/job.js";
 import { TableCloser } from "./table-closer.js";
@@ -46,7 +46,7 @@ export class TableSweeper implements Job<TableTask> {
     // Another node may have finished it. After an unsafe recovery, the deletion may also have been lost.
     if (table?.deletedAtMs === undefined) return;
     const withRows = await this.#closer.close(table.id);
-    const ranges = rangesOfTable(table.id, table.attachments !== undefined);
+    const ranges = rangesOfTable(table.id, table.derived !== undefined);
     await forEachBounded(withRows, PARTITION_CONCURRENCY, async (partition) => {
       for (const range of ranges) await sweepRange(partitions, partition, range);
     });

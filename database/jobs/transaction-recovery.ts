@@ -7,7 +7,7 @@
  */
 import type { NodeId } from "../../core/ids.js";
 import { decodeLock, type Lock } from "../records/transaction-record.js";
-import { Participants } from "../transactions/participants.js";
+import { ParticipantClient } from "../transactions/participant-client.js";
 import type { Job, JobContext, Task } from "./runner/job.js";
 
 /** A prepare is abandoned when this many polls in a row have found it, depending on its coordinator. */
@@ -30,13 +30,13 @@ export class TransactionRecovery implements Job<PrepareTask> {
   readonly concurrency = Infinity;
   readonly retry = "nextPoll";
   readonly #options: TransactionRecoveryOptions;
-  readonly #participants: Participants;
+  readonly #participants: ParticipantClient;
   /** How many polls have found each prepare, by task id. */
   #polls: ReadonlyMap<string, number> = new Map();
 
   constructor(options: TransactionRecoveryOptions) {
     this.#options = options;
-    this.#participants = new Participants(options.partitions);
+    this.#participants = new ParticipantClient(options.partitions);
   }
 
   find(): readonly PrepareTask[] {
@@ -60,6 +60,6 @@ export class TransactionRecovery implements Job<PrepareTask> {
     const participants = this.#participants;
     const left = { token, attempt };
     const settled = await participants.settle(decider, left, {});
-    if (partition !== decider) await participants.finishFound(partition, left, settled, {});
+    if (partition !== decider) await participants.finishFromRecord(partition, left, settled, {});
   }
 }

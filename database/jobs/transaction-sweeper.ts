@@ -12,10 +12,10 @@ import { keyAfter, type KeyRange } from "../records/record-key.js";
 import {
   decodeDated,
   decodeRecord,
-  FORGOTTEN_ROWS,
+  COLLECTABLE_ROWS,
   tokenOfRecordKey,
 } from "../records/transaction-record.js";
-import { Participants } from "../transactions/participants.js";
+import { ParticipantClient } from "../transactions/participant-client.js";
 import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
 
 /** Clients may reuse a token for ten minutes; the rest is a margin for requests in flight. */
@@ -35,11 +35,11 @@ export class TransactionSweeper implements Job {
   readonly concurrency = 1;
   readonly retry = "nextPoll";
   readonly #local: JobContext["local"];
-  readonly #participants: Participants;
+  readonly #participants: ParticipantClient;
 
   constructor({ partitions, local }: Pick<JobContext, "partitions" | "local">) {
     this.#local = local;
-    this.#participants = new Participants(partitions);
+    this.#participants = new ParticipantClient(partitions);
   }
 
   find(): readonly Task[] {
@@ -55,9 +55,9 @@ export class TransactionSweeper implements Job {
       const record = decodeRecord(value);
       return record.kind === "committed" && isOld(record);
     };
-    for await (const rows of this.#scan(replica, FORGOTTEN_ROWS.record, isOldDecision, attempt))
+    for await (const rows of this.#scan(replica, COLLECTABLE_ROWS.record, isOldDecision, attempt))
       await this.forgetDecisions(partition, rows, attempt);
-    for (const range of [FORGOTTEN_ROWS.refusal, FORGOTTEN_ROWS.claim])
+    for (const range of [COLLECTABLE_ROWS.refusal, COLLECTABLE_ROWS.claim])
       for await (const rows of this.#scan(replica, range, (value) => isOld(decodeDated(value)), attempt))
         await this.#forget(partition, rows);
   }
@@ -114,6 +114,6 @@ export class TransactionSweeper implements Job {
 
   async #forget(partition: PartitionId, all: readonly TransactionRow[]): Promise<void> {
     for (const rows of batchesOf(all, ({ key, value }) => key.length + value.length, BATCH_BYTES_MAX))
-      await this.#participants.tell(partition, { kind: "transaction", step: "forget", token: "", rows }, {});
+      await this.#participants.send(partition, { kind: "transaction", step: "forget", token: "", rows }, {});
   }
 }

@@ -1,6 +1,6 @@
 /** The interface of an operation, and the services it can use. */
 import type { Account } from "../../access/identities/account.js";
-import type { Need } from "../../access/need.js";
+import type { Permission } from "../../access/permission.js";
 import type { Clock } from "../../core/clock.js";
 import type { Partitions } from "../../replication/partitions.js";
 import type { TimeSlice } from "../../replication/time-slice.js";
@@ -30,7 +30,7 @@ export type Tables = Pick<
   | "change"
 >;
 
-export interface OperationNeed extends Need {
+export interface OperationPermission extends Permission {
   /** True if this node does not know the resource. It may have just been created through another node. */
   readonly isMissing?: boolean;
 }
@@ -73,7 +73,7 @@ export interface Operation<Request = unknown> extends OperationTraits {
    * and after the shape check. It may throw CoveyError for an invalid request, but the error must not depend on any
    * table.
    */
-  needs(request: Request, services: Services): readonly OperationNeed[];
+  permissions(request: Request, services: Services): readonly OperationPermission[];
   /** Resolves to the response as UTF-8 JSON. Throws CoveyError. */
   run(request: Request, context: RequestContext, services: Services): Promise<Uint8Array>;
 }

@@ -2,7 +2,7 @@
  * A node's catalog may be stale, so an error that may depend on it is not final until the catalog has been refreshed
  * (F3).
  */
-import { CoveyError, refusalOfRetry, type ErrorCode } from "../../core/errors.js";
+import { CoveyError, errorForRetriedWrite, type ErrorCode } from "../../core/errors.js";
 import type { RequestContext } from "../database.js";
 import type { Tables } from "./operation.js";
 import type { CancellationReason } from "./transactions/cancellation.js";
@@ -29,7 +29,7 @@ export async function wasCatalogStale(
 ): Promise<boolean> {
   if (!mayDependOnCatalog(error)) return false;
   await tables.refresh().catch((failure: unknown) => {
-    throw retry === true && failure instanceof CoveyError ? refusalOfRetry(failure) : failure;
+    throw retry === true && failure instanceof CoveyError ? errorForRetriedWrite(failure) : failure;
   });
   return tables.generation !== generation;
 }

@@ -11,7 +11,7 @@ import { validationError } from "../../core/errors.js";
 import { compareValues, sameValue } from "../../core/items/value-comparison.js";
 import type { BoundOperand, Condition } from "../expressions/condition.js";
 import type { KeyAttribute, SortCondition } from "../expressions/expressions.js";
-import { TURNED } from "../expressions/key-condition.js";
+import { FLIPPED } from "../expressions/key-condition.js";
 import { keyAfter, type KeyRange } from "../records/record-key.js";
 import { queryRange, schemaOf, type QueryRange } from "../tables/query-range.js";
 import type { TableDefinition, TableIndex } from "../tables/table-definition.js";
@@ -76,7 +76,7 @@ export function keyRangesOf(
     if (rangeCount > RANGES_MAX) throw tooManyReads();
     return ranges.map((range) => ({ ...range, token: collection.all.token }));
   });
-  return { partitionKeys, partitions, isCovered: conditions.map((one) => isAboutKeys(one, schema)) };
+  return { partitionKeys, partitions, isCovered: conditions.map((one) => isKeyOnly(one, schema)) };
 }
 
 function keySchemaOf(table: TableDefinition, index: TableIndex | undefined): KeySchema {
@@ -166,9 +166,9 @@ function equalities(condition: Condition, name: string): readonly AttributeValue
 }
 
 /** Whether key ranges fully express the condition. */
-function isAboutKeys(condition: Condition, schema: KeySchema): boolean {
+function isKeyOnly(condition: Condition, schema: KeySchema): boolean {
   if (condition.kind === "and" || condition.kind === "or") {
-    return isAboutKeys(condition.left, schema) && isAboutKeys(condition.right, schema);
+    return isKeyOnly(condition.left, schema) && isKeyOnly(condition.right, schema);
   }
   const { partition, sort } = schema;
   return (
@@ -188,7 +188,7 @@ function sortConditionOf(condition: Condition, name: string): SortCondition | un
         return { operator: comparator, value: right.value };
       }
       return isAttribute(right, name) && left.kind === "value"
-        ? { operator: TURNED[comparator], value: left.value }
+        ? { operator: FLIPPED[comparator], value: left.value }
         : undefined;
     }
     case "between": {

@@ -60,7 +60,7 @@ export function writeActionOf<Kind extends WriteStatement | ExistsStatement>(
     }
     case "update": {
       const { key: Key, rest } = writtenItem(table, statement.where, values);
-      refuseOtherTypesThanSets(statement.actions, values);
+      requireSetOperands(statement.actions, values);
       const UpdateExpression = writer.update(statement.actions);
       const condition = rest.map((node) => ` AND ${writer.condition(node, AND_POWER)}`).join("");
       const ConditionExpression = `attribute_exists${exists}${condition}`;
@@ -119,7 +119,7 @@ function writtenItem(
 }
 
 /** SET_ADD accepts only sets, whereas ADD in an update expression also accepts numbers. */
-function refuseOtherTypesThanSets(actions: readonly ActionNode[], values: StatementValues): void {
+function requireSetOperands(actions: readonly ActionNode[], values: StatementValues): void {
   for (const action of actions) {
     if (action.kind !== "add" && action.kind !== "delete") continue;
     const { SS, NS, BS } = values[action.value.alias]!;

@@ -1,4 +1,4 @@
-/** Describes the key layouts of `record-key.ts` and `attachment-key.ts` to the row cache. */
+/** Describes the key layouts of `record-key.ts` and `derived-key.ts` to the row cache. */
 import { RecordKind } from "../../core/record-kind.js";
 import type { KeyLayout } from "../../core/items/key-layout.js";
 

@@ -28,7 +28,7 @@ export interface StreamPoint {
 export const STREAM_START: StreamPoint = Object.freeze({ position: POSITION_NONE, number: 0 });
 /** Sorts after every record. */
 export const STREAM_END: StreamPoint = Object.freeze({
-  position: Object.freeze({ era: 0xffffffff, index: 2 ** 48 - 1 }),
+  position: Object.freeze({ recoveryEpoch: 0xffffffff, index: 2 ** 48 - 1 }),
   number: 0xffff,
 });
 

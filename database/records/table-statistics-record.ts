@@ -22,20 +22,20 @@ import { CoveyError } from "../../core/errors.js";
 const CLOSED = 0x00;
 const OPEN = 0x01;
 const ATTACHED = 0x02;
-const FIGURE_BYTES = 12;
+const STATS_BYTES = 12;
 const REVISION_BYTES = 6;
 const DELETION_BYTES = 6;
 const LAST_ID_AT = 1 + REVISION_BYTES;
 /** Offset of the id list in the attached form. */
 const LIST_AT = LAST_ID_AT + 2 + 1;
 
-export interface Figures {
+export interface ItemStats {
   readonly count: number;
   readonly bytes: number;
 }
 
 /** The table's own stats, followed by those of its local indexes in id order (1, 2, …). */
-export type TableFigures = readonly Figures[];
+export type TableStats = readonly ItemStats[];
 
 export const CLOSED_TABLE_RECORD: Uint8Array = Uint8Array.of(CLOSED);
 
@@ -53,7 +53,7 @@ export function refuseClosedTable(record: Uint8Array | undefined): void {
 }
 
 /** The indexes and streams that a partition maintains for a table. */
-export interface AttachmentList {
+export interface DerivedList {
   /** The revision of the list when the partition adopted it. */
   readonly revision: number;
   /** The highest index or stream id that the table had assigned at that revision. */
@@ -62,7 +62,7 @@ export interface AttachmentList {
 }
 
 /** Returns the list in a record, or `undefined` if the partition has never adopted one. */
-export function readAttachmentList(record: Uint8Array | undefined): AttachmentList | undefined {
+export function readDerivedList(record: Uint8Array | undefined): DerivedList | undefined {
   if (record?.[0] !== ATTACHED) return undefined;
   const buffer = bufferOf(record);
   const numbers = Array.from({ length: record[LIST_AT - 1]! }, (_, i) =>
@@ -72,41 +72,41 @@ export function readAttachmentList(record: Uint8Array | undefined): AttachmentLi
 }
 
 /** Returns the record with a new list and the same stats. The table must not be closed. */
-export function withAttachmentList(record: Uint8Array | undefined, list: AttachmentList): Uint8Array {
-  const figures = record?.subarray(figuresAt(record)) ?? new Uint8Array(0);
-  const writer = new ByteWriter(LIST_AT + 2 * list.numbers.length + figures.length)
+export function withDerivedList(record: Uint8Array | undefined, list: DerivedList): Uint8Array {
+  const stats = record?.subarray(statsAt(record)) ?? new Uint8Array(0);
+  const writer = new ByteWriter(LIST_AT + 2 * list.numbers.length + stats.length)
     .byte(ATTACHED)
     .uint48(list.revision)
     .uint16(list.lastId)
     .byte(list.numbers.length);
   for (const number of list.numbers) writer.uint16(number);
-  return writer.raw(figures).finish();
+  return writer.raw(stats).finish();
 }
 
 /** Returns the stats in a record, or zeros if there is no record or the table is closed. */
-export function readTableFigures(record: Uint8Array | undefined, indexCount: number): TableFigures {
-  const figures: Figures[] = [];
+export function readTableStats(record: Uint8Array | undefined, indexCount: number): TableStats {
+  const stats: ItemStats[] = [];
   const bytes = record && bufferOf(record);
-  const first = figuresAt(record);
+  const first = statsAt(record);
   for (let i = 0; i <= indexCount; i++) {
-    const at = first + i * FIGURE_BYTES;
-    figures.push(
-      bytes === undefined || bytes.length < at + FIGURE_BYTES
+    const at = first + i * STATS_BYTES;
+    stats.push(
+      bytes === undefined || bytes.length < at + STATS_BYTES
         ? { count: 0, bytes: 0 }
         : { count: bytes.readUIntBE(at, 6), bytes: bytes.readUIntBE(at + 6, 6) },
     );
   }
-  return figures;
+  return stats;
 }
 
 /** Returns the log index of the table's last deletion in this partition, or 0 if there has been none. */
 export function readLastDeletion(record: Uint8Array | undefined): number {
-  if (record === undefined || (record.length - figuresAt(record)) % FIGURE_BYTES !== DELETION_BYTES) return 0;
+  if (record === undefined || (record.length - statsAt(record)) % STATS_BYTES !== DELETION_BYTES) return 0;
   return bufferOf(record).readUIntBE(record.length - DELETION_BYTES, DELETION_BYTES);
 }
 
 /** The change that one write makes to the stats of a table or local index. */
-export interface FigureChange {
+export interface StatsChange {
   /** 0 means the table itself. */
   readonly indexId: number;
   readonly count: number;
@@ -120,25 +120,25 @@ export interface FigureChange {
 export function changedTableRecord(
   record: Uint8Array | undefined,
   indexCount: number,
-  changes: readonly FigureChange[],
+  changes: readonly StatsChange[],
   deletedAt = readLastDeletion(record),
 ): Uint8Array | undefined {
   if (changes.every((change) => change.count === 0 && change.bytes === 0)) return undefined;
-  const first = figuresAt(record);
-  const end = first + (indexCount + 1) * FIGURE_BYTES;
+  const first = statsAt(record);
+  const end = first + (indexCount + 1) * STATS_BYTES;
   const changed = Buffer.alloc(deletedAt === 0 ? end : end + DELETION_BYTES);
   if (record === undefined) changed[0] = OPEN;
   else changed.set(record.subarray(0, end));
   if (deletedAt !== 0) changed.writeUIntBE(deletedAt, end, DELETION_BYTES);
   for (const change of changes) {
-    const at = first + change.indexId * FIGURE_BYTES;
+    const at = first + change.indexId * STATS_BYTES;
     changed.writeUIntBE(changed.readUIntBE(at, 6) + change.count, at, 6);
     changed.writeUIntBE(changed.readUIntBE(at + 6, 6) + change.bytes, at + 6, 6);
   }
   return changed;
 }
 
-function figuresAt(record: Uint8Array | undefined): number {
+function statsAt(record: Uint8Array | undefined): number {
   return record?.[0] === ATTACHED ? LIST_AT + 2 * record[LIST_AT - 1]! : 1;
 }
 

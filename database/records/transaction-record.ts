@@ -55,7 +55,7 @@ export interface PreparedRecord extends Omit<Lock, "token"> {
 }
 
 /** The partition and log index of one of a transaction's prepares. */
-export interface Place {
+export interface PrepareLocation {
   readonly partition: PartitionId;
   readonly index: LogIndex;
 }
@@ -68,7 +68,7 @@ export interface CommittedRecord {
   readonly timeMs: number;
   /** `undefined` for a single-partition transaction, which needs no prepare (T1). */
   readonly attempt: Attempt | undefined;
-  readonly places: readonly Place[];
+  readonly places: readonly PrepareLocation[];
 }
 
 export type TransactionRecord = PreparedRecord | CommittedRecord;
@@ -97,7 +97,7 @@ export function claimKey(token: string): Uint8Array {
 }
 
 /** Key ranges of the transaction rows that are eventually garbage-collected. */
-export const FORGOTTEN_ROWS: { readonly [kind in "record" | "refusal" | "claim"]: KeyRange } = {
+export const COLLECTABLE_ROWS: { readonly [kind in "record" | "refusal" | "claim"]: KeyRange } = {
   record: rangeOf(Row.record),
   refusal: rangeOf(Row.refusal),
   claim: rangeOf(Row.claim),
@@ -211,13 +211,13 @@ export function readAttempt(reader: ByteReader): Attempt {
   return { nodeId: reader.string(), series: reader.varint(), number: reader.varint() };
 }
 
-export function writePlaces(writer: ByteWriter, places: readonly Place[]): ByteWriter {
+export function writePlaces(writer: ByteWriter, places: readonly PrepareLocation[]): ByteWriter {
   writer.varint(places.length);
   for (const { partition, index } of places) writer.varint(partition).varint(index);
   return writer;
 }
 
-export function readPlaces(reader: ByteReader): readonly Place[] {
+export function readPlaces(reader: ByteReader): readonly PrepareLocation[] {
   return Array.from({ length: reader.varint() }, () => ({
     partition: reader.varint(),
     index: reader.varint(),

@@ -3,10 +3,10 @@
  * (X1).
  */
 import type { Effect, Evaluation, WriteCommand } from "../../replication/machine.js";
-import { attachmentListOf } from "./attachment-list.js";
-import type { AdoptCommand } from "../commands/attachment-commands.js";
+import { derivedListOf } from "./derived-list.js";
+import type { AdoptCommand } from "../commands/derived-commands.js";
 import { statisticsKey } from "../records/record-key.js";
-import { isClosedTable, readAttachmentList, withAttachmentList } from "../records/table-statistics-record.js";
+import { isClosedTable, readDerivedList, withDerivedList } from "../records/table-statistics-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 
 const DONE = new Uint8Array(0);
@@ -19,14 +19,14 @@ export function adoptWrite({ tableId, revision }: AdoptCommand, tables: TableLoo
       const table = tables.byId(tableId);
       if (isClosedTable(record) || (table === undefined && tables.hasIssued(tableId))) return adopted([]);
       if (table === undefined) return { kind: "tooEarly" };
-      const list = attachmentListOf(table);
+      const list = derivedListOf(table);
       if (list.revision < revision) return { kind: "tooEarly" };
-      const known = readAttachmentList(record)?.revision ?? -1;
-      return adopted(list.revision > known ? [{ key, value: withAttachmentList(record, list) }] : []);
+      const known = readDerivedList(record)?.revision ?? -1;
+      return adopted(list.revision > known ? [{ key, value: withDerivedList(record, list) }] : []);
     },
   };
 }
 
 function adopted(effects: readonly Effect[]): Evaluation {
-  return effects.length === 0 ? { kind: "answer", result: DONE } : { kind: "write", effects, result: DONE };
+  return effects.length === 0 ? { kind: "result", result: DONE } : { kind: "write", effects, result: DONE };
 }

@@ -6,16 +6,16 @@
 import { compareBytes, bytesToMapKey } from "../../core/bytes.js";
 import { comparePositions, decodePosition, encodePosition, POSITION_NONE } from "../../core/position.js";
 import type { Effect, Evaluation, WriteCommand } from "../../replication/machine.js";
-import { attachmentListOf } from "./attachment-list.js";
+import { derivedListOf } from "./derived-list.js";
 import type { FeedCommand, FedChange, FenceCommand } from "../commands/feed-command.js";
-import { fedKey, indexStatisticsKey, indexOfGlobalIndexKey } from "../records/attachment-key.js";
+import { fedKey, indexStatisticsKey, indexOfGlobalIndexKey } from "../records/derived-key.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
 import {
   changedTableRecord,
   isClosedTable,
-  readAttachmentList,
-  withAttachmentList,
+  readDerivedList,
+  withDerivedList,
 } from "../records/table-statistics-record.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 
@@ -96,7 +96,7 @@ class FeedWrite {
     const isOld =
       comparePositions(upTo, fed) <= 0 &&
       !changes.some(({ position }) => comparePositions(position, fed) > 0);
-    if (isOld) return { kind: "answer", result: encodePosition(fed) };
+    if (isOld) return { kind: "result", result: encodePosition(fed) };
     for (const index of indexes) {
       const newer = index.changes.filter(({ position }) => comparePositions(position, fed) > 0);
       if (newer.length === 0) continue;
@@ -116,12 +116,12 @@ class FeedWrite {
   #isAdopted({ tableId, indexId }: IndexChanges): boolean | "tooEarly" {
     const record = this.#get(statisticsKey(tableId));
     if (isClosedTable(record)) return false;
-    let list = readAttachmentList(record);
+    let list = readDerivedList(record);
     if (record === undefined) {
       const table = this.#tables.byId(tableId);
       if (table === undefined) return this.#tables.hasIssued(tableId) ? false : "tooEarly";
-      list = attachmentListOf(table);
-      this.#put(statisticsKey(tableId), withAttachmentList(undefined, list));
+      list = derivedListOf(table);
+      this.#put(statisticsKey(tableId), withDerivedList(undefined, list));
     }
     return list?.numbers.includes(indexId) === true;
   }

@@ -3,7 +3,7 @@ import { setAttribute, type Item, type MutableItem } from "../../core/items/attr
 import { encodeItem } from "../../core/items/item-codec.js";
 import { itemSize } from "../../core/items/item-size.js";
 import { compareBytes } from "../../core/bytes.js";
-import { writeUnits } from "../answers/capacity.js";
+import { writeUnits } from "../responses/capacity.js";
 import { sizeOfStored, storedItem } from "../records/stored-item.js";
 import { projectedNames, type TableDefinition, type TableIndex } from "../tables/table-definition.js";
 import type { Effect } from "../../replication/machine.js";

@@ -7,7 +7,11 @@ import { bindTrusted } from "../commands/clauses.js";
 import type { GetRequest } from "../commands/read-request.js";
 import { encodeFoundItems, type FoundItem } from "../commands/read-result.js";
 import { READ_BYTES_MAX } from "../commands/size-limits.js";
-import { encodeSeenItems, type LookRequest, type RecordRequest } from "../commands/transaction-read.js";
+import {
+  encodeSeenItems,
+  type VersionedGetRequest,
+  type RecordRequest,
+} from "../commands/transaction-read.js";
 import { project, type BoundProjection } from "../expressions/expressions.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
@@ -38,7 +42,7 @@ export async function readStoredItems(
     request.keys.length === 1 ? [await view.get(request.keys[0]!)] : await view.getMany(request.keys);
   // If every item was found, the table has not been swept, so no new table can have its name yet (F2).
   if (stored.includes(undefined)) refuseClosedTable(await view.get(tableRecordKey(request.keys)));
-  const shown = new ShownItems(stored, request, tables, slice);
+  const shown = new ItemProjector(stored, request, tables, slice);
   return encodeFoundItems(shown.now() ?? (await shown.later()));
 }
 
@@ -55,7 +59,7 @@ export function readCachedItems(
     if (records === undefined) return undefined;
     refuseClosedTable(records[0]);
   }
-  return stored && new ShownItems(stored, request, tables, slice).now();
+  return stored && new ItemProjector(stored, request, tables, slice).now();
 }
 
 /** All keys in a request belong to the same table. */
@@ -67,8 +71,8 @@ function tableRecordKey(itemKeys: readonly Uint8Array[]): Uint8Array {
  * Reads items with their locks and versions. The order matters: locks are read first (T14), and the versions of missing
  * items last (T16).
  */
-export async function lookAtItems(
-  request: LookRequest,
+export async function readVersionedItems(
+  request: VersionedGetRequest,
   view: PartitionView,
   tables: TableLookup,
   slice: TimeSlice,
@@ -77,7 +81,7 @@ export async function lookAtItems(
   const locks = keys.map((key) => view.lockOf(key));
   const stored = await view.getVersions(keys);
   const values = stored.map((row) => row?.value);
-  const shown = showsItems ? new ShownItems(values, request, tables, slice) : undefined;
+  const shown = showsItems ? new ItemProjector(values, request, tables, slice) : undefined;
   const items = shown
     ? (shown.now() ?? (await shown.later()))
     : values.map((value) => value && { size: sizeOfStored(value), json: NO_BYTES });
@@ -114,7 +118,7 @@ export async function readTransactionRow(
 }
 
 /** Opens and projects the items of a read, stopping after the item that reaches READ_BYTES_MAX. */
-class ShownItems {
+class ItemProjector {
   readonly #items: (FoundItem | undefined)[] = [];
   readonly #stored: readonly (Uint8Array | undefined)[];
   readonly #keys: readonly Uint8Array[];

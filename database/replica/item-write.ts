@@ -10,7 +10,7 @@ import { decodeItem, encodeItem } from "../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX, itemSize } from "../../core/items/item-size.js";
 import { WorkBudget, type TransactionBudget } from "../../core/items/work-budget.js";
 import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
-import { adoptedAttachments, type AdoptedAttachments } from "./attachment-list.js";
+import { adoptedDerivedData, type AdoptedDerivedData } from "./derived-list.js";
 import { bindTrusted, NO_CLAUSES, type BoundClauses } from "../commands/clauses.js";
 import type { ExpireCommand } from "../commands/expire-command.js";
 import type { ItemWriteCommand } from "../commands/item-command.js";
@@ -27,16 +27,16 @@ import { jsonOfStored, sizeOfStored, storedItem } from "../records/stored-item.j
 import {
   changedTableRecord,
   isClosedTable,
-  withAttachmentList,
-  type FigureChange,
+  withDerivedList,
+  type StatsChange,
 } from "../records/table-statistics-record.js";
 import { openItem, sealItemWrite } from "../sealing/sealed-item.js";
-import { sealShown } from "../sealing/sealed-result.js";
-import { attachmentsOf } from "../tables/attachments.js";
+import { sealResultAttributes } from "../sealing/sealed-result.js";
+import { derivedDataOf } from "../tables/derived-data.js";
 import { keyNames, type TableDefinition } from "../tables/table-definition.js";
 import { checkIndexKeys, checkUpdatedIndexKeys } from "../tables/index-keys.js";
 import { keyItemOf } from "../tables/table-key.js";
-import { expirySecond, feedAttachments } from "./attached-changes.js";
+import { expirySecond, addDerivedChanges } from "./derived-changes.js";
 import { checkEntrySize } from "./entry-size.js";
 import { localIndexChanges } from "./local-indexes.js";
 import type { OutboxBound } from "./outbox-bound.js";
@@ -58,7 +58,7 @@ export function keysOfItemWrite(itemKey: Uint8Array, table: TableDefinition): re
 }
 
 /** A write's role in its log entry. */
-export interface PartOfEntry {
+export interface WriteRole {
   /** The item's number among those that the log entry changes. */
   readonly number: number;
   /** True if only the condition is evaluated. */
@@ -69,7 +69,7 @@ export interface PartOfEntry {
   readonly budget?: TransactionBudget | undefined;
 }
 
-const WHOLE_ENTRY: PartOfEntry = { number: 0, isCheck: false, isDecided: false };
+const WHOLE_ENTRY: WriteRole = { number: 0, isCheck: false, isDecided: false };
 
 export function evaluateItemWrite(
   command: ItemWriteCommand | ExpireCommand,
@@ -80,18 +80,18 @@ export function evaluateItemWrite(
 ): Evaluation {
   const [row, statistics, collection] = context.values;
   if (isClosedTable(statistics)) return tableNotFound(statistics);
-  const attachments = adoptedAttachments(statistics, table);
-  if (attachments === "outdated") return { kind: "tooEarly" };
-  const surroundings = { statistics, collection, attachments, context, outboxBound, part };
+  const derived = adoptedDerivedData(statistics, table);
+  if (derived === "outdated") return { kind: "tooEarly" };
+  const inputs = { statistics, collection, derived, context, outboxBound, part };
   try {
     const stored = row && openItem(table, command.key, row);
     if (command.kind === "expire") {
-      const expired = new ItemWrite(deletionOf(command), table, stored).expire(command, surroundings);
+      const expired = new ItemWrite(deletionOf(command), table, stored).expire(command, inputs);
       return sealItemWrite(table, expired, row);
     }
     const write = new ItemWrite(command, table, stored, part.budget);
     if (part.isCheck) return write.check();
-    const evaluation = sealItemWrite(table, write.evaluate(surroundings), row);
+    const evaluation = sealItemWrite(table, write.evaluate(inputs), row);
     if (evaluation.kind === "write" && !part.isDecided) checkEntrySize(evaluation.effects);
     return evaluation;
   } catch (error) {
@@ -106,7 +106,7 @@ export function evaluateItemWrite(
  * Whether to wait instead of refusing. Any write waits for an encryption key that this node lacks. A decided write also
  * waits for a corrupt row to be repaired, because refusing it would break its transaction (E8).
  */
-function mustWait({ code }: CoveyError, { isDecided }: PartOfEntry): boolean {
+function mustWait({ code }: CoveyError, { isDecided }: WriteRole): boolean {
   return code === "ServiceUnavailable" || (isDecided && code === "InternalServerError");
 }
 
@@ -117,7 +117,7 @@ function deletionOf({ key }: ExpireCommand): ItemWriteCommand {
 /** Returns an evaluation that rejects the write and changes nothing. */
 export function refusal(code: ErrorCode, message: string, details?: CoveyError["details"]): Evaluation {
   const result = encodeWriteResult({ kind: "refused", code, message, details });
-  return { kind: "answer", result, isFleeting: code === "ThrottlingException" };
+  return { kind: "result", result, isTransient: code === "ThrottlingException" };
 }
 
 /**
@@ -125,11 +125,11 @@ export function refusal(code: ErrorCode, message: string, details?: CoveyError["
  * is closed, so the operation id can be reused on a new table with the same name (F4).
  */
 export function tableNotFound(record: Uint8Array | undefined): Evaluation {
-  return { kind: "answer", result: NO_TABLE, isPermanent: isClosedTable(record) };
+  return { kind: "result", result: NO_TABLE, isPermanent: isClosedTable(record) };
 }
 
-function answer(result: WriteResult): Evaluation {
-  return { kind: "answer", result: encodeWriteResult(result) };
+function resultOnly(result: WriteResult): Evaluation {
+  return { kind: "result", result: encodeWriteResult(result) };
 }
 
 /** The item after the write. */
@@ -142,24 +142,24 @@ interface NewItem {
 }
 
 /** The inputs of an evaluation other than the command and the item. */
-interface Surroundings {
+interface ItemWriteInputs {
   /** The table's statistics record in this partition. */
   readonly statistics: Uint8Array | undefined;
   readonly collection: Uint8Array | undefined;
-  readonly attachments: AdoptedAttachments | undefined;
+  readonly derived: AdoptedDerivedData | undefined;
   readonly context: WriteContext;
   readonly outboxBound: OutboxBound | undefined;
-  readonly part: PartOfEntry;
+  readonly part: WriteRole;
 }
 
 /** The side effects of an item change that the write's result reports. */
-interface Followed {
+interface SideEffects {
   readonly units: readonly IndexUnits[];
   /** New size of the item's collection, or `undefined` if it did not change. */
   readonly collectionBytes: number | undefined;
 }
 
-const NOTHING_FOLLOWED: Followed = { units: [], collectionBytes: undefined };
+const NO_SIDE_EFFECTS: SideEffects = { units: [], collectionBytes: undefined };
 
 class ItemWrite {
   readonly #command: ItemWriteCommand;
@@ -187,7 +187,7 @@ class ItemWrite {
     const { condition } = bindTrusted(this.#command.clauses, "ConditionExpression");
     if (condition !== undefined && !this.#holds(condition)) return this.#conditionFailed();
     const size = this.#stored && sizeOfStored(this.#stored);
-    return answer({
+    return resultOnly({
       kind: "written",
       oldSize: size,
       newSize: size,
@@ -197,13 +197,13 @@ class ItemWrite {
     });
   }
 
-  evaluate(surroundings: Surroundings): Evaluation {
+  evaluate(inputs: ItemWriteInputs): Evaluation {
     const bound = bindTrusted(this.#command.clauses, "ConditionExpression");
     if (bound.condition !== undefined && !this.#holds(bound.condition)) return this.#conditionFailed();
 
-    const made = this.#newItem(bound, surroundings.part);
+    const made = this.#newItem(bound, inputs.part);
     const effects = this.#itemEffects(made);
-    const followed = effects.length > 0 ? this.#follow(made, surroundings, effects) : NOTHING_FOLLOWED;
+    const followed = effects.length > 0 ? this.#addSideEffects(made, inputs, effects) : NO_SIDE_EFFECTS;
     if (followed === "tooEarly") return { kind: "tooEarly" };
     const result = encodeWriteResult({
       kind: "written",
@@ -211,37 +211,37 @@ class ItemWrite {
       newSize: made?.size,
       collectionBytes:
         this.#table.localIndexes.length > 0
-          ? (followed.collectionBytes ?? readCollection(surroundings.collection))
+          ? (followed.collectionBytes ?? readCollection(inputs.collection))
           : undefined,
       indexUnits: followed.units,
-      attributes: sealShown(this.#table, this.#command.key, this.#attributes(made)),
+      attributes: sealResultAttributes(this.#table, this.#command.key, this.#attributes(made)),
     });
-    return effects.length > 0 ? { kind: "write", effects, result } : { kind: "answer", result };
+    return effects.length > 0 ? { kind: "write", effects, result } : { kind: "result", result };
   }
 
   /** Deletes the item if its expiry time is unchanged (X15) and has passed (X16). */
-  expire({ attachmentId, second }: ExpireCommand, surroundings: Surroundings): Evaluation {
-    const agreedMs = surroundings.context.agreedMs();
+  expire({ derivedId, second }: ExpireCommand, inputs: ItemWriteInputs): Evaluation {
+    const agreedMs = inputs.context.agreedMs();
     if (agreedMs === undefined) return { kind: "tooEarly" };
-    const expiry = surroundings.attachments?.fed.expiry;
+    const expiry = inputs.derived?.fed.expiry;
     const hasExpired =
-      expiry?.id === attachmentId &&
+      expiry?.id === derivedId &&
       expiry.state === "active" &&
       this.#stored !== undefined &&
       expirySecond(this.#oldItem()!, expiry.attribute) === second &&
       second * 1_000 <= agreedMs;
     if (!hasExpired) return this.#conditionFailed();
     this.#byService = true;
-    return this.evaluate(surroundings);
+    return this.evaluate(inputs);
   }
 
   /** Appends the index, stream and statistics changes caused by the item change, which must be the first effect. */
-  #follow(
+  #addSideEffects(
     made: NewItem | undefined,
-    { statistics, collection, attachments, context, outboxBound, part }: Surroundings,
+    { statistics, collection, derived, context, outboxBound, part }: ItemWriteInputs,
     effects: Effect[],
-  ): Followed | "tooEarly" {
-    const figures: FigureChange[] = [
+  ): SideEffects | "tooEarly" {
+    const stats: StatsChange[] = [
       {
         indexId: 0,
         count: (made ? 1 : 0) - (this.#stored ? 1 : 0),
@@ -251,24 +251,24 @@ class ItemWrite {
     let units: readonly IndexUnits[] = [];
     let collectionBytes: number | undefined;
     const hasLocalIndexes = this.#table.localIndexes.length > 0;
-    if (hasLocalIndexes || attachments !== undefined) {
+    if (hasLocalIndexes || derived !== undefined) {
       const before = this.#stored && { item: this.#oldItem()!, stored: this.#stored };
       const after = made && { item: made.item(), stored: effects[0]!.value! };
       if (hasLocalIndexes) {
         const indexes = localIndexChanges(this.#table, addressOfItemKey(this.#command.key), before, after);
         effects.push(...indexes.effects);
-        figures.push(...indexes.figures);
+        stats.push(...indexes.stats);
         units = indexes.units;
-        collectionBytes = this.#changeCollection(collection, figures, effects, part);
+        collectionBytes = this.#changeCollection(collection, stats, effects, part);
       }
-      if (attachments !== undefined) {
+      if (derived !== undefined) {
         const agreedMs = context.agreedMs();
         if (agreedMs === undefined) return "tooEarly";
         const { position } = context;
         const { number } = part;
         const change = { table: this.#table, itemKey: this.#command.key, position, number, before, after };
-        const fed = feedAttachments(
-          attachments.fed,
+        const fed = addDerivedChanges(
+          derived.fed,
           { ...change, agreedMs, byService: this.#byService },
           effects,
         );
@@ -276,10 +276,10 @@ class ItemWrite {
         units = [...units, ...fed];
       }
     }
-    const adopted = attachments?.adopts && withAttachmentList(statistics, attachments.adopts);
+    const adopted = derived?.adopts && withDerivedList(statistics, derived.adopts);
     const localIndexCount = this.#table.localIndexes.length;
     const deletedAt = made === undefined ? context.position.index : undefined;
-    const record = changedTableRecord(adopted ?? statistics, localIndexCount, figures, deletedAt) ?? adopted;
+    const record = changedTableRecord(adopted ?? statistics, localIndexCount, stats, deletedAt) ?? adopted;
     if (record !== undefined) effects.push({ key: statisticsKey(this.#table.id), value: record });
     return { units, collectionBytes };
   }
@@ -294,11 +294,14 @@ class ItemWrite {
 
   #conditionFailed(): Evaluation {
     const shown = this.#command.failsWithItem && this.#stored ? jsonOfStored(this.#stored) : undefined;
-    return answer({ kind: "conditionFailed", item: sealShown(this.#table, this.#command.key, shown) });
+    return resultOnly({
+      kind: "conditionFailed",
+      item: sealResultAttributes(this.#table, this.#command.key, shown),
+    });
   }
 
   /** Returns the item after the write, or `undefined` if there is none. */
-  #newItem(bound: BoundClauses, { isDecided }: PartOfEntry): NewItem | undefined {
+  #newItem(bound: BoundClauses, { isDecided }: WriteRole): NewItem | undefined {
     const command = this.#command;
     switch (command.kind) {
       case "put":
@@ -314,7 +317,7 @@ class ItemWrite {
     let decoded: Item | undefined;
     const item = (): Item => (decoded ??= decodeItem(json));
     // The coordinator may not have checked the index keys, if its catalog is stale or the write is a retry.
-    if (!isDecided && attachmentsOf(this.#table).globalIndexes.length > 0)
+    if (!isDecided && derivedDataOf(this.#table).globalIndexes.length > 0)
       checkIndexKeys(this.#table, item());
     return { size, json, item };
   }
@@ -343,11 +346,11 @@ class ItemWrite {
 
   #changeCollection(
     collection: Uint8Array | undefined,
-    figures: readonly FigureChange[],
+    stats: readonly StatsChange[],
     effects: Effect[],
-    { isDecided }: PartOfEntry,
+    { isDecided }: WriteRole,
   ): number {
-    const growth = figures.reduce((sum, change) => sum + change.bytes, 0);
+    const growth = stats.reduce((sum, change) => sum + change.bytes, 0);
     const bytes = readCollection(collection) + growth;
     if (growth > 0 && bytes > COLLECTION_BYTES_MAX && !isDecided) {
       throw new CoveyError("ItemCollectionSizeLimitExceededException", "Collection size exceeded.");

@@ -7,14 +7,14 @@ import { encodeKeyValue } from "../../core/items/key-encoding.js";
 import type { IndexUnits } from "../commands/write-result.js";
 import { localIndexKey, type ItemAddress } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
-import type { FigureChange } from "../records/table-statistics-record.js";
+import type { StatsChange } from "../records/table-statistics-record.js";
 import type { LocalIndex, TableDefinition } from "../tables/table-definition.js";
 import type { Effect } from "../../replication/machine.js";
 import { changeRow, indexRow, type IndexedItem, type IndexRow } from "./index-row.js";
 
 export interface LocalIndexChanges {
   readonly effects: readonly Effect[];
-  readonly figures: readonly FigureChange[];
+  readonly stats: readonly StatsChange[];
   /** Lists only the indexes that changed. */
   readonly units: readonly IndexUnits[];
 }
@@ -30,7 +30,7 @@ export function localIndexChanges(
   after: IndexedItem | undefined,
 ): LocalIndexChanges {
   const effects: Effect[] = [];
-  const figures: FigureChange[] = [];
+  const stats: StatsChange[] = [];
   const units: IndexUnits[] = [];
   for (const index of table.localIndexes) {
     const old = before && rowOf(table, index, address, before);
@@ -38,13 +38,13 @@ export function localIndexChanges(
     const cost = changeRow(old, made, effects);
     if (cost === 0) continue;
     units.push({ indexId: index.id, units: cost });
-    figures.push({
+    stats.push({
       indexId: index.id,
       count: (made ? 1 : 0) - (old ? 1 : 0),
       bytes: (made ? sizeOfStored(made.value) : 0) - (old ? sizeOfStored(old.value) : 0),
     });
   }
-  return { effects, figures, units };
+  return { effects, stats, units };
 }
 
 function rowOf(

@@ -1,5 +1,5 @@
 /** Fast paths for a coordinator that holds a replica of the partition. They skip encoding the request and result. */
-import { CoveyError, isPassing } from "../../core/errors.js";
+import { CoveyError, isTransient } from "../../core/errors.js";
 import type { PartitionId } from "../../core/ids.js";
 import type { CachedPartitions } from "../../replication/local-partitions.js";
 import type { CachedView, PartitionView } from "../../replication/machine.js";
@@ -39,19 +39,19 @@ export class LocalReads {
   }
 
   /**
-   * If the cache can serve the page immediately, passes it to `answer` and returns the result; otherwise returns
-   * undefined. The page's bytes belong to the cache, so `answer` must return a copy.
+   * If the cache can serve the page immediately, passes it to `respond` and returns the result; otherwise returns
+   * undefined. The page's bytes belong to the cache, so `respond` must return a copy.
    */
   cachedPage(
     partition: PartitionId,
     request: PageRequest,
     options: ReadOptions,
-    answer: (page: Page) => Uint8Array,
+    respond: (page: Page) => Uint8Array,
   ): Uint8Array | undefined {
     return this.#fromCache(partition, options, (view) =>
       view.lend(() => {
         const page = readCachedPage(request, view, this.#tables, this.#slice);
-        return page && answer(page);
+        return page && respond(page);
       }),
     );
   }
@@ -76,7 +76,7 @@ export class LocalReads {
       return view && read(view);
     } catch (error) {
       // This node lacks an encryption key. Fall back to the normal read, which tries other replicas (E8).
-      if (error instanceof CoveyError && isPassing(error)) return undefined;
+      if (error instanceof CoveyError && isTransient(error)) return undefined;
       throw error;
     }
   }

@@ -6,13 +6,9 @@ import { CoveyError } from "../../core/errors.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect } from "../../replication/machine.js";
 import type { DatabaseConfig } from "../database-config.js";
-import {
-  indexOfGlobalIndexKey,
-  rowKeyOfOutboxKey,
-  tokenOfGlobalIndexKey,
-} from "../records/attachment-key.js";
+import { indexOfGlobalIndexKey, rowKeyOfOutboxKey, tokenOfGlobalIndexKey } from "../records/derived-key.js";
 import { addressOfItemKey } from "../records/record-key.js";
-import { attachmentsOf } from "../tables/attachments.js";
+import { derivedDataOf } from "../tables/derived-data.js";
 import { tableArn } from "../tables/table-description.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 
@@ -44,7 +40,7 @@ export class OutboxBound {
     const rowKey = this.#fullAt(byService ? HALF_FULL : 1, itemKey, effects);
     if (rowKey === undefined) return;
     const indexId = indexOfGlobalIndexKey(rowKey);
-    const { name } = attachmentsOf(table).globalIndexes.find(({ id }) => id === indexId)!;
+    const { name } = derivedDataOf(table).globalIndexes.find(({ id }) => id === indexId)!;
     const resource = `${tableArn(this.#config, table.name)}/index/${name}`;
     throw new CoveyError(
       "ThrottlingException",

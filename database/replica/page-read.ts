@@ -16,7 +16,7 @@ import type { PageRequest } from "../commands/read-request.js";
 import type { Page } from "../commands/read-result.js";
 import { READ_BYTES_MAX } from "../commands/size-limits.js";
 import { evaluateCondition, project } from "../expressions/expressions.js";
-import { indexOfGlobalIndexKey } from "../records/attachment-key.js";
+import { indexOfGlobalIndexKey } from "../records/derived-key.js";
 import { CACHED_KEYS } from "../records/cached-keys.js";
 import {
   addressOfLocalIndexKey,
@@ -26,7 +26,7 @@ import {
   tableIdOfItemKey,
 } from "../records/record-key.js";
 import { sizeOfStored } from "../records/stored-item.js";
-import { readAttachmentList, refuseClosedTable } from "../records/table-statistics-record.js";
+import { readDerivedList, refuseClosedTable } from "../records/table-statistics-record.js";
 import { jsonOfRow } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 
@@ -41,7 +41,7 @@ export async function readPage(
   tables: TableLookup,
   slice: TimeSlice,
 ): Promise<Page> {
-  const page = new PageUnderWay(request, tables, slice);
+  const page = new PageBuilder(request, tables, slice);
   while (page.next !== undefined) {
     const rows = await view.scan(page.next);
     const keys = request.fetchItems ? itemKeysOf(rows) : undefined;
@@ -60,7 +60,7 @@ export function readCachedPage(
   tables: TableLookup,
   slice: TimeSlice,
 ): Page | undefined {
-  const page = new PageUnderWay(request, tables, slice);
+  const page = new PageBuilder(request, tables, slice);
   while (page.next !== undefined) {
     const rows = view.scan(page.next);
     if (rows === undefined) return undefined;
@@ -77,7 +77,7 @@ export function readCachedPage(
 function refuseDeletedSource({ gte }: PageRequest, record: Uint8Array | undefined): void {
   refuseClosedTable(record);
   if (gte[0] !== RecordKind.globalIndex) return;
-  const list = readAttachmentList(record);
+  const list = readDerivedList(record);
   const id = indexOfGlobalIndexKey(gte);
   // A higher id belongs to a new index that this replica has not adopted yet.
   if (list !== undefined && id <= list.lastId && !list.numbers.includes(id))
@@ -101,7 +101,7 @@ function rowsOf(
   return values.map((value, i) => value && { key: keys[i]!, value });
 }
 
-class PageUnderWay implements Page {
+class PageBuilder implements Page {
   readonly #request: PageRequest;
   readonly #tables: TableLookup;
   readonly #bound: BoundClauses;

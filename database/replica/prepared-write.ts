@@ -3,7 +3,7 @@ import { RecordKind } from "../../core/record-kind.js";
 import type { Effect, Evaluation, WriteContext } from "../../replication/machine.js";
 import { NO_CLAUSES } from "../commands/clauses.js";
 import type { ItemWriteCommand } from "../commands/item-command.js";
-import { indexOfGlobalIndexKey, rowKeyOfOutboxKey } from "../records/attachment-key.js";
+import { indexOfGlobalIndexKey, rowKeyOfOutboxKey } from "../records/derived-key.js";
 import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
 import { jsonOfStored, sizeOfStored } from "../records/stored-item.js";
 import type { PreparedItem } from "../records/transaction-record.js";
@@ -11,7 +11,7 @@ import { openItem, unlessUnreadable } from "../sealing/sealed-item.js";
 import type { TableLookup } from "../tables/table-catalog.js";
 import type { Draft } from "./draft.js";
 import { bytesOfEffects } from "./entry-size.js";
-import { fillWrite } from "./fill-write.js";
+import { backfillWrite } from "./backfill-write.js";
 
 export interface PreparedEntry {
   readonly draft: Draft;
@@ -84,13 +84,13 @@ function indexRowWrite(
   if (tables.byId(tableId) !== undefined && !draft.isLoaded(statisticsKey(tableId)))
     return { kind: "tooEarly" };
   const command = {
-    kind: "fill",
+    kind: "backfill",
     purpose: "repair",
     tableId,
-    attachmentId: indexId,
+    derivedId: indexId,
     items: [{ key }],
   } as const;
-  const fill = fillWrite(command, tables, undefined);
+  const fill = backfillWrite(command, tables, undefined);
   return fill.evaluate({ ...context, values: fill.keys.map((row) => draft.get(row)) });
 }
 

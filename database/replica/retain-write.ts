@@ -4,16 +4,16 @@
  */
 import type { Effect, Evaluation, WriteCommand } from "../../replication/machine.js";
 import { RETAIN_DONE, RETAIN_TOO_EARLY, type RetainCommand } from "../commands/retain-command.js";
-import { rangeOfStream, trimKey } from "../records/attachment-key.js";
+import { rangeOfStream, trimKey } from "../records/derived-key.js";
 import { statisticsKey } from "../records/record-key.js";
 import { comparePoints, decodePoint, encodePoint, STREAM_START } from "../records/stream-record.js";
-import { isClosedTable, readAttachmentList } from "../records/table-statistics-record.js";
+import { isClosedTable, readDerivedList } from "../records/table-statistics-record.js";
 
 /** How long stream records remain readable. */
 export const STREAM_RETENTION_MS = 24 * 60 * 60 * 1000;
 
-const DONE: Evaluation = { kind: "answer", result: RETAIN_DONE };
-const TOO_EARLY: Evaluation = { kind: "answer", result: RETAIN_TOO_EARLY };
+const DONE: Evaluation = { kind: "result", result: RETAIN_DONE };
+const TOO_EARLY: Evaluation = { kind: "result", result: RETAIN_TOO_EARLY };
 
 export function retainWrite(command: RetainCommand): WriteCommand {
   const { tableId, streamId, upTo, newestMs, isWhole } = command;
@@ -24,7 +24,7 @@ export function retainWrite(command: RetainCommand): WriteCommand {
       const [table, before] = context.values;
       // There are no records, or they will be deleted with the table.
       if (table === undefined || isClosedTable(table)) return DONE;
-      if (isWhole && readAttachmentList(table)?.numbers.includes(streamId) === true) return TOO_EARLY;
+      if (isWhole && readDerivedList(table)?.numbers.includes(streamId) === true) return TOO_EARLY;
       if (!isWhole && before !== undefined && comparePoints(upTo, decodePoint(before)) <= 0) return DONE;
       const nowMs = context.agreedMs();
       if (nowMs === undefined || nowMs - newestMs < STREAM_RETENTION_MS) return TOO_EARLY;

@@ -5,10 +5,10 @@ import type {
   StreamPage,
   StreamPageRecord,
   StreamPageRequest,
-  StreamPlace,
+  StreamSeekResult,
   StreamTimeRequest,
 } from "../commands/stream-request.js";
-import { partOfStreamKey, rangeOfStream, trimKey } from "../records/attachment-key.js";
+import { partOfStreamKey, rangeOfStream, trimKey } from "../records/derived-key.js";
 import { keyAfter, statisticsKey } from "../records/record-key.js";
 import {
   comparePoints,
@@ -18,7 +18,7 @@ import {
   STREAM_START,
   type StreamPoint,
 } from "../records/stream-record.js";
-import { readAttachmentList, refuseClosedTable } from "../records/table-statistics-record.js";
+import { readDerivedList, refuseClosedTable } from "../records/table-statistics-record.js";
 
 /**
  * Rows per scan. The first batch is small because an image can be 400 KB; later batches are sized from the rows seen so
@@ -33,9 +33,9 @@ export async function readStreamPage(request: StreamPageRequest, view: Partition
   const { tableId, streamId, from } = request;
   // To avoid missing records, read in this order: whether the stream is still being fed, the records, then the trim
   // point.
-  const list = readAttachmentList(await view.get(statisticsKey(tableId)));
+  const list = readDerivedList(await view.get(statisticsKey(tableId)));
   const isFed = list === undefined || list.numbers.includes(streamId);
-  const page = new RecordsUnderWay(request);
+  const page = new StreamPageBuilder(request);
   const { lt } = rangeOfStream(tableId, streamId, from);
   let { gte } = rangeOfStream(tableId, streamId, from);
   let isAtEnd = false;
@@ -52,7 +52,7 @@ export async function readStreamPage(request: StreamPageRequest, view: Partition
   return { isFed, trimmedTo, isAtEnd: isAtEnd && !page.isFull, records };
 }
 
-class RecordsUnderWay {
+class StreamPageBuilder {
   readonly records: StreamPageRecord[] = [];
   /** True once a record did not fit in the page. */
   isFull = false;
@@ -98,7 +98,7 @@ class RecordsUnderWay {
 export async function readStreamPlace(
   { tableId, streamId, timeMs }: StreamTimeRequest,
   view: PartitionView,
-): Promise<StreamPlace> {
+): Promise<StreamSeekResult> {
   const { point } = await findRecordAt(view, tableId, streamId, timeMs ?? Infinity);
   const trimmedTo = await trimmedToOf(tableId, streamId, view);
   refuseClosedTable(await view.get(statisticsKey(tableId)));
@@ -148,17 +148,21 @@ export async function findRecordAt(
   let high = last.point.position;
   for (;;) {
     const low = before.point.position;
-    if (low.era === high.era && high.index - low.index <= 1) return { point: found.point, before };
+    if (low.recoveryEpoch === high.recoveryEpoch && high.index - low.index <= 1)
+      return { point: found.point, before };
     const middle =
-      low.era === high.era
-        ? { era: low.era, index: Math.floor((low.index + high.index) / 2) }
-        : { era: low.era + 1, index: 0 };
+      low.recoveryEpoch === high.recoveryEpoch
+        ? { recoveryEpoch: low.recoveryEpoch, index: Math.floor((low.index + high.index) / 2) }
+        : { recoveryEpoch: low.recoveryEpoch + 1, index: 0 };
     const record = (await firstFrom(middle)) ?? last;
     if (record.timeMs < timeMs) {
       before = record;
     } else {
       found = record;
-      high = low.era === high.era ? middle : { era: low.era, index: INDEX_END };
+      high =
+        low.recoveryEpoch === high.recoveryEpoch
+          ? middle
+          : { recoveryEpoch: low.recoveryEpoch, index: INDEX_END };
     }
   }
 }

@@ -3,7 +3,7 @@
  * statistics are unaffected, and transaction locks can be ignored.
  */
 import { keyIdOf } from "../../access/sealing/value-key.js";
-import { CoveyError, isPassing } from "../../core/errors.js";
+import { CoveyError, isTransient } from "../../core/errors.js";
 import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
 import { encodeResealResult, type ResealCommand } from "../commands/reseal-command.js";
 import { isCollectionKey } from "../records/record-key.js";
@@ -23,7 +23,7 @@ export function resealWrite(command: ResealCommand, tables: TableLookup): WriteC
       const table = tables.byId(tableId);
       if (table === undefined && tables.hasIssued(tableId))
         return {
-          kind: "answer",
+          kind: "result",
           result: encodeResealResult({ count: keys.length, resealed: 0, unreadable: 0 }),
         };
       if (table?.keyring === undefined || table.keyring.currentId < keyId) return { kind: "tooEarly" };
@@ -49,10 +49,10 @@ function reseal(
       bytes += stored.length;
     } catch (error) {
       if (!(error instanceof CoveyError)) throw error;
-      if (isPassing(error)) return { kind: "tooEarly" };
+      if (isTransient(error)) return { kind: "tooEarly" };
       unreadable++;
     }
   }
   const result = encodeResealResult({ count, resealed: effects.length, unreadable });
-  return effects.length === 0 ? { kind: "answer", result } : { kind: "write", effects, result };
+  return effects.length === 0 ? { kind: "result", result } : { kind: "write", effects, result };
 }

@@ -10,7 +10,7 @@ import type { TableKeyring } from "../../access/sealing/table-keyring.js";
 import { CoveyError } from "../../core/errors.js";
 import { RecordKind } from "../../core/record-kind.js";
 import type { Effect, Evaluation } from "../../replication/machine.js";
-import { partOfStreamKey, rowKeyOfOutboxKey } from "../records/attachment-key.js";
+import { partOfStreamKey, rowKeyOfOutboxKey } from "../records/derived-key.js";
 import { isCollectionKey, tableIdOfItemKey } from "../records/record-key.js";
 import { jsonOfStored, SIZE_BYTES, sizeOfStored, storedItem } from "../records/stored-item.js";
 import { decodeStreamRecordHead, encodeStreamRecordHead } from "../records/stream-record.js";
@@ -22,7 +22,7 @@ const OPENING_BRACE = "{".charCodeAt(0);
 
 export function sealItem({ keyring }: TableDefinition, rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
   if (keyring === undefined) return stored;
-  const sealed = keyring.seal(jsonOfStored(stored), placeOf(rowKey, stored), SIZE_BYTES);
+  const sealed = keyring.seal(jsonOfStored(stored), associatedData(rowKey, stored), SIZE_BYTES);
   sealed.writeUInt32BE(sizeOfStored(stored));
   return sealed;
 }
@@ -61,7 +61,7 @@ function openJson(
   const { notes } = keyring;
   const known = notes && recallJson(notes, rowKey, stored);
   if (known !== undefined) return known;
-  const json = keyring.open(jsonOfStored(stored), placeOf(rowKey, stored));
+  const json = keyring.open(jsonOfStored(stored), associatedData(rowKey, stored));
   if (remembers && notes !== undefined) rememberJson(notes, rowKey, stored, json);
   return json;
 }
@@ -111,6 +111,6 @@ export function unlessUnreadable<T>(work: () => T): T | undefined {
   }
 }
 
-function placeOf(rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
+function associatedData(rowKey: Uint8Array, stored: Uint8Array): Uint8Array {
   return storedItem(sizeOfStored(stored), rowKey);
 }

@@ -11,12 +11,12 @@ import type { TableDefinition } from "../tables/table-definition.js";
 const RESULT = Buffer.from("result");
 
 /** Seals a result's attributes. Throws the same errors as `TableKeyring`. */
-export function sealShown(
+export function sealResultAttributes(
   { keyring }: TableDefinition,
   itemKey: Uint8Array,
   json: Uint8Array | undefined,
 ): Uint8Array | undefined {
-  return keyring === undefined || json === undefined ? json : keyring.seal(json, placeOf(itemKey));
+  return keyring === undefined || json === undefined ? json : keyring.seal(json, associatedData(itemKey));
 }
 
 /** Returns the result with its attributes decrypted. An empty result is returned as is. Throws CoveyError. */
@@ -27,7 +27,7 @@ export function openResult(
 ): Uint8Array {
   if (keyring === undefined || (returns === "NONE" && !failsWithItem) || bytes.length === 0) return bytes;
   const open = (sealed: Uint8Array | undefined): Uint8Array | undefined =>
-    sealed && keyring.open(sealed, placeOf(key));
+    sealed && keyring.open(sealed, associatedData(key));
   const result = decodeWriteResult(bytes);
   if (result.kind === "refused") return bytes;
   if (result.kind === "conditionFailed") return encodeWriteResult({ ...result, item: open(result.item) });
@@ -43,6 +43,6 @@ export function openResult(
   }
 }
 
-function placeOf(itemKey: Uint8Array): Uint8Array {
+function associatedData(itemKey: Uint8Array): Uint8Array {
   return Buffer.concat([RESULT, itemKey]);
 }

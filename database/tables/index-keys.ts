@@ -14,7 +14,7 @@ import { encodeKeyValue } from "../../core/items/key-encoding.js";
 import { sameValue } from "../../core/items/value-comparison.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import type { WriteOptions } from "../../replication/partitions.js";
-import { attachmentsOf, type GlobalIndex } from "./attachments.js";
+import { derivedDataOf, type GlobalIndex } from "./derived-data.js";
 import type { TableDefinition } from "./table-definition.js";
 import {
   contentBytes,
@@ -37,8 +37,8 @@ export function checkedTable(
   { operationId, retry }: Pick<WriteOptions, "operationId" | "retry">,
 ): TableDefinition {
   if (retry !== true || operationId === undefined) return table;
-  const { attachments, ...others } = table;
-  return attachments === undefined ? table : others;
+  const { derived, ...others } = table;
+  return derived === undefined ? table : others;
 }
 
 /** One key attribute of one index. */
@@ -66,8 +66,8 @@ export function checkedIndexKeys(table: TableDefinition): readonly IndexKey[] {
 function checkedIndexes(table: TableDefinition): CheckedIndexes {
   let checked = CHECKED.get(table);
   if (checked === undefined) {
-    const global = attachmentsOf(table).globalIndexes.filter(
-      ({ state, backfilling }) => state === "active" || (state === "filling" && backfilling === true),
+    const global = derivedDataOf(table).globalIndexes.filter(
+      ({ state, backfilling }) => state === "active" || (state === "building" && backfilling === true),
     );
     const keysOf = (
       indexName: string,

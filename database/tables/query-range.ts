@@ -12,7 +12,7 @@ import type {
   KeyCondition,
   SortCondition,
 } from "../expressions/expressions.js";
-import { compositePartitionKey, globalIndexPrefix, globalIndexRows } from "../records/attachment-key.js";
+import { compositePartitionKey, globalIndexPrefix, globalIndexRows } from "../records/derived-key.js";
 import {
   collectionPrefix,
   keyAfter,

@@ -11,10 +11,10 @@ import {
   compositePartitionKey,
   globalIndexKey,
   partsOfPartitionKey,
-} from "../records/attachment-key.js";
+} from "../records/derived-key.js";
 import { addressOfItemKey, addressOfLocalIndexKey, itemKey, localIndexKey } from "../records/record-key.js";
 import { plainPartitionKey, storedPartitionKey } from "./partition-key.js";
-import type { GlobalIndex } from "./attachments.js";
+import type { GlobalIndex } from "./derived-data.js";
 import { addressOfKey, keyItemOf, PARTITION_KEY_BYTES_MAX, SORT_KEY_BYTES_MAX } from "./table-key.js";
 import {
   indexKeys,

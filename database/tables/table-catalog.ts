@@ -17,7 +17,7 @@ import {
   type SystemChange,
   type SystemGroup,
 } from "../../replication/system-group/system-group.js";
-import { attachmentsOf, skipAttachments } from "./attachments.js";
+import { derivedDataOf, skipDerivedIds } from "./derived-data.js";
 import type { TableDefinition, TableProperties } from "./table-definition.js";
 import { decodeTable, encodeTable } from "./table-record.js";
 
@@ -65,11 +65,11 @@ export function skipLostNumbers(group: Pick<SystemGroup, "get" | "list">): Syste
   const tables = group.list(TABLE_PREFIX).map(({ key, version, value }) => {
     const table = decodeTable({ key, value });
     const revision = table.revision + REVISIONS_SKIPPED;
-    const attachments = { ...skipAttachments(attachmentsOf(table)), revision };
+    const derived = { ...skipDerivedIds(derivedDataOf(table)), revision };
     return {
       key,
       expectedVersion: version,
-      value: encodeTable({ ...table, revision, attachments }),
+      value: encodeTable({ ...table, revision, derived }),
     };
   });
   const value = encodeCount(countOf(lastId?.value) + TABLE_IDS_SKIPPED);
@@ -181,7 +181,7 @@ export class TableCatalog implements TableLookup {
   /** Returns the tables with active TTL. */
   expiring(): readonly TableDefinition[] {
     return [...this.#byId.values()].filter(
-      (table) => table.attachments?.expiry?.state === "active" && table.deletedAtMs === undefined,
+      (table) => table.derived?.expiry?.state === "active" && table.deletedAtMs === undefined,
     );
   }
 
@@ -189,7 +189,7 @@ export class TableCatalog implements TableLookup {
   withStreams(): readonly TableDefinition[] {
     return [...this.#byName.values()]
       .map((entry) => entry.table)
-      .filter(({ attachments, deletedAtMs }) => attachments?.streams.length && deletedAtMs === undefined);
+      .filter(({ derived, deletedAtMs }) => derived?.streams.length && deletedAtMs === undefined);
   }
 
   /** Waits until this node has every change that was committed before the call. */
@@ -202,7 +202,7 @@ export class TableCatalog implements TableLookup {
     const { name } = table;
     const { secrets, newKey } = this.#sealing ?? {};
     const keys = newKey && { keyring: TableKeyring.create({ table, secrets }, newKey) };
-    const value = encodeTable({ ...this.#withoutRepair(table), ...keys });
+    const value = encodeTable({ ...this.#markRepaired(table), ...keys });
     await this.#attempt(name, async () => {
       if (this.#byName.has(name)) {
         throw new CoveyError("ResourceInUseException", `Table already exists: ${name}`);
@@ -225,7 +225,7 @@ export class TableCatalog implements TableLookup {
       this.#refuseWhileChanging(entry);
       const table = change(entry);
       if (table === entry.table) return entry;
-      const changed = entry.table.attachments === undefined ? this.#withoutRepair(table) : table;
+      const changed = entry.table.derived === undefined ? this.#markRepaired(table) : table;
       const next = { ...changed, revision: entry.table.revision + 1 };
       const version = await this.#group.compareAndSet([
         { key: TABLE_PREFIX + name, expectedVersion: entry.version, value: encodeTable(next) },
@@ -269,10 +269,10 @@ export class TableCatalog implements TableLookup {
   }
 
   /** Marks a table's first indexes or streams as repaired, since earlier recoveries cannot have affected them. */
-  #withoutRepair<T extends TableProperties>(table: T): T {
+  #markRepaired<T extends TableProperties>(table: T): T {
     const repaired = this.#lastRecovery();
-    if (table.attachments === undefined || repaired === 0) return table;
-    return { ...table, attachments: { ...table.attachments, repaired } };
+    if (table.derived === undefined || repaired === 0) return table;
+    return { ...table, derived: { ...table.derived, repaired } };
   }
 
   #refuseWhileChanging(entry: CatalogEntry): void {

@@ -1,6 +1,6 @@
 /** A table's definition in the catalog. Everything else in DescribeTable (status, counts, ARNs) is derived. */
 import type { TableKeyring } from "../../access/sealing/table-keyring.js";
-import type { Attachments, GlobalIndex } from "./attachments.js";
+import type { DerivedData, GlobalIndex } from "./derived-data.js";
 import type { KeyAttribute, KeySchema } from "../expressions/expressions.js";
 import type { OnDemandThroughput, ProjectionType, Throughput } from "./index-settings.js";
 
@@ -45,7 +45,7 @@ export interface TableDefinition {
   readonly attributes: readonly KeyAttribute[];
   readonly localIndexes: readonly LocalIndex[];
   /** Absent if the table has never had derived data. */
-  readonly attachments?: Attachments;
+  readonly derived?: DerivedData;
   readonly billingMode: BillingMode;
   /** When the table last became PAY_PER_REQUEST. */
   readonly onDemandSinceMs?: number;
@@ -88,7 +88,7 @@ export function indexKeys(index: TableIndex): readonly KeyAttribute[] {
 
 /** Returns the attribute definitions that some key still uses. Definitions for deleted indexes remain in the record. */
 export function usedAttributes(table: TableProperties): readonly KeyAttribute[] {
-  const indexes: readonly TableIndex[] = [...table.localIndexes, ...(table.attachments?.globalIndexes ?? [])];
+  const indexes: readonly TableIndex[] = [...table.localIndexes, ...(table.derived?.globalIndexes ?? [])];
   const used = new Set([...keyNames(table.key), ...indexes.flatMap(indexKeys).map(({ name }) => name)]);
   return table.attributes.filter(({ name }) => used.has(name));
 }

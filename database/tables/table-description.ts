@@ -1,8 +1,8 @@
 /** Builds the table description returned by CreateTable, DescribeTable, UpdateTable and DeleteTable. */
-import type { Figures } from "../records/table-statistics-record.js";
+import type { ItemStats } from "../records/table-statistics-record.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
 import type { DatabaseConfig } from "../database-config.js";
-import { attachmentsOf, latestStream, type GlobalIndex, type TableStream } from "./attachments.js";
+import { derivedDataOf, latestStream, type GlobalIndex, type TableStream } from "./derived-data.js";
 import type { TableStatus } from "./table-catalog.js";
 import type { OnDemandThroughput, Throughput } from "./index-settings.js";
 import {
@@ -30,19 +30,19 @@ export function streamArn(config: DatabaseConfig, tableName: string, stream: Tab
 }
 
 /**
- * Builds a TableDescription. `figures` is keyed by index id, with 0 for the table; missing entries are reported as
+ * Builds a TableDescription. `stats` is keyed by index id, with 0 for the table; missing entries are reported as
  * empty.
  */
 export function describeTable(
   config: DatabaseConfig,
   table: TableProperties,
   status: TableStatus,
-  figures: ReadonlyMap<number, Figures> = new Map(),
+  stats: ReadonlyMap<number, ItemStats> = new Map(),
 ): object {
   const arn = tableArn(config, table.name);
   const throughput = shownThroughput(table, table, status);
-  const indexes: IndexSurroundings = { table, status, arn, figures };
-  const { globalIndexes } = attachmentsOf(table);
+  const indexes: IndexContext = { table, status, arn, stats };
+  const { globalIndexes } = derivedDataOf(table);
   return {
     AttributeDefinitions: usedAttributes(table).map(({ name, type }) => ({
       AttributeName: name,
@@ -53,8 +53,8 @@ export function describeTable(
     TableStatus: status,
     CreationDateTime: seconds(table.createdAtMs),
     ProvisionedThroughput: describeThroughput(throughput),
-    TableSizeBytes: figures.get(0)?.bytes ?? 0,
-    ItemCount: figures.get(0)?.count ?? 0,
+    TableSizeBytes: stats.get(0)?.bytes ?? 0,
+    ItemCount: stats.get(0)?.count ?? 0,
     TableArn: arn,
     TableId: table.uuid,
     ...describeBilling(table),
@@ -143,33 +143,33 @@ function describeStream(config: DatabaseConfig, table: TableProperties): object 
 }
 
 /** Table-level data needed to describe an index. */
-interface IndexSurroundings {
+interface IndexContext {
   readonly table: TableProperties;
   readonly status: TableStatus;
   /** The table's ARN. */
   readonly arn: string;
-  readonly figures: ReadonlyMap<number, Figures>;
+  readonly stats: ReadonlyMap<number, ItemStats>;
 }
 
-function describeLocalIndex(index: LocalIndex, { table, arn, figures }: IndexSurroundings): object {
+function describeLocalIndex(index: LocalIndex, { table, arn, stats }: IndexContext): object {
   return {
     IndexName: index.name,
     KeySchema: keySchema([table.key.partition], [index.sort]),
     Projection: describeProjection(index),
-    ...describeFigures(index, arn, figures),
+    ...describeStats(index, arn, stats),
   };
 }
 
-function describeGlobalIndex(index: GlobalIndex, { table, status, arn, figures }: IndexSurroundings): object {
+function describeGlobalIndex(index: GlobalIndex, { table, status, arn, stats }: IndexContext): object {
   const throughput = shownThroughput(table, index, status);
   return {
     IndexName: index.name,
     KeySchema: keySchema(index.partition, index.sort),
     Projection: describeProjection(index),
     IndexStatus: indexStatus(index, status, throughput),
-    ...(index.state === "filling" && { Backfilling: index.backfilling === true }),
+    ...(index.state === "building" && { Backfilling: index.backfilling === true }),
     ProvisionedThroughput: describeThroughput(throughput),
-    ...describeFigures(index, arn, figures),
+    ...describeStats(index, arn, stats),
     ...describeOnDemandThroughput(index.onDemandThroughput),
     WarmThroughput: describeWarmThroughput(table, throughput),
   };
@@ -177,7 +177,7 @@ function describeGlobalIndex(index: GlobalIndex, { table, status, arn, figures }
 
 function indexStatus(index: GlobalIndex, table: TableStatus, shown: Throughput): TableStatus {
   if (index.state === "closing" || table === "DELETING") return "DELETING";
-  if (index.state === "filling" || table === "CREATING") return "CREATING";
+  if (index.state === "building" || table === "CREATING") return "CREATING";
   return shown === index.throughput ? "ACTIVE" : "UPDATING";
 }
 
@@ -188,14 +188,10 @@ function describeProjection({ projection, included }: TableIndex): object {
   };
 }
 
-function describeFigures(
-  { id, name }: TableIndex,
-  arn: string,
-  figures: ReadonlyMap<number, Figures>,
-): object {
+function describeStats({ id, name }: TableIndex, arn: string, stats: ReadonlyMap<number, ItemStats>): object {
   return {
-    IndexSizeBytes: figures.get(id)?.bytes ?? 0,
-    ItemCount: figures.get(id)?.count ?? 0,
+    IndexSizeBytes: stats.get(id)?.bytes ?? 0,
+    ItemCount: stats.get(id)?.count ?? 0,
     IndexArn: `${arn}/index/${name}`,
   };
 }

@@ -3,7 +3,7 @@ import type { ErrorCode } from "../../core/errors.js";
 
 export interface TableMeter {
   /** Records a completed request on an existing table. `error` is set if it failed. */
-  answered(table: string, operation: string, durationMs: number, error: ErrorCode | undefined): void;
+  recordRequest(table: string, operation: string, durationMs: number, error: ErrorCode | undefined): void;
   /** Record consumed capacity units as DynamoDB counts them, including indexes. */
   readonly read: CountUnits;
   readonly wrote: CountUnits;
@@ -15,4 +15,9 @@ export type CountUnits = (table: string, units: number) => void;
 
 const nothing = (): void => undefined;
 
-export const NO_METER: TableMeter = { answered: nothing, read: nothing, wrote: nothing, streamed: nothing };
+export const NO_METER: TableMeter = {
+  recordRequest: nothing,
+  read: nothing,
+  wrote: nothing,
+  streamed: nothing,
+};

@@ -15,7 +15,7 @@ const OPENING_BRACE = "{".charCodeAt(0);
 
 const optionalNumber = z.number().exactOptional();
 const attribute = z.looseObject({ name: z.string(), type: z.enum(["S", "N", "B"]) });
-const state = z.enum(["filling", "active", "closing"]);
+const state = z.enum(["building", "active", "closing"]);
 const units = z.looseObject({ readUnits: z.number(), writeUnits: z.number() });
 const throughput = units.extend({ increasedAtMs: optionalNumber, decreasedAtMs: optionalNumber });
 const capacity = {
@@ -30,7 +30,7 @@ const index = z.looseObject({
   included: z.array(z.string()),
 });
 
-const attachments = z.looseObject({
+const derived = z.looseObject({
   revision: z.number(),
   lastId: z.number(),
   adopted: optionalNumber,
@@ -66,7 +66,7 @@ const propertiesSchema = z.looseObject({
   key: z.looseObject({ partition: attribute, sort: attribute.exactOptional() }),
   attributes: z.array(attribute),
   localIndexes: z.array(index.extend({ sort: attribute })),
-  attachments: attachments.exactOptional(),
+  derived: derived.exactOptional(),
   billingMode: z.enum(["PROVISIONED", "PAY_PER_REQUEST"]),
   onDemandSinceMs: optionalNumber,
   ...capacity,

@@ -9,19 +9,19 @@ import { CoveyError } from "../../core/errors.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
 import type { Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
-import { decodeFigures } from "../commands/read-result.js";
-import type { Figures } from "../records/table-statistics-record.js";
-import { attachmentsOf } from "./attachments.js";
+import { decodeStats } from "../commands/read-result.js";
+import type { ItemStats } from "../records/table-statistics-record.js";
+import { derivedDataOf } from "./derived-data.js";
 import type { TableDefinition } from "./table-definition.js";
 
 /** How long the stats are cached. */
 const FRESH_MS = 2_000;
-const PARTITIONS_AT_ONCE = 16;
+const PARTITION_CONCURRENCY = 16;
 /** Maximum number of cached tables. The least recently fetched is evicted first. */
 const TABLES_MAX = 1_000;
 
 interface Sums {
-  readonly figures: Promise<ReadonlyMap<number, Figures>>;
+  readonly stats: Promise<ReadonlyMap<number, ItemStats>>;
   readonly askedAtMs: number;
 }
 
@@ -36,18 +36,18 @@ export class TableStatistics {
   }
 
   /** Returns the stats keyed by index id, with 0 for the table. Partitions that cannot be read count as empty. */
-  async of(table: TableDefinition): Promise<ReadonlyMap<number, Figures>> {
+  async of(table: TableDefinition): Promise<ReadonlyMap<number, ItemStats>> {
     const nowMs = this.#clock.monotonicMs();
     const known = this.#sums.get(table.id);
-    if (known !== undefined && nowMs - known.askedAtMs < FRESH_MS) return await known.figures;
-    const figures = this.#sum(table);
-    this.#sums.set(table.id, { figures, askedAtMs: nowMs });
-    return await figures;
+    if (known !== undefined && nowMs - known.askedAtMs < FRESH_MS) return await known.stats;
+    const stats = this.#sum(table);
+    this.#sums.set(table.id, { stats, askedAtMs: nowMs });
+    return await stats;
   }
 
-  async #sum(table: TableDefinition): Promise<ReadonlyMap<number, Figures>> {
+  async #sum(table: TableDefinition): Promise<ReadonlyMap<number, ItemStats>> {
     const localIndexCount = table.localIndexes.length;
-    const globalIndexIds = attachmentsOf(table).globalIndexes.map(({ id }) => id);
+    const globalIndexIds = derivedDataOf(table).globalIndexes.map(({ id }) => id);
     const request = encodeReadRequest({
       kind: "statistics",
       tableId: table.id,
@@ -57,7 +57,7 @@ export class TableStatistics {
     const numbers = [0, ...table.localIndexes.map(({ id }) => id), ...globalIndexIds];
     const sums = numbers.map(() => ({ count: 0, bytes: 0 }));
     const partitions = Array.from({ length: this.#partitions.partitionCount }, (_, partition) => partition);
-    await forEachBounded(partitions, PARTITIONS_AT_ONCE, async (partition) => {
+    await forEachBounded(partitions, PARTITION_CONCURRENCY, async (partition) => {
       const share = await this.#share(partition, request);
       share.forEach(({ count, bytes }, i) => {
         sums[i]!.count += count;
@@ -71,9 +71,9 @@ export class TableStatistics {
    * Ignores read failures. The stats are only an estimate, and DescribeTable must not fail because a partition is
    * unreachable.
    */
-  async #share(partition: number, request: Uint8Array): Promise<readonly Figures[]> {
+  async #share(partition: number, request: Uint8Array): Promise<readonly ItemStats[]> {
     try {
-      return decodeFigures(await this.#partitions.read(partition, request, { consistency: "eventual" }));
+      return decodeStats(await this.#partitions.read(partition, request, { consistency: "eventual" }));
     } catch (error) {
       if (error instanceof CoveyError) return [];
       throw error;

@@ -10,7 +10,7 @@ import { encodeReadRequest } from "../commands/read-request.js";
 import type { FoundItem } from "../commands/read-result.js";
 import { decodeSeenItems, type SeenItem } from "../commands/transaction-read.js";
 import { sameAttempt, type Lock } from "../records/transaction-record.js";
-import type { CallOptions, Participants } from "./participants.js";
+import type { CallOptions, ParticipantClient } from "./participant-client.js";
 
 /** A read of items in one partition. */
 export interface ItemsRead {
@@ -23,7 +23,7 @@ export interface ItemsRead {
  * Either the items or, if no snapshot could be read, whether each item was stable. Both are indexed by read, then by
  * key.
  */
-export type ReadTogether =
+export type SnapshotResult =
   | { readonly items: readonly (readonly (FoundItem | undefined)[])[] }
   | { readonly steady: readonly (readonly boolean[])[] };
 
@@ -32,9 +32,9 @@ const TRANSACTION_ROUNDS_MAX = 4;
 
 export class ItemReader {
   readonly #partitions: Partitions;
-  readonly #participants: Participants;
+  readonly #participants: ParticipantClient;
 
-  constructor(partitions: Partitions, participants: Participants) {
+  constructor(partitions: Partitions, participants: ParticipantClient) {
     this.#partitions = partitions;
     this.#participants = participants;
   }
@@ -55,7 +55,7 @@ export class ItemReader {
       if (round === ROUNDS_MAX)
         throw new CoveyError("ServiceUnavailable", "successive transactions keep an item locked");
       const positions = [...left.keys()].sort((a, b) => a - b);
-      const seen = await this.#look(
+      const seen = await this.#inspect(
         { partition, clauses, keys: positions.map((i) => keys[i]!) },
         options,
         showsItems,
@@ -65,7 +65,7 @@ export class ItemReader {
       await Promise.all(
         seen.map(async ({ lock, item }, i) => {
           const position = positions[i]!;
-          const again = lock && (await this.#whenHeld(partition, lock, left.get(position), options));
+          const again = lock && (await this.#resolveLock(partition, lock, left.get(position), options));
           if (again === undefined) found[position] = item;
           else next.set(position, again.lock);
         }),
@@ -79,15 +79,15 @@ export class ItemReader {
    * Reads a consistent snapshot of the items, in the order of `reads`, which have one key each. If their DynamoDB sizes
    * add up to more than `sizeMax`, only the sizes are fetched. Throws CoveyError.
    */
-  async readTogether(
+  async readSnapshot(
     reads: readonly ItemsRead[],
     sizeMax: number,
     options: CallOptions,
-  ): Promise<ReadTogether> {
+  ): Promise<SnapshotResult> {
     for (let round = 1; ; round++) {
-      const first = await Promise.all(reads.map((read) => this.#look(read, options, false)));
+      const first = await Promise.all(reads.map((read) => this.#inspect(read, options, false)));
       const fits = first.flat().reduce((sum, { item }) => sum + (item?.size ?? 0), 0) <= sizeMax;
-      const second = await Promise.all(reads.map((read) => this.#look(read, options, fits)));
+      const second = await Promise.all(reads.map((read) => this.#inspect(read, options, fits)));
       const steady = first.map((items, i) => items.map((item, j) => isSame(item, second[i]![j]!)));
       if (steady.flat().every(Boolean))
         return { items: second.map((items) => items.map(({ item }) => item)) };
@@ -95,12 +95,12 @@ export class ItemReader {
     }
   }
 
-  async #look(
+  async #inspect(
     { partition, keys, clauses }: ItemsRead,
     options: CallOptions,
     showsItems: boolean,
   ): Promise<readonly SeenItem[]> {
-    const request = encodeReadRequest({ kind: "look", keys, clauses, showsItems });
+    const request = encodeReadRequest({ kind: "inspect", keys, clauses, showsItems });
     return decodeSeenItems(
       await this.#partitions.read(partition, request, { ...options, consistency: "strong" }),
     );
@@ -110,7 +110,7 @@ export class ItemReader {
    * Resolves a lock seen by a read. Returns `undefined` if the value read is valid; otherwise the item must be read
    * again.
    */
-  async #whenHeld(
+  async #resolveLock(
     partition: PartitionId,
     lock: Lock,
     before: Lock | undefined,
@@ -121,10 +121,10 @@ export class ItemReader {
     if (before !== undefined && before.index === lock.index && sameAttempt(before.attempt, lock.attempt))
       return undefined;
     const { token, attempt, decider } = lock;
-    const record = await this.#participants.ask(decider, token, options);
+    const record = await this.#participants.readRecord(decider, token, options);
     if (record === undefined || !sameAttempt(record.attempt, attempt)) return { lock };
     if (record.kind === "prepared") return undefined;
-    await this.#participants.finishFound(partition, { token, attempt }, record, options);
+    await this.#participants.finishFromRecord(partition, { token, attempt }, record, options);
     return { lock: undefined };
   }
 }

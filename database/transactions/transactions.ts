@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import type { PartitionId } from "../../core/ids.js";
 import { partitionOfToken, tokenOf } from "../../core/token.js";
-import { CoveyError, refusalOfRetry } from "../../core/errors.js";
+import { CoveyError, errorForRetriedWrite } from "../../core/errors.js";
 import { REPEATABLE, type Partitions } from "../../replication/partitions.js";
 import { encodeReadRequest } from "../commands/read-request.js";
 import type { ClaimCommand } from "../commands/transaction-command.js";
@@ -11,13 +11,13 @@ import { tableIdOfItemKey } from "../records/record-key.js";
 import { HASH_BYTES } from "../records/transaction-record.js";
 import { Attempts, type CoordinatorStart } from "./attempts.js";
 import { ItemReader } from "./held-items.js";
-import { Participants } from "./participants.js";
+import { ParticipantClient } from "./participant-client.js";
 import {
   mismatch,
-  WriteTransaction,
+  TransactionCoordinator,
   type PlacedAction,
   type TransactionOutcome,
-} from "./write-transaction.js";
+} from "./transaction-coordinator.js";
 
 export interface TransactionsOptions {
   readonly partitions: Partitions;
@@ -30,7 +30,7 @@ export interface TransactionsOptions {
 export class Transactions {
   readonly items: ItemReader;
   readonly #options: TransactionsOptions;
-  readonly #participants: Participants;
+  readonly #participants: ParticipantClient;
   readonly #background = new Set<Promise<unknown>>();
   readonly #attempts: Attempts;
 
@@ -38,7 +38,7 @@ export class Transactions {
     const { partitions, coordinator } = options;
     this.#options = options;
     this.#attempts = new Attempts(coordinator);
-    this.#participants = new Participants(partitions);
+    this.#participants = new ParticipantClient(partitions);
     this.items = new ItemReader(partitions, this.#participants);
   }
 
@@ -68,12 +68,16 @@ export class Transactions {
     // Include the hash and table ids, so that a stored refusal is not returned for a different request with the same
     // id, or for a new table with the same name (F4).
     const refusalId = `${operationId}/${hash.toString("base64")}/${tableIds.join()}`;
-    const transaction = new WriteTransaction({ token, operationId: refusalId, hash, actions }, context, {
-      participants: this.#participants,
-      attempts: this.#attempts,
-    });
+    const transaction = new TransactionCoordinator(
+      { token, operationId: refusalId, hash, actions },
+      context,
+      {
+        participants: this.#participants,
+        attempts: this.#attempts,
+      },
+    );
     if (clientToken === undefined) return await transaction.run();
-    if (transaction.hasPhases) {
+    if (transaction.isTwoPhase) {
       const claim = this.#claim({ token, hash, tableIds }, context);
       this.#inBackground(claim);
       return await transaction.run(claim);
@@ -104,12 +108,12 @@ export class Transactions {
     const known = await this.#options.partitions
       .read(this.#partitionOf(token), request, options)
       .catch((error: unknown) => {
-        throw retry === true && error instanceof CoveyError ? refusalOfRetry(error) : error;
+        throw retry === true && error instanceof CoveyError ? errorForRetriedWrite(error) : error;
       });
     if (known.length === 0) return false;
     if (Buffer.compare(known, hash) === 0) return true;
     // This request may have committed without winning the claim, and the decider's record takes precedence (T11).
-    if ((await this.#participants.ask(decider, token, options))?.kind === "committed") return true;
+    if ((await this.#participants.readRecord(decider, token, options))?.kind === "committed") return true;
     throw mismatch();
   }
 
@@ -123,7 +127,7 @@ export class Transactions {
   ): Promise<void> {
     const command = { kind: "transaction", step: "claim", ...claim } as const;
     const options = { ...REPEATABLE, deadlineMs, trace };
-    const { kind } = await this.#participants.tell(this.#partitionOf(claim.token), command, options);
+    const { kind } = await this.#participants.send(this.#partitionOf(claim.token), command, options);
     if (kind === "mismatch") throw mismatch();
   }
 

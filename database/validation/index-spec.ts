@@ -2,7 +2,7 @@
 import { validationError, type CoveyError } from "../../core/errors.js";
 import type { KeyType } from "../../core/items/attribute-value.js";
 import type { KeyAttribute } from "../expressions/expressions.js";
-import type { GlobalIndex } from "../tables/attachments.js";
+import type { GlobalIndex } from "../tables/derived-data.js";
 import type { ProjectionType } from "../tables/index-settings.js";
 import type { LocalIndex } from "../tables/table-definition.js";
 import { onDemandThroughputOf, type OnDemandSpec, type ProvisionedThroughput } from "./billing.js";

@@ -2,12 +2,12 @@
 import { CoveyError, validationError } from "../../core/errors.js";
 import {
   addStream,
-  attachmentsOf,
+  derivedDataOf,
   disableStream,
   latestStream,
-  type Attachments,
+  type DerivedData,
   type StreamView,
-} from "../tables/attachments.js";
+} from "../tables/derived-data.js";
 import type { TableDefinition } from "../tables/table-definition.js";
 
 export interface StreamSpecification {
@@ -22,11 +22,11 @@ const STREAMS_MAX = 50;
 
 /** Adds a stream to a new table's derived data if the request enables one. Throws ValidationException. */
 export function withFirstStream(
-  attachments: Attachments | undefined,
+  derived: DerivedData | undefined,
   specification: StreamSpecification | undefined,
   nowMs: number,
-): Attachments | undefined {
-  if (specification === undefined) return attachments;
+): DerivedData | undefined {
+  if (specification === undefined) return derived;
   const { StreamEnabled: isEnabled, StreamViewType: view } = specification;
   if (isEnabled && view === undefined) {
     throw invalid("Table is being created with a stream enabled, UpdateViewType is required");
@@ -34,9 +34,9 @@ export function withFirstStream(
   if (!isEnabled && view !== undefined) {
     throw invalid("Table is being created with a stream disabled, UpdateViewType should not be specified");
   }
-  if (view === undefined) return attachments;
+  if (view === undefined) return derived;
   return {
-    ...addStream(attachmentsOf({ ...(attachments && { attachments }) }), view, {
+    ...addStream(derivedDataOf({ ...(derived && { derived }) }), view, {
       changedBy: FIRST_REVISION,
       nowMs,
     }),
@@ -64,23 +64,23 @@ export function changedStream(
   table: TableDefinition,
   { StreamViewType: view }: StreamSpecification,
   nowMs: number,
-): Attachments {
-  const attachments = attachmentsOf(table);
+): DerivedData {
+  const derived = derivedDataOf(table);
   const latest = latestStream(table);
   const change = { changedBy: table.revision + 1, nowMs };
   const isEnabled = latest !== undefined && latest.disabledAtMs === undefined;
   if (view === undefined) {
-    if (isEnabled) return disableStream(attachments, change);
+    if (isEnabled) return disableStream(derived, change);
     throw validationError(`Table has no stream to disable: TableName: ${table.name}`);
   }
   if (isEnabled) throw validationError(`Table already has an enabled stream: TableName: ${table.name}`);
-  if (attachments.streams.length >= STREAMS_MAX) {
+  if (derived.streams.length >= STREAMS_MAX) {
     throw new CoveyError(
       "LimitExceededException",
       `Subscriber limit exceeded: A table can have ${STREAMS_MAX} streams in 24 hours`,
     );
   }
-  return addStream(attachments, view, change);
+  return addStream(derived, view, change);
 }
 
 function invalid(what: string): CoveyError {

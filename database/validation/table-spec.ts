@@ -1,7 +1,7 @@
 /** Validates the keys and indexes of a CreateTable request and converts them to definitions. */
 import { validationError } from "../../core/errors.js";
 import type { KeySchema } from "../expressions/expressions.js";
-import type { GlobalIndex } from "../tables/attachments.js";
+import type { GlobalIndex } from "../tables/derived-data.js";
 import type { BillingMode, LocalIndex } from "../tables/table-definition.js";
 import { checkNewIndexThroughput } from "./billing.js";
 import {

@@ -22,7 +22,7 @@ export interface Violation {
 /** DynamoDB's fixed message for ReturnValues, including its UPDATE_NEW typo. */
 const RETURN_VALUES =
   "Failed to satisfy constraint: Member must satisfy enum value set: [ALL_OLD, UPDATED_OLD, ALL_NEW, UPDATE_NEW, NONE]";
-const LATER: readonly string[] = ["Select", "ConditionalOperator"];
+const DEFERRED_MEMBERS: readonly string[] = ["Select", "ConditionalOperator"];
 const ENUMS: readonly string[] = [
   "ReturnConsumedCapacity",
   "ReturnValues",
@@ -64,7 +64,7 @@ export function violationError(
   }
   const names = violations.filter((violation) => violation.shape.kind === "tableName");
   const others = violations.filter(
-    (violation) => !names.includes(violation) && !LATER.includes(memberOf(violation)),
+    (violation) => !names.includes(violation) && !DEFERRED_MEMBERS.includes(memberOf(violation)),
   );
   if (steps === "update") return updateError(names, others);
   const name = names.find((violation) => violation.constraint.includes("length")) ?? names[0];
@@ -76,7 +76,7 @@ export function violationError(
  * Runs the checks between a write's shape check and its table lookup. DynamoDB counts these errors as violations too,
  * so they get the "1 validation error detected" prefix.
  */
-export function countingViolations<T>(check: () => T): T {
+export function withViolationPrefix<T>(check: () => T): T {
   try {
     return check();
   } catch (error) {

@@ -51,15 +51,15 @@ groups:
           summary: "{{ $labels.instance }} is not ready"
           description: "{{ $labels.instance }} runs, but has not been ready for 10 minutes."
           runbook_url: docs/runbooks/CoveyNodeNotReady.md
-      - alert: CoveyRequestsWaitForProposer
-        expr: covey_partitions_waiting_for_proposer > 0
+      - alert: CoveyRequestsWaitForLeader
+        expr: covey_partitions_waiting_for_leader > 0
         for: 1m
         labels:
           severity: critical
         annotations:
           summary: Requests wait for an election
-          description: "On {{ $labels.instance }}, {{ $value }} partitions have had requests but no proposer for a minute."
-          runbook_url: docs/runbooks/CoveyRequestsWaitForProposer.md
+          description: "On {{ $labels.instance }}, {{ $value }} partitions have had requests but no leader for a minute."
+          runbook_url: docs/runbooks/CoveyRequestsWaitForLeader.md
   - name: covey-requests
     rules:
       - alert: CoveyRequestsFail

@@ -18,7 +18,7 @@ export function retransmitLimit(multiplier: number, memberCount: number): number
   return multiplier * Math.ceil(Math.log10(memberCount + 1));
 }
 
-interface Piece {
+interface QueuedUpdate {
   readonly about: NodeId;
   readonly claim: Uint8Array;
   sent: number;
@@ -27,7 +27,7 @@ interface Piece {
 }
 
 /** Constraints for filling one packet. */
-export interface Load {
+export interface PacketBudget {
   readonly recipient: NodeId;
   readonly bytesMax: number;
   /** Framing overhead per claim. */
@@ -40,9 +40,9 @@ export interface Load {
 
 export class Dissemination {
   /** `#tiers[t]` holds the updates that have been sent t times, in arrival order. */
-  readonly #tiers: Map<NodeId, Piece>[] = [new Map()];
+  readonly #tiers: Map<NodeId, QueuedUpdate>[] = [new Map()];
   /** Invariant: contains exactly the updates in `#tiers`. */
-  readonly #pieces = new Map<NodeId, Piece>();
+  readonly #pieces = new Map<NodeId, QueuedUpdate>();
 
   get size(): number {
     return this.#pieces.size;
@@ -74,8 +74,8 @@ export class Dissemination {
    * Returns the claims that fit in the packet and counts them as sent. Updates that reach the retransmit limit are
    * dropped.
    */
-  take(load: Load): Uint8Array[] {
-    const taken: Piece[] = [];
+  take(load: PacketBudget): Uint8Array[] {
+    const taken: QueuedUpdate[] = [];
     let bytesLeft = load.bytesMax;
     for (const tier of this.#tiers) {
       for (const piece of tier.values()) {
@@ -90,7 +90,7 @@ export class Dissemination {
     return taken.map(({ claim }) => claim);
   }
 
-  #promote(piece: Piece, { recipient, limit }: Load): void {
+  #promote(piece: QueuedUpdate, { recipient, limit }: PacketBudget): void {
     this.#tiers[piece.sent]!.delete(piece.about);
     piece.sent++;
     piece.sentTo.add(recipient);

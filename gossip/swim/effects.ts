@@ -28,7 +28,7 @@ export type SwimEffect =
    */
   | {
       readonly kind: "exchange";
-      readonly to: Asked;
+      readonly to: RequestTarget;
       readonly bytes: Uint8Array;
       readonly timeoutMs: number;
     }
@@ -40,11 +40,11 @@ export type SwimEffect =
 export interface Source extends Address {
   readonly transport: "datagram" | "stream";
   /** Set if the packet is a reply to our own request and came from the address that we sent the request to. */
-  readonly asked?: Asked | undefined;
+  readonly asked?: RequestTarget | undefined;
 }
 
 /** The target of a request: either a member at its known address, or a seed address with no node id. */
-export interface Asked extends Address {
+export interface RequestTarget extends Address {
   readonly nodeId?: NodeId;
 }
 
@@ -54,7 +54,7 @@ export interface Recipient extends Address {
 }
 
 /** The sender of a request, which is where the reply goes. */
-export type Asker = Source & Recipient;
+export type Requester = Source & Recipient;
 
 const ROOM_BYTES = DATAGRAM_BYTES_MAX - SEAL_BYTES;
 
@@ -70,12 +70,12 @@ export class Effects {
     this.#retransmitMultiplier = retransmitMultiplier;
   }
 
-  speakAs(sender: Sender): void {
+  setSender(sender: Sender): void {
     this.#header = encodeHeader(sender);
   }
 
   /** Sets the number of live members, which determines how often updates are retransmitted. */
-  expectMembers(count: number): void {
+  setMemberCount(count: number): void {
     this.#memberCount = count;
   }
 
@@ -99,7 +99,7 @@ export class Effects {
   }
 
   /** Replies to a packet over the transport that it arrived on. */
-  answer(asker: Asker, message: Message, first?: Uint8Array): void {
+  replyTo(asker: Requester, message: Message, first?: Uint8Array): void {
     if (asker.transport === "datagram") return this.datagram(asker, message, first);
     this.reply(message, this.#claims(asker, message, first));
   }
@@ -109,7 +109,7 @@ export class Effects {
     this.#effects.push({ kind: "reply", bytes: encodePacket(this.#header, message, claims) });
   }
 
-  exchange(to: Asked, message: Message, claims: readonly Uint8Array[], timeoutMs: number): void {
+  exchange(to: RequestTarget, message: Message, claims: readonly Uint8Array[], timeoutMs: number): void {
     const bytes = encodePacket(this.#header, message, claims);
     this.#effects.push({ kind: "exchange", to, bytes, timeoutMs });
   }

@@ -15,7 +15,7 @@ export type SelfChange = Partial<Omit<MemberRecord, "nodeId" | "incarnation" | "
   readonly status?: Partial<MemberRecord["status"]>;
 };
 
-export type Defence =
+export type RefutationResult =
   /** The claim needs no refutation. */
   | { readonly kind: "content" }
   /**
@@ -62,25 +62,31 @@ export class Identity {
    * to its own requests. It checks an unsolicited claim by asking the sender, and a reply from a member or seed by
    * asking the other process directly. `isKnown` is true once another node of the cluster has replied to this one.
    */
-  weigh(claim: Claim, teller: Source, isKnown: boolean): "defend" | "askTeller" | "askOtherLife" | "yield" {
+  evaluateClaim(
+    claim: Claim,
+    teller: Source,
+    isKnown: boolean,
+  ): "defend" | "askTeller" | "syncWithDuplicate" | "yield" {
     const { record, state } = claim;
-    const isAnswer = teller.asked !== undefined;
+    const isReply = teller.asked !== undefined;
     if (!this.#isBehind(claim, isKnown)) {
       // An earlier run that is still alive has not learned of this one yet. If we contact it, its reply will supersede
       // our record.
       const { bootCount, incarnation } = this.#record;
       const isPast = record.bootCount < bootCount && record.incarnation < incarnation;
-      return isAnswer && isPast && this.#isElsewhere(record) && state !== "left" ? "askOtherLife" : "defend";
+      return isReply && isPast && this.#isElsewhere(record) && state !== "left"
+        ? "syncWithDuplicate"
+        : "defend";
     }
-    if (!isAnswer) return "askTeller";
+    if (!isReply) return "askTeller";
     // That run continued from our data or from newer data, so we yield regardless of its address.
     const isLater = !isKnown && record.bootCount >= this.#record.bootCount;
     const isThere = teller.host === record.host && teller.port === record.port;
-    return isLater || isThere ? "yield" : "askOtherLife";
+    return isLater || isThere ? "yield" : "syncWithDuplicate";
   }
 
   /** Refutes the claim if necessary. Called for claims that this node does not yield to. */
-  defend(claim: Claim): Defence {
+  defend(claim: Claim): RefutationResult {
     const { incarnation, bootCount } = claim.record;
     const own = this.#record;
     if (incarnation < own.incarnation) return { kind: "content" };

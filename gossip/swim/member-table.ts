@@ -5,7 +5,7 @@
  */
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import type { GossipConfig } from "./gossip-config.js";
-import { isGenuine, type Claim } from "../wire/claim.js";
+import { isAuthentic, type Claim } from "../wire/claim.js";
 import { isLive, overrides, sameCluster, type Member, type MemberRecord } from "../wire/member.js";
 
 export type Admission =
@@ -48,7 +48,7 @@ export class MemberTable {
   }
 
   /** Returns the live member with this name. */
-  bearer(name: string): Member | undefined {
+  liveMemberNamed(name: string): Member | undefined {
     const nodeId = this.#liveByName.get(name);
     return nodeId === undefined ? undefined : this.get(nodeId);
   }
@@ -80,10 +80,10 @@ export class MemberTable {
       return { kind: "known", member: before };
     }
     if (before === undefined && this.#entries.size >= this.#limits.membersMax) return { kind: "dropped" };
-    if (!isGenuine(claim)) return { kind: "forged" };
+    if (!isAuthentic(claim)) return { kind: "forged" };
     if (isLive(claim)) {
       // A live holder keeps the name regardless of the newcomer's incarnation. A dead member's name is free.
-      const holder = this.bearer(record.name);
+      const holder = this.liveMemberNamed(record.name);
       if (holder !== undefined && holder.nodeId !== record.nodeId) return { kind: "nameConflict", holder };
     }
     if (before === undefined && !isLive(claim) && claim.ageMs >= this.#limits.forgetMs)

@@ -3,7 +3,7 @@
  * at a random position in the current round. Unlike random selection, this guarantees that a crash is noticed within 2n
  * - 1 probes.
  *
- * Source: SWIM §4.3. `hasten` is our own addition (see `confirmEarly` in `gossip-config.ts`).
+ * Source: SWIM §4.3. `prioritize` is our own addition (see `confirmEarly` in `gossip-config.ts`).
  */
 import type { NodeId } from "../../core/ids.js";
 import { nextInteger, shuffle, type Random } from "../../core/random.js";
@@ -36,7 +36,7 @@ export class ProbeOrder {
   }
 
   /** Schedules an extra probe of the member ahead of the rest of the round. The member keeps its regular turn. */
-  hasten(nodeId: NodeId): void {
+  prioritize(nodeId: NodeId): void {
     if (this.#order.includes(nodeId)) this.#hastened.add(nodeId);
   }
 

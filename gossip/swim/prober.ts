@@ -21,7 +21,7 @@ export interface Peers {
    * Returns our claim about a member, to put first in packets to it so that it can refute. Returns undefined if we
    * consider it alive.
    */
-  standing(nodeId: NodeId): Uint8Array | undefined;
+  claimToRefute(nodeId: NodeId): Uint8Array | undefined;
 }
 
 interface Probe {
@@ -125,7 +125,7 @@ export class Prober {
       nacked: new Set(),
     };
     const ping = { kind: "ping", sequence, target: target.nodeId } as const;
-    this.#effects.datagram(target, ping, this.#peers.standing(target.nodeId));
+    this.#effects.datagram(target, ping, this.#peers.claimToRefute(target.nodeId));
   }
 
   #askOthers(probe: Probe): void {
@@ -135,10 +135,10 @@ export class Prober {
     for (const relay of relays) this.#effects.datagram(relay, { kind: "pingRequest", sequence, target });
     const member = this.#peers.get(target);
     if (this.#config.streamProbe && member !== undefined) {
-      const standing = this.#peers.standing(target);
+      const claimToRefute = this.#peers.claimToRefute(target);
       const timeoutMs = this.#health.scale(this.#config.probeIntervalMs - this.#config.probeTimeoutMs);
       const ping = { kind: "ping", sequence, target } as const;
-      this.#effects.exchange(member, ping, standing === undefined ? [] : [standing], timeoutMs);
+      this.#effects.exchange(member, ping, claimToRefute === undefined ? [] : [claimToRefute], timeoutMs);
     }
   }
 

@@ -62,7 +62,7 @@ export class Roster implements Peers {
 
   /** Returns the live member with this name, which may be this node. */
   bearer(name: string): Member | undefined {
-    return this.#table.bearer(name);
+    return this.#table.liveMemberNamed(name);
   }
 
   pick(count: number, except: NodeId): Member[] {
@@ -84,7 +84,7 @@ export class Roster implements Peers {
     return picked;
   }
 
-  standing(nodeId: NodeId): Uint8Array | undefined {
+  claimToRefute(nodeId: NodeId): Uint8Array | undefined {
     const member = this.#table.get(nodeId);
     if (member === undefined || member.state === "alive" || !this.#config.tellSuspect) return undefined;
     return this.claim(member, 0);
@@ -133,7 +133,7 @@ export class Roster implements Peers {
   }
 
   /** Marks suspects as dead if they did not refute in time. */
-  buryOverdue(nowMs: number): void {
+  markOverdueDead(nowMs: number): void {
     for (const nodeId of this.suspects.overdue(nowMs))
       this.#become(this.#table.get(nodeId)!, "dead", [], nowMs);
   }
@@ -201,12 +201,12 @@ export class Roster implements Peers {
     if (!this.#config.confirmEarly || accusers.includes(this.#identity.record.nodeId)) return;
     const others = Math.max(1, this.#table.liveCount - 2);
     const drawn = (EARLY_PROBERS_PER_CONFIRMATION * this.#config.suspicionConfirmations) / others;
-    if (this.#random.next() < drawn) this.#order.hasten(nodeId);
+    if (this.#random.next() < drawn) this.#order.prioritize(nodeId);
   }
 
   #changed(member: Member, nowMs: number): void {
     this.#snapshot = undefined;
-    this.#effects.expectMembers(this.#table.liveCount);
+    this.#effects.setMemberCount(this.#table.liveCount);
     this.#spread(member, nowMs);
   }
 
@@ -220,7 +220,7 @@ export class Roster implements Peers {
     this.suspects.end(member.nodeId);
     this.#news.drop(member.nodeId);
     this.#snapshot = undefined;
-    this.#effects.expectMembers(this.#table.liveCount);
+    this.#effects.setMemberCount(this.#table.liveCount);
     this.#effects.report({ kind: "forgotten", member });
   }
 }

@@ -15,7 +15,7 @@
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import type { NodeKey } from "../../core/node-key.js";
 import { nextBetween, type Random } from "../../core/random.js";
-import { isGenuine, type Claim } from "../wire/claim.js";
+import { isAuthentic, type Claim } from "../wire/claim.js";
 import { Dissemination } from "./dissemination.js";
 import type { GossipConfig } from "./gossip-config.js";
 import { Identity, type SelfChange } from "./identity.js";
@@ -28,7 +28,7 @@ import {
   type Member,
   type MemberRecord,
 } from "../wire/member.js";
-import { Effects, type Asked, type Asker, type SwimEffect, type Source } from "./effects.js";
+import { Effects, type RequestTarget, type Requester, type SwimEffect, type Source } from "./effects.js";
 import { decodePacket, type Message, type Packet, type Sender } from "../wire/packet.js";
 import { Prober } from "./prober.js";
 import { ProbeOrder } from "./probe-order.js";
@@ -135,7 +135,7 @@ export class Swim {
     if (!this.#leaving) {
       const failed = this.#prober.tick(nowMs);
       if (failed !== undefined) this.#roster.accuse(failed, nowMs);
-      this.#roster.buryOverdue(nowMs);
+      this.#roster.markOverdueDead(nowMs);
       if (nowMs >= this.#nextSyncMs) this.#syncWithOne(nowMs);
       if (nowMs >= this.#nextReconnectMs) this.#reconnect(nowMs);
     }
@@ -148,7 +148,8 @@ export class Swim {
     this.#noticeStall(nowMs);
     const decoded = decodePacket(bytes);
     if (decoded.kind === "refused") this.#refusePacket(decoded.reason, source, nowMs);
-    else if (decoded.packet.sender.nodeId === this.self.nodeId) this.#hearSelf(decoded.packet, source, nowMs);
+    else if (decoded.packet.sender.nodeId === this.self.nodeId)
+      this.#handleOwnIdPacket(decoded.packet, source, nowMs);
     else this.#accept(decoded.packet, source, nowMs);
     return this.#finish(nowMs);
   }
@@ -225,7 +226,7 @@ export class Swim {
 
   #selfChanged(nowMs: number): void {
     const { nodeId, name, status } = this.#identity.record;
-    this.#effects.speakAs({ nodeId, name, clusterId: status.clusterId });
+    this.#effects.setSender({ nodeId, name, clusterId: status.clusterId });
     this.#roster.putSelf(this.#leaving ? "left" : "alive", nowMs);
   }
 
@@ -249,10 +250,10 @@ export class Swim {
     switch (message.kind) {
       case "ping":
         if (message.target !== this.self.nodeId) return;
-        return this.#effects.answer(
+        return this.#effects.replyTo(
           asker,
           { kind: "ack", sequence: message.sequence },
-          isAccused ? this.#roster.claim(this.self, nowMs) : this.#roster.standing(sender.nodeId),
+          isAccused ? this.#roster.claim(this.self, nowMs) : this.#roster.claimToRefute(sender.nodeId),
         );
       case "pingRequest":
         return this.#relay(message.target, message.sequence, asker, nowMs);
@@ -262,8 +263,8 @@ export class Swim {
       case "nack":
         return this.#prober.nack(message.sequence, sender.nodeId);
       case "syncRequest":
-        return this.#answerSync(packet, source, nowMs, formerClaim);
-      case "syncAnswer":
+        return this.#replyToSync(packet, source, nowMs, formerClaim);
+      case "syncReply":
         this.#joined ||= source.asked !== undefined;
         return;
       case "refusal":
@@ -277,11 +278,11 @@ export class Swim {
    * Processes one claim. Returns `accused` if it says that this node is not alive, in which case the sender needs our
    * refutation.
    */
-  #consider(claim: Claim, teller: Asker, nowMs: number): "heard" | "accused" | "forged" {
+  #consider(claim: Claim, teller: Requester, nowMs: number): "heard" | "accused" | "forged" {
     const { record } = claim;
     if (record.nodeId === this.self.nodeId) {
-      if (!isGenuine(claim)) return "forged";
-      this.#hearOfSelf(claim, teller, nowMs);
+      if (!isAuthentic(claim)) return "forged";
+      this.#handleClaimAboutSelf(claim, teller, nowMs);
       return claim.state === "alive" ? "heard" : "accused";
     }
     const admission = this.#roster.consider(claim, nowMs);
@@ -301,16 +302,16 @@ export class Swim {
   }
 
   /** Handles a claim about this node's own id. */
-  #hearOfSelf(claim: Claim, teller: Asker, nowMs: number): void {
+  #handleClaimAboutSelf(claim: Claim, teller: Requester, nowMs: number): void {
     if (this.#leaving || this.#yielded) return;
-    switch (this.#identity.weigh(claim, teller, this.#joined)) {
+    switch (this.#identity.evaluateClaim(claim, teller, this.#joined)) {
       case "defend":
         return this.#defend(claim, nowMs);
       case "askTeller":
         if (!this.#askAgain(teller.nodeId, nowMs)) this.#defend(claim, nowMs);
         return;
-      case "askOtherLife":
-        return this.#askOtherLife(claim.record, nowMs);
+      case "syncWithDuplicate":
+        return this.#syncWithDuplicate(claim.record, nowMs);
       case "yield":
         return this.#yield(claim);
     }
@@ -335,7 +336,7 @@ export class Swim {
     }
   }
 
-  #askOtherLife({ nodeId, host, port }: MemberRecord, nowMs: number): void {
+  #syncWithDuplicate({ nodeId, host, port }: MemberRecord, nowMs: number): void {
     if (this.#reports.pass(`other life ${host}:${port}`, nowMs)) this.#sync({ nodeId, host, port }, nowMs);
   }
 
@@ -354,34 +355,35 @@ export class Swim {
    * Handles a packet sent with our own node id. It comes either from this process, if it is its own seed, or from
    * another process with the same id.
    */
-  #hearSelf({ claims, message, sender }: Packet, source: Source, nowMs: number): void {
+  #handleOwnIdPacket({ claims, message, sender }: Packet, source: Source, nowMs: number): void {
     const own = claims.find(({ record }) => record.nodeId === sender.nodeId);
-    if (own === undefined || source.transport !== "stream" || !isGenuine(own)) return;
-    if (source.asked !== undefined) return this.#hearOfSelf(own, { ...source, nodeId: sender.nodeId }, nowMs);
+    if (own === undefined || source.transport !== "stream" || !isAuthentic(own)) return;
+    if (source.asked !== undefined)
+      return this.#handleClaimAboutSelf(own, { ...source, nodeId: sender.nodeId }, nowMs);
     const { host, port } = this.self;
     const isElsewhere = own.record.host !== host || own.record.port !== port;
     if (message.kind !== "syncRequest" || !isElsewhere || this.#leaving || this.#yielded) return;
     // The requester started after us. It will yield when it receives our reply.
     this.#defend(own, nowMs);
-    this.#effects.reply({ kind: "syncAnswer" }, [this.#roster.claim(this.self, nowMs)]);
+    this.#effects.reply({ kind: "syncReply" }, [this.#roster.claim(this.self, nowMs)]);
   }
 
-  #relay(target: NodeId, askerSequence: number, asker: Asker, nowMs: number): void {
+  #relay(target: NodeId, askerSequence: number, asker: Requester, nowMs: number): void {
     const member = this.#roster.get(target);
     // Ping only live members, at their known address, so that an outsider cannot direct our traffic at a third party.
     if (member === undefined || !isLive(member)) {
-      return this.#effects.answer(asker, { kind: "nack", sequence: askerSequence });
+      return this.#effects.replyTo(asker, { kind: "nack", sequence: askerSequence });
     }
     const sequence = this.#prober.nextSequence();
     if (!this.#relays.begin(sequence, asker, askerSequence, nowMs)) return;
-    this.#effects.datagram(member, { kind: "ping", sequence, target }, this.#roster.standing(target));
+    this.#effects.datagram(member, { kind: "ping", sequence, target }, this.#roster.claimToRefute(target));
   }
 
   /**
    * Replies to a sync request. `former` is our previous claim about the sender. If the sender's id is in use elsewhere,
    * this claim gives it the address to check.
    */
-  #answerSync({ sender, claims }: Packet, source: Source, nowMs: number, former?: Uint8Array): void {
+  #replyToSync({ sender, claims }: Packet, source: Source, nowMs: number, former?: Uint8Array): void {
     if (source.transport !== "stream") return;
     const own = claims.find(({ record }) => record.nodeId === sender.nodeId);
     if (own !== undefined && this.#roster.isFenced(own.record.storeId))
@@ -390,7 +392,7 @@ export class Swim {
     if (bearer !== undefined && bearer.nodeId !== sender.nodeId) {
       return this.#effects.reply({ kind: "refusal", reason: "nameConflict", holder: bearer }, []);
     }
-    this.#effects.reply({ kind: "syncAnswer" }, [
+    this.#effects.reply({ kind: "syncReply" }, [
       ...(former === undefined ? [] : [former]),
       ...this.#roster.claims(nowMs),
     ]);
@@ -406,11 +408,11 @@ export class Swim {
   }
 
   #reportForeign(
-    stranger: { nodeId: NodeId; name: string; clusterId: ClusterId },
+    outsider: { nodeId: NodeId; name: string; clusterId: ClusterId },
     address: Address,
     nowMs: number,
   ): void {
-    const { nodeId, name, clusterId } = stranger;
+    const { nodeId, name, clusterId } = outsider;
     if (!this.#reports.pass(`foreign ${nodeId}`, nowMs)) return;
     this.#effects.report({ kind: "foreignCluster", clusterId, nodeId, name, address: addressOf(address) });
   }
@@ -429,7 +431,7 @@ export class Swim {
    */
   #refusedSelf(
     { reason, holder }: Extract<Message, { kind: "refusal" }>,
-    teller: Asker,
+    teller: Requester,
     nowMs: number,
   ): void {
     if (teller.asked === undefined) {
@@ -462,7 +464,7 @@ export class Swim {
       this.#config.gossipFanout,
       (member) => isLive(member) || (member.state === "dead" && member.stateSinceMs >= recentlyMs),
     );
-    for (const target of targets) this.#effects.gossip(target, this.#roster.standing(target.nodeId));
+    for (const target of targets) this.#effects.gossip(target, this.#roster.claimToRefute(target.nodeId));
   }
 
   #syncWithOne(nowMs: number): void {
@@ -479,7 +481,7 @@ export class Swim {
     if (member !== undefined) this.#sync(member, nowMs);
   }
 
-  #sync(to: Asked, nowMs: number): void {
+  #sync(to: RequestTarget, nowMs: number): void {
     const claims = this.#roster.claims(nowMs);
     this.#effects.exchange(to, { kind: "syncRequest" }, claims, this.#config.streamTimeoutMs);
   }

@@ -80,7 +80,7 @@ export function encodeRecord(record: MemberRecord, key?: NodeKey): Uint8Array {
 }
 
 /** Whether the record was signed by its own node. Always true for node ids that were not derived from a key. */
-export function isGenuine({ record, recordBytes }: Pick<Claim, "record" | "recordBytes">): boolean {
+export function isAuthentic({ record, recordBytes }: Pick<Claim, "record" | "recordBytes">): boolean {
   if (!isKeyed(record.nodeId)) return true;
   const proofAt = Math.max(0, recordBytes.length - PROOF_BYTES);
   const [statement, proof] = [recordBytes.subarray(0, proofAt), recordBytes.subarray(proofAt)];

@@ -50,7 +50,7 @@ export type Message =
   | { readonly kind: "gossip" }
   /** Carries the sender's full state and requests the recipient's. Sent only over streams. */
   | { readonly kind: "syncRequest" }
-  | { readonly kind: "syncAnswer" }
+  | { readonly kind: "syncReply" }
   /**
    * Refuses to admit the recipient. `holder` is the refusing node or, for a name conflict, the member that has the
    * name.
@@ -80,7 +80,7 @@ const KINDS = [
   "nack",
   "gossip",
   "syncRequest",
-  "syncAnswer",
+  "syncReply",
   "refusal",
 ] as const;
 const REASONS = ["foreignCluster", "nameConflict", "storeFenced"] as const;

@@ -1,5 +1,5 @@
 /** Maps errors to the HTTP statuses of the admin port. */
-import { CoveyError, isAccessRefusal, isPassing } from "../../core/errors.js";
+import { CoveyError, isAccessRefusal, isTransient } from "../../core/errors.js";
 
 /** A failed request: its HTTP status, and the code and message for the body. */
 export class HttpError extends Error {
@@ -24,7 +24,7 @@ export function toHttpError(error: unknown): HttpError | undefined {
 
 function statusOf(error: CoveyError): number {
   if (error.outcome === "unknown" || error.code === "InternalServerError") return 500;
-  if (isPassing(error)) return 503;
+  if (isTransient(error)) return 503;
   if (isAccessRefusal(error)) return 403;
   return error.code === "ResourceNotFoundException" ? 404 : 400;
 }

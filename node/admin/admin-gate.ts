@@ -2,7 +2,7 @@
 import type { IncomingMessage } from "node:http";
 import { CoveyError } from "../../core/errors.js";
 import type { Gate } from "../security/gate.js";
-import type { Pass } from "../security/pass.js";
+import type { AuthContext } from "../security/auth-context.js";
 import type { AdminPermission, AdminRoute } from "./api/routes.js";
 import { readBody } from "./request-body.js";
 
@@ -13,7 +13,7 @@ const BODY_LENGTH_MAX = 4_096;
 export interface AdmittedRequest {
   readonly body: Buffer;
   /** Undefined if the server has no gate. */
-  readonly auth: Pass | undefined;
+  readonly auth: AuthContext | undefined;
 }
 
 /** Also reads the body, which the signature covers. Rejects with CoveyError if access is denied, or as `readBody` does. */

@@ -4,7 +4,7 @@ import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
 import { CoveyError } from "../../core/errors.js";
 import type { KeyRotation } from "../../database/jobs/key-rotation.js";
-import type { SecretKeeper } from "../security/secret-keeper.js";
+import type { SecretLoader } from "../security/secret-loader.js";
 import { HttpError } from "./admin-errors.js";
 import { LIVE, type ParsedInput, type RouteName, type RouteOutput } from "./api/routes.js";
 
@@ -32,7 +32,7 @@ export interface AdminServices {
     end(): RouteOutput<"undrain">;
   };
   /** Undefined if the node has no cluster secret. */
-  readonly secrets: Pick<SecretKeeper, "report" | "rewrap"> | undefined;
+  readonly secrets: Pick<SecretLoader, "report" | "rewrap"> | undefined;
   /** Returns undefined until the node belongs to a cluster. */
   readonly topology: () => TopologyAdmin | undefined;
   /** Returns undefined until the node belongs to a cluster. */

@@ -6,14 +6,14 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Clock } from "../../core/clock.js";
-import { Strangers } from "../../core/connections/strangers.js";
+import { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import { CoveyError } from "../../core/errors.js";
 import { closeServer, createHttpServer, listen } from "../listener.js";
 import type { Logger } from "../logging.js";
 import { ADMIN_CONNECTIONS_MAX } from "../open-files.js";
 import type { PageGuard, RequestSource } from "../page-guard.js";
 import type { Gate } from "../security/gate.js";
-import { ownerOf } from "../security/pass.js";
+import { ownerOf } from "../security/auth-context.js";
 import type { NodeTls } from "../tls/node-tls.js";
 import { TlsAcceptor } from "../tls/tls-acceptor.js";
 import { HttpError, toHttpError } from "./admin-errors.js";
@@ -53,7 +53,7 @@ const NO_BODY = Buffer.alloc(0);
 
 export function createAdminServer(options: AdminServerOptions): AdminServer {
   const { clock, logger, handlers, pageGuard, gate } = options;
-  const unauthenticated = new Strangers(ADMIN_CONNECTIONS_MAX);
+  const unauthenticated = new UnauthenticatedConnections(ADMIN_CONNECTIONS_MAX);
   const routesByPath = new Map<string, BoundRoute>(
     Object.entries<AdminRoute>(ADMIN_ROUTES).map(([name, route]) => [
       route.path,

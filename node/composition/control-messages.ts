@@ -15,7 +15,7 @@ const REPORT_KEYS_MAX = 256;
  * Size limit for messages from nodes outside the cluster. It fits the largest topology sent to a joining node, and any
  * message of this size parses in well under a second.
  */
-const STRANGER_BYTES_MAX = 1024 * 1024;
+const NON_MEMBER_BYTES_MAX = 1024 * 1024;
 
 /** Throws FormatError when the bytes cannot be read. */
 export type ControlReceiver = (from: NodeId, bytes: Uint8Array) => void;
@@ -44,7 +44,7 @@ export class ControlMessages {
   /** Dispatches a message. An unknown topic is treated as an unreadable message. */
   receive(from: NodeId, { topic, bytes }: ControlMessage): void {
     try {
-      if (bytes.length > STRANGER_BYTES_MAX && !this.#isMember(from))
+      if (bytes.length > NON_MEMBER_BYTES_MAX && !this.#isMember(from))
         throw new FormatError("", `${bytes.length} bytes from a node outside the cluster`);
       const receiver = this.#receivers.get(topic);
       if (receiver === undefined) throw new FormatError("", "unknown topic");

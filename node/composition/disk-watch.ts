@@ -37,7 +37,7 @@ export class DiskWatch {
   }
 
   /** One-line not-ready reason, or "" while the disk responds. */
-  get complaint(): string {
+  get notReadyReason(): string {
     return this.stalled ? `the disk has not responded for ${Math.round(this.#heartbeat.silentMs)} ms` : "";
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import type { RouteOutput } from "../admin/api/routes.js";
-import type { Participant } from "./participant.js";
+import type { ClusterServices } from "./cluster-services.js";
 
 /** Long enough to ask each voter of a partition to take over at least once. */
 const ROUND_MS = 3_000;
@@ -17,15 +17,15 @@ type DrainState = RouteOutput<"drain">;
 export class Drain {
   readonly #clock: Clock;
   /** Returns undefined until the node belongs to a cluster. */
-  readonly #participant: () => Participant | undefined;
+  readonly #services: () => ClusterServices | undefined;
   #isDraining = false;
   #isStopping = false;
   /** The handover round in progress, shared by concurrent callers. */
   #round: Promise<boolean> | undefined;
 
-  constructor(clock: Clock, participant: () => Participant | undefined) {
+  constructor(clock: Clock, services: () => ClusterServices | undefined) {
     this.#clock = clock;
-    this.#participant = participant;
+    this.#services = services;
   }
 
   get isDraining(): boolean {
@@ -54,7 +54,7 @@ export class Drain {
   /** Cancels the drain, so that the node can lead again. */
   end(): DrainState {
     this.#isDraining = false;
-    this.#participant()?.resume();
+    this.#services()?.resume();
     return this.#state(false);
   }
 
@@ -66,12 +66,12 @@ export class Drain {
   }
 
   async #handOver(): Promise<boolean> {
-    return (await this.#participant()?.resign(ROUND_MS)) ?? true;
+    return (await this.#services()?.resign(ROUND_MS)) ?? true;
   }
 
   #state(handedOver: boolean): DrainState {
     let leading = 0;
-    for (const { consensus } of this.#participant()?.replication.replicas() ?? [])
+    for (const { consensus } of this.#services()?.replication.replicas() ?? [])
       if (consensus.isLeading) leading++;
     return { draining: this.#isDraining, handedOver: this.#isDraining && handedOver, leading };
   }

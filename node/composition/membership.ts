@@ -6,7 +6,7 @@ import type { NodeId } from "../../core/ids.js";
 import { newId } from "../../core/system.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
 import { initialTopology, type MemberDescription, type Topology } from "../../ring/topology.js";
-import { Founding } from "../../cluster/founding/founding.js";
+import { BootstrapDriver } from "../../cluster/bootstrap/bootstrap-driver.js";
 import type { ProcessContext } from "./process-context.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
 import { Join } from "../../cluster/topology/join.js";
@@ -21,7 +21,7 @@ export interface MembershipOptions extends ProcessContext {
 
 export class Membership {
   readonly #options: MembershipOptions;
-  #founding: Founding | undefined;
+  #bootstrap: BootstrapDriver | undefined;
   #joining: Join | undefined;
 
   constructor(options: MembershipOptions) {
@@ -30,38 +30,38 @@ export class Membership {
 
   /** `stored` is the topology on this node's disk. If there is one, the node enters that cluster immediately. */
   async start(stored: Topology | undefined): Promise<void> {
-    await this.#startFounding({ mayFound: this.#options.directory.cluster === undefined });
+    await this.#startBootstrap({ mayBootstrap: this.#options.directory.cluster === undefined });
     if (stored !== undefined) this.#enter(stored);
-    else if (this.#founding?.status.kind !== "formed") this.#startJoining();
+    else if (this.#bootstrap?.status.kind !== "formed") this.#startJoining();
   }
 
   async stop(): Promise<void> {
     this.#joining?.stop();
-    await this.#founding?.stop();
+    await this.#bootstrap?.stop();
   }
 
   /** The reason why the node has no cluster yet, or undefined if none is known. */
   get waitingFor(): string | undefined {
-    const reason = this.#joining?.waitingFor ?? this.#founding?.status.reason;
+    const reason = this.#joining?.waitingFor ?? this.#bootstrap?.status.reason;
     const { cluster } = this.#options.directory;
     if (reason !== undefined || this.#joining === undefined || cluster === undefined) return reason;
     return `the cluster's topology is missing from this node, and no other node of cluster ${cluster.clusterId} can be reached: check --seeds; if none is left, start with an empty data directory`;
   }
 
   /** Handles a bootstrap control message. Throws FormatError if it is malformed. */
-  heardOfFounding(from: NodeId, bytes: Uint8Array): void {
-    this.#founding?.receive(from, bytes);
+  onBootstrapMessage(from: NodeId, bytes: Uint8Array): void {
+    this.#bootstrap?.receive(from, bytes);
   }
 
   /** Handles a topology control message while the node has no topology yet. Throws FormatError if it is malformed. */
-  heardOfTopology(from: NodeId, bytes: Uint8Array): void {
+  onTopologyMessage(from: NodeId, bytes: Uint8Array): void {
     this.#joining?.receive(from, bytes);
   }
 
-  async #startFounding({ mayFound }: { mayFound: boolean }): Promise<void> {
+  async #startBootstrap({ mayBootstrap }: { mayBootstrap: boolean }): Promise<void> {
     const { config, clock, transport, directory, members, fail } = this.#options;
     const { clusterName, expect, partitions, replicationFactor, seeds, region, accountId } = config;
-    const founding = await Founding.open({
+    const bootstrap = await BootstrapDriver.open({
       self: this.#description(),
       settings: {
         clusterName,
@@ -74,7 +74,7 @@ export class Membership {
       clock,
       transport,
       directory: directory.path,
-      inCluster: !mayFound,
+      inCluster: !mayBootstrap,
       seeds,
       members,
       onFormed: (cluster) => this.#enter(initialTopology(cluster)),
@@ -82,9 +82,9 @@ export class Membership {
     });
     // A bootstrap node keeps replying to bootstrap nodes that are late. A node that joined later takes no part in
     // bootstrap.
-    if (!mayFound && founding.status.kind !== "formed") return;
-    this.#founding = founding;
-    founding.start();
+    if (!mayBootstrap && bootstrap.status.kind !== "formed") return;
+    this.#bootstrap = bootstrap;
+    bootstrap.start();
   }
 
   #startJoining(): void {
@@ -99,7 +99,7 @@ export class Membership {
           .filter((member) => member.nodeId !== directory.nodeId && isLive(member) && member.status.formatted)
           .filter(({ status }) => status.clusterId === (directory.cluster?.clusterId ?? status.clusterId))
           .map(({ nodeId }) => nodeId),
-      obstacle: () => this.#founding?.commitment ?? "",
+      obstacle: () => this.#bootstrap?.joinBlocker ?? "",
       isOwn: ({ clusterId, partitionCount }) => {
         const { cluster } = directory;
         if (cluster === undefined) return true;
@@ -107,9 +107,9 @@ export class Membership {
       },
       onJoined: (topology) => {
         // A node that has joined must not bootstrap a cluster.
-        const founding = this.#founding;
-        this.#founding = undefined;
-        void founding?.stop();
+        const bootstrap = this.#bootstrap;
+        this.#bootstrap = undefined;
+        void bootstrap?.stop();
         this.#enter(topology);
       },
     });

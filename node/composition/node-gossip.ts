@@ -73,23 +73,26 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
     switch (event.kind) {
       case "foreignCluster":
         return logger.error(
-          { ...placeOf(event), clusterId: event.clusterId },
+          { ...associatedData(event), clusterId: event.clusterId },
           "node of another cluster refused",
         );
       case "nameConflict":
         if (event.refusedSelf) onNameTaken(event);
         return logger.error(
-          placeOf(event),
+          associatedData(event),
           event.refusedSelf
             ? "name of this node is taken by another node: choose another name"
             : "node refused because its name is taken",
         );
       case "identityConflict":
         if (event.refusedSelf) return onCopied(event);
-        return logger.error(placeOf(event), "node refused because it runs on a copy of this data directory");
+        return logger.error(
+          associatedData(event),
+          "node refused because it runs on a copy of this data directory",
+        );
       case "storeFenced":
         if (event.refusedSelf) return onFenced(event);
-        return logger.error(placeOf(event), "node refused because it was removed from this cluster");
+        return logger.error(associatedData(event), "node refused because it was removed from this cluster");
       case "packetRefused":
         return logger.warn(
           { address: textOf(event.address), reason: event.reason },
@@ -119,7 +122,11 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
 }
 
 /** Returns the log fields that identify the node in an event. */
-function placeOf(event: { readonly nodeId: NodeId; readonly name?: string; readonly address: Address }) {
+function associatedData(event: {
+  readonly nodeId: NodeId;
+  readonly name?: string;
+  readonly address: Address;
+}) {
   return { peer: event.nodeId, peerName: event.name, address: textOf(event.address) };
 }
 
@@ -127,9 +134,9 @@ function textOf({ host, port }: Address): string {
   return `${host}:${port}`;
 }
 
-function keyringOf({ secretKeeper }: ProcessContext): Keyring | undefined {
-  if (secretKeeper === undefined) return undefined;
-  const { secrets } = secretKeeper;
+function keyringOf({ secretLoader }: ProcessContext): Keyring | undefined {
+  if (secretLoader === undefined) return undefined;
+  const { secrets } = secretLoader;
   const keys = (): Uint8Array[] => secrets.all.map((secret) => secret.key("gossip"));
   const keyring = new Keyring(kernelRandomBytes, { keys: keys() });
   secrets.onChange(() => keyring.setKeys(keys()));

@@ -7,7 +7,7 @@ import { availableParallelism } from "node:os";
 import { unlessMissing } from "../../storage/directory/missing-file.js";
 import type { RouteOutput } from "../admin/api/routes.js";
 import type { RequestTotals } from "../metrics/request-metrics.js";
-import type { Participant } from "./participant.js";
+import type { ClusterServices } from "./cluster-services.js";
 
 /** Unit of the CPU times in /proc. It is the same on all systems that Node.js supports. */
 const TICK_MS = 10;
@@ -16,16 +16,16 @@ export class NodeLoad {
   readonly #dataDirectory: string;
   readonly #requests: () => RequestTotals;
   /** Returns undefined until the node belongs to a cluster. */
-  readonly #participant: () => Participant | undefined;
+  readonly #services: () => ClusterServices | undefined;
 
   constructor(
     dataDirectory: string,
     requests: () => RequestTotals,
-    participant: () => Participant | undefined,
+    services: () => ClusterServices | undefined,
   ) {
     this.#dataDirectory = dataDirectory;
     this.#requests = requests;
-    this.#participant = participant;
+    this.#services = services;
   }
 
   /** Reads the current load. Does disk I/O, so it waits if the disk is stalled. */
@@ -37,9 +37,9 @@ export class NodeLoad {
     ]);
     const { user, system } = process.cpuUsage();
     const { total, throttled } = this.#requests();
-    const participant = this.#participant();
+    const services = this.#services();
     let replicasWithoutVote = 0;
-    for (const { consensus } of participant?.replication.replicas() ?? [])
+    for (const { consensus } of services?.replication.replicas() ?? [])
       if (!consensus.canVote) replicasWithoutVote++;
     return {
       uptimeMs: Math.round(process.uptime() * 1_000),
@@ -51,7 +51,7 @@ export class NodeLoad {
       diskBytes: disk.blocks * disk.bsize,
       diskBytesUsed: (disk.blocks - disk.bfree) * disk.bsize,
       replicasWithoutVote,
-      epoch: participant?.topology.topology.epoch ?? 0,
+      epoch: services?.topology.topology.epoch ?? 0,
     };
   }
 }

@@ -1,11 +1,11 @@
 /** Registers a node's metrics, some at startup and the rest once it belongs to a cluster. */
 import type { Registry } from "prom-client";
-import type { Participant } from "./participant.js";
+import type { ClusterServices } from "./cluster-services.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
 import { registerFeedMetrics } from "../metrics/feed-metrics.js";
-import { figuresOf } from "../metrics/figures.js";
+import { metricsOf } from "../metrics/collectors.js";
 import { registerJobMetrics } from "../metrics/job-metrics.js";
-import { registerProposerMetrics } from "../metrics/proposer-metrics.js";
+import { registerLeaderMetrics } from "../metrics/leader-metrics.js";
 import { registerReplicationMetrics } from "../metrics/replication-metrics.js";
 import { registerStorageMetrics, type StorageParts } from "../metrics/storage-metrics.js";
 import { registerTopologyMetrics } from "../metrics/topology-metrics.js";
@@ -18,7 +18,7 @@ export interface NodeMetricsParts extends StorageParts {
 
 export function registerNodeMetrics(registry: Registry, parts: NodeMetricsParts): void {
   const { version, isReady } = parts;
-  const gauge = figuresOf(registry, "gauge");
+  const gauge = metricsOf(registry, "gauge");
   gauge("covey_build_info", "Always 1; the label has the version.", () => [
     { labels: { version }, value: 1 },
   ]);
@@ -27,15 +27,15 @@ export function registerNodeMetrics(registry: Registry, parts: NodeMetricsParts)
   registerStorageMetrics(registry, parts);
 }
 
-export function registerParticipantMetrics(
+export function registerClusterMetrics(
   registry: Registry,
-  participant: Participant,
+  services: ClusterServices,
   transport: PeerTransport,
 ): void {
-  const { replication, topology } = participant;
+  const { replication, topology } = services;
   registerReplicationMetrics(registry, { replication, transport });
-  registerProposerMetrics(registry, { replication, transport });
-  registerTopologyMetrics(registry, topology, () => participant.unappliedSettings.length);
-  registerJobMetrics(registry, participant.jobs);
-  registerFeedMetrics(registry, participant.jobs);
+  registerLeaderMetrics(registry, { replication, transport });
+  registerTopologyMetrics(registry, topology, () => services.unappliedSettings.length);
+  registerJobMetrics(registry, services.jobs);
+  registerFeedMetrics(registry, services.jobs);
 }

@@ -50,8 +50,8 @@ export class NodeStatus implements ClusterView {
     return this.#options.topology()?.members.some((member) => member.nodeId === nodeId) ?? false;
   }
 
-  proposerOf(partition: PartitionId): NodeId | undefined {
-    return this.#options.replication()?.proposerOf(partition);
+  leaderOf(partition: PartitionId): NodeId | undefined {
+    return this.#options.replication()?.leaderOf(partition);
   }
 
   topology(): TopologyView | undefined {
@@ -66,7 +66,7 @@ export class NodeStatus implements ClusterView {
       ),
       partitions: topology.partitions.map(({ replicas }, partition) => ({
         replicas,
-        proposer: this.proposerOf(partition),
+        leader: this.leaderOf(partition),
       })),
     };
   }
@@ -91,7 +91,7 @@ export class NodeStatus implements ClusterView {
     const replication = this.#options.replication();
     const partitions = [...(replication?.replicas() ?? [])].map((replica) => ({
       partition: replica.partition,
-      proposer: replica.consensus.proposer,
+      leader: replica.consensus.leader,
       leading: replica.consensus.isLeading,
       lastIndex: replica.consensus.lastIndex,
       commitIndex: replica.consensus.commitIndex,

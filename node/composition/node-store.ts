@@ -2,29 +2,29 @@
  * Opens a node's store and tracks whether it can be trusted (R16). A store is distrusted if it has lost synced writes,
  * is corrupt, or is not the one that this node had before. The node then runs without a vote: its replicas ask the
  * other voters what it may have promised and accepted, and are rebuilt from copies
- * (replication/partition/lost-memory.ts). The store is trusted again once all replicas are rebuilt.
+ * (replication/partition/voter-state-query.ts). The store is trusted again once all replicas are rebuilt.
  *
  * If only the journal's last record is damaged, the replicas ask the same question but keep their data (R39).
  */
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import type { Replica } from "../../replication/consensus/replica.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
-import { StoreMemory, type StorePeer } from "../../cluster/store-memory.js";
+import { PeerStoreTracker, type StorePeer } from "../../cluster/peer-store-tracker.js";
 import { votersOf } from "../../ring/configuration.js";
 import { CachedStore } from "../../storage/cache/cached-store.js";
-import type { CacheFigures, RowCache } from "../../storage/cache/row-cache.js";
+import type { CacheStats, RowCache } from "../../storage/cache/row-cache.js";
 import { removeSetAside, setAside, setForeignAside } from "../../storage/directory/corrupt-store.js";
 import { DAMAGED_TAIL } from "../../storage/directory/data-directory.js";
 import { StoreCorruptError, StoreOutdatedError } from "../../storage/errors.js";
 import { systemFileSync } from "../../storage/directory/file-sync.js";
 import { openRocksStore } from "../../storage/rocks/open-rocks-store.js";
 import type { RocksStore } from "../../storage/rocks/rocks-store.js";
-import { admitStore } from "../../storage/directory/store-keeper.js";
-import type { StoreFigures } from "../../storage/rocks/store-figures.js";
+import { admitStore } from "../../storage/directory/store-admission.js";
+import type { StoreStats } from "../../storage/rocks/store-stats.js";
 import type { Store } from "../../storage/store.js";
 import type { ProcessContext } from "./process-context.js";
 import { LatencyHistogram } from "../metrics/latency-histogram.js";
-import { StoreQuestions } from "../peer/store-questions.js";
+import { StoreQueryClient } from "../peer/store-query-client.js";
 import { readStoredTopology } from "../../cluster/topology/topology-record.js";
 
 const CHECK_MS = 1_000;
@@ -34,8 +34,8 @@ const CONSULT_MS = 2_000;
 export interface NodeStoreOptions extends ProcessContext {
   /** See `openRocksStore`. */
   readonly openFilesMax: number;
-  /** See `StoreMemoryOptions`. */
-  readonly tell: (peer: StorePeer) => void;
+  /** See `PeerStoreTrackerOptions`. */
+  readonly notifyPeer: (peer: StorePeer) => void;
   /** Called when the store fails. The process must then exit (R15). */
   readonly onFailure: (cause: unknown) => void;
 }
@@ -49,29 +49,33 @@ export class NodeStore {
   #cancel: () => void = () => undefined;
   #checking: Promise<void> | undefined;
   #replication: ReplicationDriver | undefined;
-  readonly #questions: StoreQuestions;
-  #memory: StoreMemory | undefined;
+  readonly #questions: StoreQueryClient;
+  #memory: PeerStoreTracker | undefined;
   /** Addresses of the peers already consulted. */
   readonly #consulted = new Set<string>();
 
   constructor(options: NodeStoreOptions) {
     this.#options = options;
-    this.#questions = new StoreQuestions(options.directory.storeId, options.clock, options.tls?.certificates);
+    this.#questions = new StoreQueryClient(
+      options.directory.storeId,
+      options.clock,
+      options.tls?.certificates,
+    );
   }
 
   /** This node's record of its peers' stores. Undefined until its own store is open. */
-  get memory(): StoreMemory | undefined {
+  get memory(): PeerStoreTracker | undefined {
     return this.#memory;
   }
 
   /** Returns undefined until the store is open. */
-  async figures(): Promise<StoreFigures | undefined> {
-    return this.#store?.figures();
+  async stats(): Promise<StoreStats | undefined> {
+    return this.#store?.stats();
   }
 
   /** Undefined until the store is open. */
-  get cacheFigures(): CacheFigures | undefined {
-    return this.#cache?.figures;
+  get cacheStats(): CacheStats | undefined {
+    return this.#cache?.stats;
   }
 
   get distrusted(): boolean {
@@ -79,9 +83,9 @@ export class NodeStore {
   }
 
   /** One-line not-ready reason, or "" while the store is trusted. */
-  get complaint(): string {
+  get notReadyReason(): string {
     const reason = this.#options.directory.distrusted;
-    if (reason === undefined) return this.#tailComplaint;
+    if (reason === undefined) return this.#tailNotReadyReason;
     if (this.#replication === undefined) return `rebuilding all replicas from other nodes (${reason})`;
     const missing = this.#missing;
     const waits = `rebuilding replicas from other nodes, ${missing.length} left (${reason})`;
@@ -90,7 +94,7 @@ export class NodeStore {
     return `${waits}; no other node has ${alone} of them: to accept the data loss, stop this node and run covey accept-loss`;
   }
 
-  get #tailComplaint(): string {
+  get #tailNotReadyReason(): string {
     if (!this.#options.directory.hasDamagedTail) return "";
     const left = this.#replication === undefined ? "" : `, ${this.#recoveringTails.length} left`;
     return `comparing logs with all other replicas${left} (${DAMAGED_TAIL})`;
@@ -131,9 +135,16 @@ export class NodeStore {
 
   /** Consults the peers, because only they can detect that the whole data directory is an old copy. */
   async #openMemory(store: Store): Promise<void> {
-    const { directory, clock, tell, onFailure } = this.#options;
+    const { directory, clock, notifyPeer, onFailure } = this.#options;
     const { ask } = this.#questions;
-    this.#memory = await StoreMemory.open({ store, keeper: directory, clock, ask, tell, fail: onFailure });
+    this.#memory = await PeerStoreTracker.open({
+      store,
+      generationRecord: directory,
+      clock,
+      ask,
+      tell: notifyPeer,
+      fail: onFailure,
+    });
     const topology = await readStoredTopology(store);
     const members = new Set(topology?.members.map(({ nodeId }) => nodeId));
     await this.consult(this.#memory.peers.filter(({ nodeId }) => members.has(nodeId)));

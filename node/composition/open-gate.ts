@@ -3,7 +3,7 @@ import type { Registry } from "prom-client";
 import { AuditLog } from "../../access/audit-log.js";
 import { Freshness } from "../../replication/system-group/freshness.js";
 import type { ProcessContext } from "./process-context.js";
-import { figuresOf } from "../metrics/figures.js";
+import { metricsOf } from "../metrics/collectors.js";
 import { AuditFile } from "../security/audit-file.js";
 import { Gate } from "../security/gate.js";
 
@@ -20,7 +20,7 @@ export async function openGate(
   const gate = new Gate({ authentication: auth, keys: identities, freshness, audit, clock, logger });
 
   const { counts } = gate;
-  const counter = figuresOf(registry, "counter");
+  const counter = metricsOf(registry, "counter");
   counter(
     "covey_auth_verified_total",
     "Valid signatures of requests and gRPC streams.",
@@ -35,9 +35,9 @@ export async function openGate(
     () => counts.connectionsClosed,
   );
   counter(
-    "covey_auth_allowances_exhausted_total",
+    "covey_auth_cpu_budgets_exhausted_total",
     "Times that a user or role was throttled because its refused requests took too much time.",
-    () => counts.allowancesExhausted,
+    () => counts.cpuBudgetsExhausted,
   );
   counter(
     "covey_auth_refreshes_total",

@@ -3,12 +3,12 @@ import { isIPv6 } from "node:net";
 import type { Clock } from "../../core/clock.js";
 import type { NodeId, StoreId } from "../../core/ids.js";
 import { isLive, type Member } from "../../gossip/wire/member.js";
-import type { StorePeer } from "../../cluster/store-memory.js";
+import type { StorePeer } from "../../cluster/peer-store-tracker.js";
 import type { MemberDescription, Topology } from "../../ring/topology.js";
 import type { PeerTransport } from "../peer/peer-transport.js";
 
 /** Maximum time that a removed node stays linked, so that it can learn of its removal. */
-const FAREWELL_MS = 5_000;
+const REMOVAL_GRACE_MS = 5_000;
 
 interface Peer {
   readonly storeId?: StoreId | undefined;
@@ -30,7 +30,7 @@ export class PeerLinks {
   /** Change-detection key for the last fenced set applied: the topology epoch and the size of `#farewells`. */
   #fenced = "";
   /** Stores of recently removed nodes that are still linked. They are fenced once the link closes. */
-  readonly #farewells = new Map<NodeId, StoreId>();
+  readonly #removedPeers = new Map<NodeId, StoreId>();
 
   constructor(options: PeerLinksOptions) {
     this.#options = options;
@@ -40,10 +40,10 @@ export class PeerLinks {
     const { transport, fence } = this.#options;
     const topology = this.#options.topology();
     const members = this.#options.members();
-    const fenced = `${topology?.epoch} ${this.#farewells.size}`;
+    const fenced = `${topology?.epoch} ${this.#removedPeers.size}`;
     if (topology !== undefined && fenced !== this.#fenced) {
       this.#fenced = fenced;
-      const leaving = new Set(this.#farewells.values());
+      const leaving = new Set(this.#removedPeers.values());
       const stores = new Set(topology.fenced.filter((storeId) => !leaving.has(storeId)));
       transport.setFencedStores(stores);
       fence(stores);
@@ -51,7 +51,8 @@ export class PeerLinks {
     const peers = peersOf(members, topology);
     for (const member of members) {
       const { nodeId, storeId } = member;
-      if (this.#farewells.get(nodeId) === storeId) peers.set(nodeId, { storeId, address: addressOf(member) });
+      if (this.#removedPeers.get(nodeId) === storeId)
+        peers.set(nodeId, { storeId, address: addressOf(member) });
     }
     transport.setPeers(peers);
   }
@@ -61,14 +62,14 @@ export class PeerLinks {
     const { clock, transport } = this.#options;
     for (const { nodeId, storeId } of removed) {
       if (!transport.isLinked(nodeId)) continue;
-      this.#farewells.set(nodeId, storeId);
-      clock.after(FAREWELL_MS, () => this.linkEnded(nodeId));
+      this.#removedPeers.set(nodeId, storeId);
+      clock.after(REMOVAL_GRACE_MS, () => this.linkEnded(nodeId));
     }
     this.refresh();
   }
 
   linkEnded(nodeId: NodeId): void {
-    if (this.#farewells.delete(nodeId)) this.refresh();
+    if (this.#removedPeers.delete(nodeId)) this.refresh();
   }
 }
 

@@ -7,7 +7,7 @@ import type { DataDirectory } from "../../storage/directory/data-directory.js";
 import type { NodeConfig } from "../config/settings.js";
 import type { Logger } from "../logging.js";
 import { openFilesLimit, shareOpenFiles } from "../open-files.js";
-import { SecretKeeper } from "../security/secret-keeper.js";
+import { SecretLoader } from "../security/secret-loader.js";
 import { RequestTracer } from "../tracing/request-tracer.js";
 import { openTls, type NodeTls } from "../tls/node-tls.js";
 
@@ -22,7 +22,7 @@ export interface ProcessContext {
   /** Absent if requests are not traced. */
   readonly tracer?: RequestTracer | undefined;
   /** Absent if the node has no cluster secret. */
-  readonly secretKeeper?: SecretKeeper | undefined;
+  readonly secretLoader?: SecretLoader | undefined;
   /** Present if there is a cluster secret. */
   readonly identities?: Identities | undefined;
 }
@@ -40,7 +40,7 @@ export async function createContext(
   if (config.insecure)
     logger.warn("insecure is set: anyone who reaches a port may be able to read and change everything");
   const clock = new SystemClock();
-  const secretKeeper = await SecretKeeper.open({ config, directory, clock, logger });
+  const secretLoader = await SecretLoader.open({ config, directory, clock, logger });
   const context = {
     config: { ...config, ...connections },
     directory,
@@ -48,16 +48,16 @@ export async function createContext(
     random: systemRandom(),
     logger,
     tracer: RequestTracer.create(config.name, logger, clock),
-    secretKeeper,
-    identities: secretKeeper && createIdentities(secretKeeper, config),
+    secretLoader,
+    identities: secretLoader && createIdentities(secretLoader, config),
   };
-  const tls = await openTls(context, context.secretKeeper?.secrets);
+  const tls = await openTls(context, context.secretLoader?.secrets);
   return { context: { ...context, tls }, storeFilesMax };
 }
 
-function createIdentities(keeper: SecretKeeper, config: NodeConfig): Identities {
+function createIdentities(secretLoader: SecretLoader, config: NodeConfig): Identities {
   const { administrator: hasAdministrator, accountId } = config;
-  const identities = new Identities({ secrets: keeper.secrets, hasAdministrator, accountId });
-  keeper.protect(identities);
+  const identities = new Identities({ secrets: secretLoader.secrets, hasAdministrator, accountId });
+  secretLoader.protect(identities);
   return identities;
 }

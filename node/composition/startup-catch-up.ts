@@ -37,7 +37,7 @@ export class StartupCatchUp {
   }
 
   /** One-line not-ready reason. Always "" once the node has caught up. */
-  get complaint(): string {
+  get notReadyReason(): string {
     if (this.#isComplete) return "";
     const { self, topology } = this.#options;
     const { replaces } = memberOf(topology(), self) ?? {};

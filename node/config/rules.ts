@@ -4,7 +4,7 @@ import { DURATION, formatQuantity, SIZE } from "./quantities.js";
 import type { NodeConfig } from "./settings.js";
 
 /** Wildcard addresses, which cannot be advertised. */
-const EVERYWHERE = new Set(["0.0.0.0", "::"]);
+const WILDCARD_HOSTS = new Set(["0.0.0.0", "::"]);
 
 /**
  * Minimum ratio of `memoryBytesMax` to `requestBytesMax`. The memory share for decompressed requests (node/memory),
@@ -15,7 +15,7 @@ const REQUESTS_HELD_MIN = 10;
 /** Returns one message for each violated rule. */
 export function brokenRules(config: NodeConfig): string[] {
   const problems: string[] = [];
-  if (EVERYWHERE.has(config.advertiseHost)) {
+  if (WILDCARD_HOSTS.has(config.advertiseHost)) {
     problems.push(`advertiseHost is required: other nodes cannot reach gossipHost = "${config.gossipHost}"`);
   }
   if (config.httpHeadersTimeoutMs > config.httpReceiveTimeoutMs) {

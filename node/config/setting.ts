@@ -25,15 +25,15 @@ export interface SettingDescription {
 export const descriptions = z.registry<SettingDescription>();
 
 /** The description fields that callers of the helpers below must supply. */
-type Words = Pick<SettingDescription, "summary" | "cost" | "defaultText" | "flag"> & {
+type SettingText = Pick<SettingDescription, "summary" | "cost" | "defaultText" | "flag"> & {
   readonly placeholder?: string;
 };
 
-interface NumberWords extends Words {
+interface NumberSettingText extends SettingText {
   readonly range: readonly [min: number, max: number];
 }
 
-interface QuantityWords extends Words {
+interface QuantityWords extends SettingText {
   /** The lowest and the highest value, with units. */
   readonly range: readonly [min: string, max: string];
 }
@@ -48,7 +48,7 @@ export function setting<T extends z.ZodType>(schema: T, description: SettingDesc
 }
 
 function integer<T extends z.ZodType>(
-  { range: [min, max], ...words }: NumberWords,
+  { range: [min, max], ...words }: NumberSettingText,
   finish: (schema: z.ZodInt) => T,
 ): T {
   return setting(finish(z.int().min(min).max(max)), {
@@ -59,7 +59,7 @@ function integer<T extends z.ZodType>(
   });
 }
 
-export function port(standard: number, words: Words) {
+export function port(standard: number, words: SettingText) {
   return count(standard, { range: [0, 65_535], ...words });
 }
 
@@ -87,11 +87,11 @@ function quantity(kind: Quantity, standard: string, { range: [min, max], ...word
   });
 }
 
-export function count(standard: number, words: NumberWords) {
+export function count(standard: number, words: NumberSettingText) {
   return integer(words, (schema) => schema.default(standard));
 }
 
-export function optionalCount(words: NumberWords) {
+export function optionalCount(words: NumberSettingText) {
   return integer(words, (schema) => schema.optional());
 }
 
@@ -103,15 +103,15 @@ const HOST_WORDS = {
   placeholder: "host",
 } as const;
 
-export function host(standard: string, words: Words) {
+export function host(standard: string, words: SettingText) {
   return setting(z.string().regex(HOST).default(standard), { ...HOST_WORDS, ...words });
 }
 
-export function optionalHost(words: Words) {
+export function optionalHost(words: SettingText) {
   return setting(z.string().regex(HOST).optional(), { ...HOST_WORDS, ...words });
 }
 
-export function optionalFile(words: Words) {
+export function optionalFile(words: SettingText) {
   return setting(z.string().min(1).optional(), {
     kind: "text",
     expected: "the path of a file",
@@ -123,7 +123,7 @@ export function optionalFile(words: Words) {
 export function choice<const T extends readonly [string, ...string[]]>(
   values: T,
   standard: T[number],
-  words: Words,
+  words: SettingText,
 ) {
   return setting(z.enum(values).default(standard as never), {
     kind: "text",
@@ -133,7 +133,7 @@ export function choice<const T extends readonly [string, ...string[]]>(
   });
 }
 
-export function toggle(standard: boolean, words: Words) {
+export function toggle(standard: boolean, words: SettingText) {
   return setting(z.boolean().default(standard), {
     kind: "switch",
     expected: `"true" or "false"`,

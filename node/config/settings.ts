@@ -179,8 +179,8 @@ const storage = {
   diskStallMs: duration("3s", {
     range: ["100ms", "10m"],
     summary:
-      "Time without a response from the disk after which the node is not ready and other nodes take over as proposers",
-    cost: "A lower value reacts sooner to a disk that hangs, but if a busy disk can take longer, proposers change needlessly.",
+      "Time without a response from the disk after which the node is not ready and other nodes take over as leaders",
+    cost: "A lower value reacts sooner to a disk that hangs, but if a busy disk can take longer, leaders change needlessly.",
   }),
   diskHangMs: duration("1m", {
     range: ["0", "1h"],
@@ -205,7 +205,7 @@ const replication = {
   quorumReadAfterMs: duration("500ms", {
     range: ["0", "5m"],
     summary:
-      "Time that a strong read waits for the proposer before it asks all replicas; 0: it never asks them",
+      "Time that a strong read waits for the leader before it asks all replicas; 0: it never asks them",
     cost: "A shorter time hides a frozen node better, but adds load when nodes are overloaded.",
   }),
   hintWindowMs: duration("3h", {

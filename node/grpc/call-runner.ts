@@ -8,7 +8,7 @@ import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import type { Logger } from "../logging.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
 import { errorForClient, OperationRunner, type OperationRunnerOptions } from "../operation-runner.js";
-import { passEnded, type Pass } from "../security/pass.js";
+import { authRevoked, type AuthContext } from "../security/auth-context.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 
 export interface CallRunnerOptions extends OperationRunnerOptions {
@@ -23,14 +23,14 @@ export interface CallRunnerOptions extends OperationRunnerOptions {
   readonly metrics: RequestMetrics;
 }
 
-export interface CallRequest<Answer> extends Omit<RequestAttempt, "input"> {
+export interface CallRequest<Result> extends Omit<RequestAttempt, "input"> {
   readonly operation: string;
   /** Returns the request as parsed DynamoDB JSON. May throw CoveyError. */
   readonly input: () => unknown;
   /** Builds the response from the database's UTF-8 JSON. Also receives the result of `input`. */
-  readonly output: (body: Uint8Array, input: unknown) => Answer;
+  readonly output: (body: Uint8Array, input: unknown) => Result;
   /** The call's auth context, or undefined if the server has no gate. */
-  readonly pass: Pass | undefined;
+  readonly auth: AuthContext | undefined;
   readonly session?: Session | undefined;
   /** The client's remaining timeout. `undefined` or 0 means that it set none. */
   readonly timeoutMs: number | undefined;
@@ -56,8 +56,8 @@ export class CallRunner {
   }
 
   /** Runs the request and resolves to the result of `output`. Rejects only with CoveyError. */
-  async run<Answer>(request: CallRequest<Answer>): Promise<Answer> {
-    const { operation, operationId, retry, pass, session, timeoutMs } = request;
+  async run<Result>(request: CallRequest<Result>): Promise<Result> {
+    const { operation, operationId, retry, auth, session, timeoutMs } = request;
     const recorder = this.#recorders.get(operation);
     const arrivedMs = this.#options.arrivedMs();
     const trace = this.#options.tracer?.begin(operation, operationId ?? "");
@@ -66,7 +66,7 @@ export class CallRunner {
     try {
       if (!recorder)
         throw new CoveyError("UnknownOperationException", `unknown operation ${quoted(operation)}`);
-      if (pass?.renew() === false) throw passEnded();
+      if (auth?.renew() === false) throw authRevoked();
       if (operationId !== undefined && operationId.length > OPERATION_ID_LENGTH_MAX) {
         throw validationError(
           `the operation id has ${operationId.length} characters, more than ${OPERATION_ID_LENGTH_MAX}`,
@@ -75,10 +75,10 @@ export class CallRunner {
       input = request.input();
       const body = await this.#runner.run({
         operation,
-        operationId: scopedId(pass?.scope, operationId),
+        operationId: scopedId(auth?.scope, operationId),
         retry,
         input,
-        pass,
+        auth,
         arrivedMs,
         timeoutMs,
         session,

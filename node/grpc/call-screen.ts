@@ -8,11 +8,11 @@ import {
   type ServerHttp2Stream,
 } from "node:http2";
 import type { Clock } from "../../core/clock.js";
-import type { Strangers } from "../../core/connections/strangers.js";
-import { allowanceOn } from "./grpc-gate.js";
+import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
+import { cpuBudgetOn } from "./grpc-gate.js";
 
 /** Maximum number of calls on a connection before it authenticates. */
-const STRANGER_CALLS_MAX = 64;
+const UNAUTHENTICATED_CALLS_MAX = 64;
 /** Hard limit for unauthenticated calls. It is above the number that a client may have open concurrently. */
 const BURST_CALLS_MAX = 1_024;
 /** gRPC allows eight digits and a unit. grpc-js is slow to parse longer values. */
@@ -21,7 +21,11 @@ const TIMEOUT_LENGTH_MAX = 16;
 const CALL_MS = 0.3;
 
 /** Replaces the current `stream` listeners of `server`, and forwards to them only the calls that pass screening. */
-export function screenCalls(server: Http2Server, strangers: Strangers, clock: Clock): void {
+export function screenCalls(
+  server: Http2Server,
+  unauthenticated: UnauthenticatedConnections,
+  clock: Clock,
+): void {
   const listeners = server.listeners("stream");
   const counts = new WeakMap<Http2Session, number>();
 
@@ -44,15 +48,15 @@ export function screenCalls(server: Http2Server, strangers: Strangers, clock: Cl
     stream.on("error", ignore);
     const { session } = stream;
     if (session === undefined || session.destroyed) return;
-    if (strangers.hasAuthenticated(session.socket)) return letIn(stream, headers);
+    if (unauthenticated.hasAuthenticated(session.socket)) return letIn(stream, headers);
     const count = (counts.get(session) ?? 0) + 1;
     counts.set(session, count);
-    if (count <= STRANGER_CALLS_MAX) return letIn(stream, headers);
+    if (count <= UNAUTHENTICATED_CALLS_MAX) return letIn(stream, headers);
     if (count > BURST_CALLS_MAX) return session.destroy();
     // A client's first calls may all arrive before the gate has checked any of them.
     clock.atTurnEnd(() => {
       if (session.destroyed) return;
-      if (!strangers.hasAuthenticated(session.socket)) session.destroy();
+      if (!unauthenticated.hasAuthenticated(session.socket)) session.destroy();
       else if (!stream.destroyed) letIn(stream, headers);
     });
   });
@@ -64,17 +68,17 @@ export function screenCalls(server: Http2Server, strangers: Strangers, clock: Cl
  */
 function isAffordable(stream: ServerHttp2Stream): boolean {
   const session = stream.session!;
-  const allowance = allowanceOn(session);
-  if (allowance === undefined) return true;
-  if (allowance.isExhausted) {
+  const cpuBudget = cpuBudgetOn(session);
+  if (cpuBudget === undefined) return true;
+  if (cpuBudget.isExhausted) {
     // Open calls continue. Clients retry this call on a new connection, where the gate returns a proper error.
     stream.close(constants.NGHTTP2_REFUSED_STREAM);
     session.close();
     return false;
   }
-  const { timesAllowed } = allowance;
+  const { timesAllowed } = cpuBudget;
   stream.once("close", () => {
-    if (allowance.timesAllowed === timesAllowed) allowance.charge(CALL_MS);
+    if (cpuBudget.timesAllowed === timesAllowed) cpuBudget.charge(CALL_MS);
   });
   return true;
 }

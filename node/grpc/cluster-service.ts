@@ -43,9 +43,9 @@ function topologyMessage(topology: TopologyView): covey.v1.Topology.$Properties 
     clusterId: topology.clusterId,
     epoch: topology.epoch,
     nodes: topology.nodes.map(nodeMessage),
-    partitions: topology.partitions.map(({ replicas, proposer }) => ({
+    partitions: topology.partitions.map(({ replicas, leader }) => ({
       replicaNodeIds: [...replicas],
-      proposerNodeId: proposer ?? "",
+      leaderNodeId: leader ?? "",
     })),
   };
 }

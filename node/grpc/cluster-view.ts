@@ -8,7 +8,7 @@ export interface ClusterView {
   /**
    * Returns the partition's leader, as far as this node knows. Must be cheap, because it runs for every routed call.
    */
-  proposerOf(partition: PartitionId): NodeId | undefined;
+  leaderOf(partition: PartitionId): NodeId | undefined;
   /** `undefined` until the cluster is formed. */
   topology(): TopologyView | undefined;
   status(): StatusView;
@@ -36,7 +36,7 @@ export interface NodeView {
 export interface PlacementView {
   /** In preference order. */
   readonly replicas: readonly NodeId[];
-  readonly proposer: NodeId | undefined;
+  readonly leader: NodeId | undefined;
 }
 
 export interface StatusView {

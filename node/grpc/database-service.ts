@@ -5,12 +5,12 @@
 import type { sendUnaryData, ServerUnaryCall, UntypedHandleCall } from "@grpc/grpc-js";
 import type { Clock } from "../../core/clock.js";
 import type { CoveyError } from "../../core/errors.js";
-import { holdAnswer } from "../memory/held-answer.js";
+import { holdResponse } from "../memory/held-response.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import { databaseService, OPERATION_ID_METADATA, type UnaryOperation } from "../../proto/services.js";
-import { allowanceExhausted } from "../security/allowance.js";
-import { passOf } from "./grpc-gate.js";
-import { ownerOf } from "../security/pass.js";
+import { cpuBudgetExhausted } from "../security/cpu-budget.js";
+import { authOf } from "./grpc-gate.js";
+import { ownerOf } from "../security/auth-context.js";
 import { conversions } from "./conversions.js";
 import { StreamFollowers, type FollowerOptions } from "./follow-stream.js";
 import type { GrpcService } from "./grpc-server.js";
@@ -22,7 +22,7 @@ export interface DatabaseServiceOptions {
   readonly runner: CallRunner;
   readonly pipeline: PipelineHandler;
   /** The memory share that responses are charged to. */
-  readonly answers: MemoryShare;
+  readonly responses: MemoryShare;
   readonly clock: Clock;
   readonly versionOf?: FollowerOptions["versionOf"];
 }
@@ -50,26 +50,26 @@ export function createDatabaseService(options: DatabaseServiceOptions): GrpcServ
 
 function unaryHandler(
   operation: UnaryOperation,
-  { runner, clock, answers: allAnswers }: DatabaseServiceOptions,
+  { runner, clock, responses: allResponses }: DatabaseServiceOptions,
 ) {
   const { request, response } = conversions[operation];
   return (call: ServerUnaryCall<object, object>, callback: sendUnaryData<object>) => {
-    const pass = passOf(call);
-    const answers = allAnswers.of(ownerOf(pass));
-    pass?.allowance?.start();
+    const auth = authOf(call);
+    const responses = allResponses.of(ownerOf(auth));
+    auth?.cpuBudget?.start();
     runner
       .run({
         operation,
-        pass,
+        auth,
         input: () => {
-          if (pass?.allowance?.admitJudging() === false) throw allowanceExhausted();
+          if (auth?.cpuBudget?.admitParsing() === false) throw cpuBudgetExhausted();
           return request.toJson(call.request);
         },
         output: (body, input) => {
-          const heldBytes = holdAnswer(answers, body.length, operation, input);
+          const heldBytes = holdResponse(responses, body.length, operation, input);
           // grpc-js also emits "cancelled" after the response has been delivered.
-          if (heldBytes > 0 && !call.cancelled) call.once("cancelled", () => answers.release(heldBytes));
-          else answers.release(heldBytes);
+          if (heldBytes > 0 && !call.cancelled) call.once("cancelled", () => responses.release(heldBytes));
+          else responses.release(heldBytes);
           return response.fromJson(JSON.parse(Buffer.from(body).toString("utf8")));
         },
         operationId: operationIdOf(call),
@@ -81,7 +81,7 @@ function unaryHandler(
         (message) => callback(null, message),
         (error: CoveyError) => callback(serviceError(error)),
       );
-    pass?.allowance?.stop();
+    auth?.cpuBudget?.stop();
   };
 }
 

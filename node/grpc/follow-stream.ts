@@ -10,10 +10,10 @@ import {
   renewedShardIterator,
 } from "../../database/operations/streams/shard-iterator.js";
 import type { covey } from "../../proto/generated/covey.js";
-import { holdAnswer } from "../memory/held-answer.js";
+import { holdResponse } from "../memory/held-response.js";
 import type { MemoryShare } from "../memory/memory-share.js";
-import { passOf } from "./grpc-gate.js";
-import { ownerOf } from "../security/pass.js";
+import { authOf } from "./grpc-gate.js";
+import { ownerOf } from "../security/auth-context.js";
 import type { CallRunner } from "./call-runner.js";
 import { serviceError } from "./status.js";
 
@@ -25,7 +25,7 @@ export interface FollowerOptions {
   readonly runner: CallRunner;
   readonly clock: Clock;
   /** The memory share that pages are charged to until they are delivered. */
-  readonly answers: MemoryShare;
+  readonly responses: MemoryShare;
   /**
    * Returns a version that changes whenever the partition's data, the tables or the policies change. Returns undefined
    * if this node cannot track the partition, in which case the call polls.
@@ -33,7 +33,7 @@ export interface FollowerOptions {
   readonly versionOf?: ((partition: number) => number | undefined) | undefined;
 }
 
-const PAGES_AT_ONCE = 4;
+const PAGE_CONCURRENCY = 4;
 /** Initial poll interval for a shard without new records. It doubles with each empty page. */
 const PAUSE_MS_MIN = 20;
 const PAUSE_MS_MAX = 1_000;
@@ -45,7 +45,7 @@ const UNREAD_MS_MAX = 30_000;
  */
 const PROMPT_SHARDS_MAX = 1_024;
 /** Transient errors, after which the shard is retried. */
-const PASSING: ReadonlySet<ErrorCode> = new Set([
+const TRANSIENT_ERRORS: ReadonlySet<ErrorCode> = new Set([
   "ThrottlingException",
   "ServiceUnavailable",
   "InternalServerError",
@@ -115,7 +115,7 @@ class Follower {
 
   constructor(call: Call, options: FollowerOptions, shardCounts: ShardCounts) {
     this.#shardCounts = shardCounts;
-    this.#owner = ownerOf(passOf(call));
+    this.#owner = ownerOf(authOf(call));
     this.#call = call;
     this.#options = options;
     call.on("drain", () => this.#wake());
@@ -150,7 +150,7 @@ class Follower {
   }
 
   #releasePages(): void {
-    this.#options.answers.of(this.#owner).release(this.#heldBytes);
+    this.#options.responses.of(this.#owner).release(this.#heldBytes);
     this.#heldBytes = 0;
   }
 
@@ -207,7 +207,7 @@ class Follower {
       const pauseMs = Math.ceil(this.#nextPauseMs(shard));
       shard.dueMs = (Math.floor(nowMs / pauseMs) + 1) * pauseMs;
     }
-    const next = [...shards].sort((a, b) => a.dueMs - b.dueMs).slice(0, PAGES_AT_ONCE);
+    const next = [...shards].sort((a, b) => a.dueMs - b.dueMs).slice(0, PAGE_CONCURRENCY);
     const due = next.filter(({ dueMs }) => dueMs <= nowMs);
     const closed = new Set<Shard>();
     if (due.length === 0) {
@@ -241,13 +241,13 @@ class Follower {
 
   /** Reads one page. Resolves to `undefined` if there is nothing to send. */
   async #read(shard: Shard): Promise<Response | undefined> {
-    const { clock, answers } = this.#options;
+    const { clock, responses } = this.#options;
     const idle = this.#idleFromNow(shard);
     shard.idle = undefined;
     try {
       const body = await this.#run("GetRecords", { ShardIterator: shard.iterator });
       if (this.#isStopped) return undefined;
-      this.#heldBytes += holdAnswer(answers.of(this.#owner), body.length, "GetRecords");
+      this.#heldBytes += holdResponse(responses.of(this.#owner), body.length, "GetRecords");
       const { Records, NextShardIterator } = JSON.parse(Buffer.from(body).toString("utf8")) as {
         readonly Records: readonly unknown[];
         readonly NextShardIterator?: string;
@@ -264,7 +264,7 @@ class Follower {
       shard.idle = idle;
       if (isBehind) return { shardId, position };
     } catch (error) {
-      if (!(error instanceof CoveyError) || !PASSING.has(error.code)) throw error;
+      if (!(error instanceof CoveyError) || !TRANSIENT_ERRORS.has(error.code)) throw error;
     }
     shard.dueMs = clock.monotonicMs() + this.#nextPauseMs(shard);
     return undefined;
@@ -294,14 +294,14 @@ class Follower {
     });
   }
 
-  async #ask<Answer>(operation: string, input: object): Promise<Answer> {
-    return JSON.parse(Buffer.from(await this.#run(operation, input)).toString("utf8")) as Answer;
+  async #ask<Result>(operation: string, input: object): Promise<Result> {
+    return JSON.parse(Buffer.from(await this.#run(operation, input)).toString("utf8")) as Result;
   }
 
   #run(operation: string, input: object): Promise<Uint8Array> {
     return this.#options.runner.run({
       operation,
-      pass: passOf(this.#call),
+      auth: authOf(this.#call),
       input: () => input,
       output: (body) => body,
       operationId: undefined,

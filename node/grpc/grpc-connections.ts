@@ -6,23 +6,23 @@
  * Only authenticated connections count toward this limit. Unauthenticated ones are evicted separately (W5).
  */
 import type { ServerHttp2Session, ServerHttp2Stream } from "node:http2";
-import type { Strangers } from "../../core/connections/strangers.js";
+import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 
 /** One in this many connection slots is kept free of client calls. */
-const NEWCOMERS_PART = 8;
+const RESERVED_SLOTS_DIVISOR = 8;
 /**
  * An open call uses about 8 KB. A connection may exceed this many calls only while the node averages fewer per
  * connection slot.
  */
-const CALLS_PER_PLACE = 4;
+const CALLS_PER_SLOT = 4;
 /** Lower bound on the node's call limit, regardless of the number of slots. */
 const CALLS_MIN = 1_000;
 
 export interface ConnectionsOptions {
   readonly connectionsMax: number;
-  readonly strangers: Strangers;
+  readonly unauthenticated: UnauthenticatedConnections;
   /** Returns true if a cluster member has an open peer stream on the connection. */
-  readonly isMembers: (session: ServerHttp2Session) => boolean;
+  readonly isMemberSession: (session: ServerHttp2Session) => boolean;
 }
 
 interface Calls {
@@ -32,7 +32,7 @@ interface Calls {
 
 export class GrpcConnections {
   readonly #options: ConnectionsOptions;
-  readonly #placesMax: number;
+  readonly #slotsMax: number;
   /** Oldest first. */
   readonly #connections = new Map<ServerHttp2Session, Calls>();
   /** Number of connections with open client calls. */
@@ -42,7 +42,7 @@ export class GrpcConnections {
   constructor(options: ConnectionsOptions) {
     this.#options = options;
     const { connectionsMax } = options;
-    this.#placesMax = Math.max(1, connectionsMax - Math.ceil(connectionsMax / NEWCOMERS_PART));
+    this.#slotsMax = Math.max(1, connectionsMax - Math.ceil(connectionsMax / RESERVED_SLOTS_DIVISOR));
   }
 
   add(session: ServerHttp2Session): void {
@@ -56,8 +56,8 @@ export class GrpcConnections {
 
   /** Returns true if a new client call would exceed the call limit (W8). */
   hasTooManyCalls({ session }: ServerHttp2Stream): boolean {
-    if (this.#calls < Math.max(CALLS_MIN, CALLS_PER_PLACE * this.#options.connectionsMax)) return false;
-    return (this.#connections.get(session as ServerHttp2Session)?.clients ?? 0) >= CALLS_PER_PLACE;
+    if (this.#calls < Math.max(CALLS_MIN, CALLS_PER_SLOT * this.#options.connectionsMax)) return false;
+    return (this.#connections.get(session as ServerHttp2Session)?.clients ?? 0) >= CALLS_PER_SLOT;
   }
 
   /**
@@ -68,7 +68,7 @@ export class GrpcConnections {
     const calls = this.#connections.get(stream.session as ServerHttp2Session);
     if (calls === undefined) return true;
     const isFirst = from === "clients" && calls.clients === 0;
-    if (isFirst && this.#clients >= this.#placesMax && this.#isCrowded()) return false;
+    if (isFirst && this.#clients >= this.#slotsMax && this.#isCrowded()) return false;
     if (isFirst) this.#clients++;
     calls[from]++;
     this.#calls++;
@@ -81,18 +81,18 @@ export class GrpcConnections {
   }
 
   #isCrowded(): boolean {
-    return this.#options.strangers.trusted >= this.#placesMax;
+    return this.#options.unauthenticated.trusted >= this.#slotsMax;
   }
 
   /** Closes the oldest connection without a call or, if there is none, the oldest connection of a non-member node. */
   #closeOne(): void {
-    let stranger: ServerHttp2Session | undefined;
+    let anonymous: ServerHttp2Session | undefined;
     for (const [session, { clients, peers }] of this.#connections) {
       if (clients > 0) continue;
       if (peers === 0) return this.#close(session);
-      if (stranger === undefined && !this.#options.isMembers(session)) stranger = session;
+      if (anonymous === undefined && !this.#options.isMemberSession(session)) anonymous = session;
     }
-    if (stranger !== undefined) this.#close(stranger);
+    if (anonymous !== undefined) this.#close(anonymous);
   }
 
   #close(session: ServerHttp2Session): void {

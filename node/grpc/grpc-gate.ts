@@ -10,7 +10,7 @@ import {
 } from "@grpc/grpc-js";
 import type { Http2Session, ServerHttp2Stream } from "node:http2";
 import type { Clock } from "../../core/clock.js";
-import type { Strangers } from "../../core/connections/strangers.js";
+import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import { CoveyError } from "../../core/errors.js";
 import {
   clusterService,
@@ -22,9 +22,9 @@ import {
 import { errorOfAttempt } from "../attempt.js";
 import { serviceError } from "./status.js";
 import type { Logger } from "../logging.js";
-import { allowanceExhausted, type Allowance } from "../security/allowance.js";
+import { cpuBudgetExhausted, type CpuBudget } from "../security/cpu-budget.js";
 import type { Connection, Gate, GateRequest } from "../security/gate.js";
-import { ownerOf, passEnded, type Pass } from "../security/pass.js";
+import { ownerOf, authRevoked, type AuthContext } from "../security/auth-context.js";
 
 interface Rule {
   /** If absent, any principal may open the call. */
@@ -48,31 +48,31 @@ const ENDING_MS = 60_000;
 /** Approximate fixed CPU cost of a message in grpc-js. */
 const MESSAGE_MS = 0.02;
 
-const allowances = new WeakMap<Http2Session, Allowance | undefined>();
-const passes = new WeakMap<Metadata, Pass>();
-const endings = new WeakMap<Metadata, () => void>();
+const cpuBudgets = new WeakMap<Http2Session, CpuBudget | undefined>();
+const authContexts = new WeakMap<Metadata, AuthContext>();
+const cleanups = new WeakMap<Metadata, () => void>();
 
 /** Returns the call's auth context, or undefined if the server has no gate. */
-export function passOf(call: { readonly metadata: Metadata }): Pass | undefined {
-  return passes.get(call.metadata);
+export function authOf(call: { readonly metadata: Metadata }): AuthContext | undefined {
+  return authContexts.get(call.metadata);
 }
 
 /** Returns the CPU budget of the principal that last signed a call on the connection. */
-export function allowanceOn(session: Http2Session): Allowance | undefined {
-  return allowances.get(session);
+export function cpuBudgetOn(session: Http2Session): CpuBudget | undefined {
+  return cpuBudgets.get(session);
 }
 
 /**
  * Registers a callback that ends a stream gracefully when its credentials expire. Without one, the stream is aborted.
  */
-export function onPassEnd(call: { readonly metadata: Metadata }, end: () => void): void {
-  endings.set(call.metadata, end);
+export function onAuthRevoked(call: { readonly metadata: Metadata }, end: () => void): void {
+  cleanups.set(call.metadata, end);
 }
 
 export interface GrpcGateOptions {
   readonly gate: Gate;
   /** Notified of each connection on which a call is admitted. */
-  readonly strangers: Strangers;
+  readonly unauthenticated: UnauthenticatedConnections;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -81,7 +81,7 @@ export interface GrpcGateOptions {
 export function gateInterceptor(options: GrpcGateOptions): ServerInterceptor {
   return ({ path, responseStream }, call) =>
     // The cast is safe, because grpc-js uses only the interface.
-    isPeers(path, call)
+    isPeerCall(path, call)
       ? (call as ServerInterceptingCall)
       : new GatedCall(path, call, options).intercept(responseStream);
 }
@@ -90,7 +90,7 @@ export function gateInterceptor(options: GrpcGateOptions): ServerInterceptor {
  * Returns true for a store query from another node, which authenticates with its certificate (C2). Leaving this check
  * to the handler would let an unauthenticated caller send a whole message first.
  */
-function isPeers(path: string, call: ServerInterceptingCallInterface): boolean {
+function isPeerCall(path: string, call: ServerInterceptingCallInterface): boolean {
   if (path !== storesService.Compare.path) return false;
   const { encrypted } = connectionOf(streamOf(call).session?.socket ?? {});
   return encrypted !== true || call.getAuthContext().sslPeerCertificate !== undefined;
@@ -112,7 +112,7 @@ class GatedCall {
   readonly #call: ServerInterceptingCallInterface;
   readonly #stream: ServerHttp2Stream;
   readonly #options: GrpcGateOptions;
-  #pass: Pass | undefined;
+  #auth: AuthContext | undefined;
 
   constructor(path: string, call: ServerInterceptingCallInterface, options: GrpcGateOptions) {
     this.#path = path;
@@ -129,12 +129,12 @@ class GatedCall {
         start({
           onReceiveMetadata: (metadata, next) => {
             this.#admit(metadata).then(
-              (pass) => {
+              (auth) => {
                 if (this.#stream.closed || this.#stream.destroyed || this.#stream.headersSent) return;
-                this.#pass = pass;
-                passes.set(metadata, pass);
-                if (pass.allowance !== undefined) this.#chargeDecoding(pass.allowance, metadata);
-                if (isStream) this.#endWith(pass, metadata);
+                this.#auth = auth;
+                authContexts.set(metadata, auth);
+                if (auth.cpuBudget !== undefined) this.#chargeDecoding(auth.cpuBudget, metadata);
+                if (isStream) this.#endWith(auth, metadata);
                 next(metadata);
               },
               (error: unknown) => this.#refuse(error, metadata),
@@ -146,7 +146,7 @@ class GatedCall {
             const proceed = (): void => {
               if (this.#isStillAllowed()) next();
             };
-            const confirmation = action === undefined ? undefined : this.#pass?.authorize?.confirm?.();
+            const confirmation = action === undefined ? undefined : this.#auth?.authorize?.confirm?.();
             if (confirmation === undefined) proceed();
             else confirmation.then(proceed).catch((error: unknown) => this.#refuse(error));
           },
@@ -154,8 +154,8 @@ class GatedCall {
     });
   }
 
-  async #admit(metadata: Metadata): Promise<Pass> {
-    const { gate, strangers } = this.#options;
+  async #admit(metadata: Metadata): Promise<AuthContext> {
+    const { gate, unauthenticated } = this.#options;
     const rawHeaders = ["host", this.#call.getHost()];
     for (const [name, values] of Object.entries(metadata.toJSON()))
       if (name !== "host") rawHeaders.push(name, values.join(","));
@@ -169,38 +169,38 @@ class GatedCall {
       connection,
       name: this.#name,
     };
-    const pass = gate.admit(request, await gate.check(request), NO_BODY);
-    if (session !== undefined) allowances.set(session, pass.allowance);
-    if (pass.allowance?.isExhausted === true) throw allowanceExhausted();
-    strangers.trust(connection, ownerOf(pass));
+    const auth = gate.admit(request, await gate.check(request), NO_BODY);
+    if (session !== undefined) cpuBudgets.set(session, auth.cpuBudget);
+    if (auth.cpuBudget?.isExhausted === true) throw cpuBudgetExhausted();
+    unauthenticated.trust(connection, ownerOf(auth));
     const rule = RULES.get(this.#path);
     if (rule === undefined)
       throw new CoveyError("AccessDeniedException", `calls to ${this.#path} are not allowed`);
-    if (rule.action !== undefined) pass.authorize?.({ action: rule.action, resource: "*" });
-    return pass;
+    if (rule.action !== undefined) auth.authorize?.({ action: rule.action, resource: "*" });
+    return auth;
   }
 
   /**
    * Wraps the deserializer to charge its CPU time, because grpc-js decodes a message before any interceptor sees it
    * (W9).
    */
-  #chargeDecoding(allowance: Allowance, metadata: Metadata): void {
+  #chargeDecoding(cpuBudget: CpuBudget, metadata: Metadata): void {
     const call = this.#call as unknown as { handler: { deserialize(bytes: Buffer): unknown } };
     const { handler } = call;
     let refusal: CoveyError | undefined;
     const deserialize = (bytes: Buffer): unknown => {
-      if (refusal === undefined && !allowance.admitDecoding()) {
+      if (refusal === undefined && !cpuBudget.admitDecoding()) {
         // Earlier calls on a pipeline lose their responses, so their outcome is unknown.
-        refusal = allowanceExhausted(this.#name === "Pipeline" ? "unknown" : "none");
+        refusal = cpuBudgetExhausted(this.#name === "Pipeline" ? "unknown" : "none");
         this.#refuse(refusal, metadata);
       }
       if (refusal !== undefined) throw refusal;
-      allowance.charge(MESSAGE_MS);
-      allowance.start();
+      cpuBudget.charge(MESSAGE_MS);
+      cpuBudget.start();
       try {
         return handler.deserialize(bytes);
       } finally {
-        allowance.stop();
+        cpuBudget.stop();
       }
     };
     call.handler = { ...handler, deserialize };
@@ -214,8 +214,8 @@ class GatedCall {
     const action = RULES.get(this.#path)?.action;
     if (action === undefined) return true;
     try {
-      if (this.#pass?.renew() !== true) throw passEnded();
-      this.#pass.authorize?.({ action, resource: "*" });
+      if (this.#auth?.renew() !== true) throw authRevoked();
+      this.#auth.authorize?.({ action, resource: "*" });
       return true;
     } catch (error) {
       this.#refuse(error);
@@ -241,15 +241,15 @@ class GatedCall {
     if (session?.destroyed === false && gate.mustClose(connectionOf(session.socket))) session.close();
   }
 
-  #endWith(pass: Pass, metadata: Metadata): void {
+  #endWith(auth: AuthContext, metadata: Metadata): void {
     const { clock } = this.#options;
     let stop = clock.every(RENEWAL_MS, () => {
-      if (pass.renew()) return;
+      if (auth.renew()) return;
       stop();
       stop = clock.after(ENDING_MS, () => this.#stream.destroy());
-      const end = endings.get(metadata);
+      const end = cleanups.get(metadata);
       if (end !== undefined) end();
-      else this.#call.sendStatus(serviceError(passEnded()));
+      else this.#call.sendStatus(serviceError(authRevoked()));
     });
     this.#stream.once("close", () => stop());
   }

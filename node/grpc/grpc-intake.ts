@@ -16,12 +16,12 @@ import {
   type ServerHttp2Stream,
 } from "node:http2";
 import type { Clock } from "../../core/clock.js";
-import { Strangers } from "../../core/connections/strangers.js";
+import { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import { throttled } from "../../core/errors.js";
 import { OPERATION_ID_METADATA } from "../../proto/services.js";
 import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import type { MemoryShare } from "../memory/memory-share.js";
-import { allowanceOn } from "./grpc-gate.js";
+import { cpuBudgetOn } from "./grpc-gate.js";
 import { screenCalls } from "./call-screen.js";
 import { GrpcConnections } from "./grpc-connections.js";
 import { MessageFraming } from "./message-framing.js";
@@ -61,7 +61,7 @@ const PIECE_MS = 0.01;
 const SWEEP_MS = 1_000;
 
 export class GrpcIntake {
-  readonly strangers: Strangers;
+  readonly unauthenticated: UnauthenticatedConnections;
   readonly #options: IntakeOptions;
   readonly #connections: GrpcConnections;
   readonly #streams = new Set<WatchedStream>();
@@ -70,22 +70,26 @@ export class GrpcIntake {
   constructor(options: IntakeOptions) {
     this.#options = options;
     const { connectionsMax, isMember } = options;
-    const isMembers = (session: Http2Session): boolean => isMember(remoteOf(session));
+    const isMemberSession = (session: Http2Session): boolean => isMember(remoteOf(session));
     // Allow one extra, for the new connection that evicts another.
-    this.strangers = new Strangers(connectionsMax + 1);
-    this.#connections = new GrpcConnections({ connectionsMax, isMembers, strangers: this.strangers });
+    this.unauthenticated = new UnauthenticatedConnections(connectionsMax + 1);
+    this.#connections = new GrpcConnections({
+      connectionsMax,
+      isMemberSession,
+      unauthenticated: this.unauthenticated,
+    });
   }
 
   /** Starts monitoring a server. Call it immediately after the server starts listening. */
   start(server: Server): void {
     for (const http2Server of http2ServersOf(server)) {
-      this.strangers.watch(http2Server);
+      this.unauthenticated.watch(http2Server);
       http2Server.on("session", (session) => {
         this.#connections.add(session);
-        if (!this.#options.hasGate && !session.destroyed) this.strangers.trust(session.socket);
+        if (!this.#options.hasGate && !session.destroyed) this.unauthenticated.trust(session.socket);
       });
       http2Server.on("stream", (stream, headers) => this.#watch(stream, headers));
-      screenCalls(http2Server, this.strangers, this.#options.clock);
+      screenCalls(http2Server, this.unauthenticated, this.#options.clock);
     }
     const { clock, receiveTimeoutMs, sendTimeoutMs } = this.#options;
     const sweepMs = Math.min(SWEEP_MS, receiveTimeoutMs, sendTimeoutMs);
@@ -107,12 +111,13 @@ export class GrpcIntake {
     const attempt = attemptOf(path, headers);
     const from = path.startsWith(PEER_PATHS) ? "peers" : "clients";
     // Without TLS, nodes have no certificate to authenticate with.
-    if (from === "peers" && stream.session?.encrypted === false) this.strangers.trust(stream.session.socket);
+    if (from === "peers" && stream.session?.encrypted === false)
+      this.unauthenticated.trust(stream.session.socket);
     if (from === "clients" && this.#connections.hasTooManyCalls(stream))
       return refuse(stream, attempt, "open calls");
     if (!this.#connections.begin(stream, from)) return refuse(stream, attempt, "open connections");
     const owner = (): string | undefined =>
-      stream.session && this.strangers.ownerOf(stream.session.socket ?? {});
+      stream.session && this.unauthenticated.ownerOf(stream.session.socket ?? {});
     const watched = new WatchedStream(stream, { kind: kindOf(path), attempt, owner }, this.#options);
     this.#streams.add(watched);
     stream.once("close", () => {
@@ -161,7 +166,7 @@ class WatchedStream {
   readonly #options: IntakeOptions;
   readonly #remote: string;
   readonly #onData = (bytes: Buffer): void => this.#received(bytes);
-  #isMembers = false;
+  #isMember = false;
   readonly #framing = new MessageFraming();
   #memory: MemoryShare | undefined;
   #heldBytes = 0;
@@ -184,7 +189,7 @@ class WatchedStream {
   }
 
   expire(nowMs: number): void {
-    if (this.#isLeftAlone()) return;
+    if (this.#isExempt()) return;
     const { receiveTimeoutMs, sendTimeoutMs } = this.#options;
     if (!this.#stream.writableNeedDrain) this.#sendingMs = undefined;
     else this.#sendingMs ??= nowMs;
@@ -199,7 +204,7 @@ class WatchedStream {
   }
 
   #received(bytes: Buffer): void {
-    if (this.#stream.closed || this.#isLeftAlone()) return;
+    if (this.#stream.closed || this.#isExempt()) return;
     const { finished } = this.#framing;
     this.#framing.read(bytes);
     const { unfinishedBytes } = this.#framing;
@@ -218,20 +223,20 @@ class WatchedStream {
 
   #chargePiece(): void {
     const { session } = this.#stream;
-    const allowance = session && allowanceOn(session);
-    allowance?.charge(PIECE_MS);
-    if (allowance?.isExhausted === true) session?.destroy();
+    const cpuBudget = session && cpuBudgetOn(session);
+    cpuBudget?.charge(PIECE_MS);
+    if (cpuBudget?.isExhausted === true) session?.destroy();
   }
 
   /** Returns true once the stream is known to come from a cluster member. */
-  #isLeftAlone(): boolean {
-    if (this.#kind !== "peer" || this.#isMembers) return this.#isMembers;
-    this.#isMembers = this.#options.isMember(this.#remote);
-    if (this.#isMembers) {
+  #isExempt(): boolean {
+    if (this.#kind !== "peer" || this.#isMember) return this.#isMember;
+    this.#isMember = this.#options.isMember(this.#remote);
+    if (this.#isMember) {
       this.#stream.off("data", this.#onData);
       this.#hold(0);
     }
-    return this.#isMembers;
+    return this.#isMember;
   }
 
   /** Sets the memory charged for this stream to `bytes`. Returns false if that does not fit. */
@@ -255,8 +260,8 @@ export function remoteOf(session: Http2Session | undefined): string {
 /** Ends a call with a ThrottlingException, as a handler would. Any further data is discarded. */
 function refuse(stream: ServerHttp2Stream, attempt: RequestAttempt, what: string): void {
   if (stream.closed) return;
-  const isAnswered = stream.headersSent;
-  if (!isAnswered) {
+  const hasResponded = stream.headersSent;
+  if (!hasResponded) {
     const { code, details, metadata } = serviceError(errorOfAttempt(attempt, throttled(what)));
     stream.respond(
       {
@@ -269,7 +274,7 @@ function refuse(stream: ServerHttp2Stream, attempt: RequestAttempt, what: string
       { endStream: true },
     );
   }
-  stream.close(isAnswered ? constants.NGHTTP2_ENHANCE_YOUR_CALM : constants.NGHTTP2_NO_ERROR);
+  stream.close(hasResponded ? constants.NGHTTP2_ENHANCE_YOUR_CALM : constants.NGHTTP2_NO_ERROR);
 }
 
 /** Returns the internal HTTP/2 servers of grpc-js, which has no public way to observe an incomplete message. */

@@ -92,7 +92,9 @@ export function createGrpcServer(options: GrpcServerOptions): GrpcServer {
       const { tls, intake, bareMethods } = options;
       if (bareMethods !== undefined) for (const one of http2ServersOf(server)) serveBare(one, bareMethods);
       if (tls !== undefined)
-        acceptors = http2ServersOf(server).map((one) => new TlsAcceptor(one, tls, "h2", intake?.strangers));
+        acceptors = http2ServersOf(server).map(
+          (one) => new TlsAcceptor(one, tls, "h2", intake?.unauthenticated),
+        );
       intake?.start(server);
       return bound;
     },
@@ -137,7 +139,7 @@ function shutDown(server: Server, options: GrpcServerOptions): Promise<void> {
     const cancel = options.clock.after(options.shutdownGraceMs, () => {
       server.forceShutdown();
       // The socket of a session that has ended stays open until the other end closes it.
-      options.intake?.strangers.closeAll();
+      options.intake?.unauthenticated.closeAll();
     });
     server.tryShutdown((error) => {
       cancel();

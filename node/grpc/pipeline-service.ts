@@ -14,11 +14,11 @@ import type { covey } from "../../proto/generated/covey.js";
 import { FRAME_CALLS_MAX } from "../../proto/services.js";
 import { errorOfAttempt, type RequestAttempt } from "../attempt.js";
 import { parseInput } from "../http/input.js";
-import { holdAnswer } from "../memory/held-answer.js";
+import { holdResponse } from "../memory/held-response.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
-import { allowanceExhausted } from "../security/allowance.js";
-import { onPassEnd, passOf } from "./grpc-gate.js";
-import { ownerOf, passEnded, type Pass } from "../security/pass.js";
+import { cpuBudgetExhausted } from "../security/cpu-budget.js";
+import { onAuthRevoked, authOf } from "./grpc-gate.js";
+import { ownerOf, authRevoked, type AuthContext } from "../security/auth-context.js";
 import { CallSession } from "./call-session.js";
 import type { ClusterView } from "./cluster-view.js";
 import type { CallRunner } from "./call-runner.js";
@@ -32,7 +32,7 @@ type Stream = ServerDuplexStream<Frame, Replies>;
 
 export interface PipelineOptions {
   readonly runner: CallRunner;
-  readonly cluster: Pick<ClusterView, "nodeId" | "epoch" | "proposerOf">;
+  readonly cluster: Pick<ClusterView, "nodeId" | "epoch" | "leaderOf">;
   readonly clock: Clock;
   /** The memory account that calls and replies are charged to. */
   readonly memory: MemoryAccount;
@@ -70,8 +70,8 @@ export class PipelineHandler {
 class PipelineStream {
   readonly #stream: Stream;
   readonly #options: PipelineOptions;
-  readonly #pass: Pass | undefined;
-  readonly #memory: Pick<MemoryAccount, "messages" | "answers">;
+  readonly #auth: AuthContext | undefined;
+  readonly #memory: Pick<MemoryAccount, "messages" | "responses">;
   readonly #onClosed: () => void;
   #replies: Reply[] = [];
   /** Memory charged for undelivered replies. `#heldForFrame` is the part that is not yet in a frame. */
@@ -89,12 +89,15 @@ class PipelineStream {
 
   constructor(stream: Stream, options: PipelineOptions, onClosed: () => void) {
     this.#stream = stream;
-    this.#pass = passOf(stream);
-    const owner = ownerOf(this.#pass);
-    this.#memory = { messages: options.memory.messages.of(owner), answers: options.memory.answers.of(owner) };
+    this.#auth = authOf(stream);
+    const owner = ownerOf(this.#auth);
+    this.#memory = {
+      messages: options.memory.messages.of(owner),
+      responses: options.memory.responses.of(owner),
+    };
     // Drain instead of aborting. A write that lost its reply would be retried in the next session, possibly as another
     // principal (A5).
-    onPassEnd(stream, () => this.drain(passEnded()));
+    onAuthRevoked(stream, () => this.drain(authRevoked()));
     this.#options = options;
     this.#onClosed = onClosed;
     stream.on("data", (frame: Frame) => this.#onFrame(frame));
@@ -115,18 +118,18 @@ class PipelineStream {
   }
 
   #onFrame(frame: Frame): void {
-    if (this.#pass?.renew() === false) this.#refusal ??= passEnded();
+    if (this.#auth?.renew() === false) this.#refusal ??= authRevoked();
     const calls = frame.calls ?? [];
     if (calls.length > FRAME_CALLS_MAX) {
       const message = `a frame has more than ${FRAME_CALLS_MAX} calls`;
       return this.#abort(new CoveyError("ValidationException", message, { outcome: "unknown" }));
     }
-    const allowance = this.#pass?.allowance;
+    const cpuBudget = this.#auth?.cpuBudget;
     for (const call of calls) {
-      if (allowance?.admitJudging() === false) return this.#abort(allowanceExhausted("unknown"));
-      allowance?.start();
+      if (cpuBudget?.admitParsing() === false) return this.#abort(cpuBudgetExhausted("unknown"));
+      cpuBudget?.start();
       this.#onCall(call);
-      allowance?.stop();
+      cpuBudget?.stop();
     }
     this.#callsSincePause += Math.max(1, calls.length);
     if (this.#callsSincePause >= FRAME_CALLS_MAX) this.#pauseForOthers();
@@ -156,7 +159,7 @@ class PipelineStream {
       this.#fail(call, throttled("calls on this stream"));
       return;
     }
-    const { messages, answers } = this.#memory;
+    const { messages, responses } = this.#memory;
     const callBytes = call.body?.length ?? 0;
     if (!messages.fits(callBytes)) {
       this.#fail(call, throttled("memory for calls"));
@@ -170,11 +173,11 @@ class PipelineStream {
         ...attemptOf(call),
         input: () => parseInput(call.body as Buffer),
         output: (body, input) => {
-          this.#hold(holdAnswer(answers, body.length, call.operation!, input));
+          this.#hold(holdResponse(responses, body.length, call.operation!, input));
           return body;
         },
         session,
-        pass: this.#pass,
+        auth: this.#auth,
         timeoutMs: call.timeoutMs ?? 0,
       })
       .then(
@@ -188,7 +191,7 @@ class PipelineStream {
         (thrown: CoveyError) => {
           const error = errorMessage(thrown);
           // A failed condition can return items.
-          this.#hold(holdAnswer(answers, error.details?.length ?? 0));
+          this.#hold(holdResponse(responses, error.details?.length ?? 0));
           this.#finish({ id: call.id!, error }, call);
         },
       );
@@ -202,11 +205,10 @@ class PipelineStream {
   #finish(reply: Reply, call: Call): void {
     this.#inFlight--;
     this.#memory.messages.release(call.body?.length ?? 0);
-    const partition = call.proposerOfPartition;
+    const partition = call.leaderOfPartition;
     if (typeof partition === "number") {
-      const proposer = this.#options.cluster.proposerOf(partition);
-      if (proposer !== undefined && proposer !== this.#options.cluster.nodeId)
-        reply.proposerNodeId = proposer;
+      const leader = this.#options.cluster.leaderOf(partition);
+      if (leader !== undefined && leader !== this.#options.cluster.nodeId) reply.leaderNodeId = leader;
     }
     this.#reply(reply);
   }
@@ -254,7 +256,7 @@ class PipelineStream {
 
   #release(bytes: number): void {
     this.#heldBytes -= bytes;
-    this.#memory.answers.release(bytes);
+    this.#memory.responses.release(bytes);
   }
 
   #closeWhenDone(): void {

@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { constants, deflate, gunzip, gzip, inflate } from "node:zlib";
 import { CoveyError, quoted } from "../../core/errors.js";
 import type { MemoryShare } from "../memory/memory-share.js";
-import type { Allowance } from "../security/allowance.js";
+import type { CpuBudget } from "../security/cpu-budget.js";
 import { RequestTooLarge } from "./request-body.js";
 
 /** "deflate" means the zlib format of RFC 1950, which wraps the deflated data in a header and a checksum. */
@@ -28,7 +28,7 @@ const BYTES_PER_MS = 1_000_000;
 /** The memory share and CPU budget that decompression is charged to. */
 interface Accounts {
   readonly memory: MemoryShare;
-  readonly allowance: Allowance | undefined;
+  readonly cpuBudget: CpuBudget | undefined;
 }
 
 /**
@@ -72,10 +72,10 @@ async function unpack(
   body: Buffer,
   coding: Coding,
   bytesMax: number,
-  { memory, allowance }: Accounts,
+  { memory, cpuBudget }: Accounts,
 ): Promise<Buffer | undefined> {
   memory.take(bytesMax);
-  allowance?.charge(bytesMax / BYTES_PER_MS);
+  cpuBudget?.charge(bytesMax / BYTES_PER_MS);
   let unpacked: Buffer | undefined;
   try {
     // Use one chunk of the full size, because small chunks fragment the heap and the OS never gets that memory back.

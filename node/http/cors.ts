@@ -18,10 +18,10 @@ export function preflightHeaders(requested: {
   readonly "access-control-request-headers"?: string | undefined;
   readonly "access-control-request-method"?: string | undefined;
 }): string[] {
-  const answer = ["Access-Control-Max-Age", String(PREFLIGHT_AGE_SECONDS)];
+  const response = ["Access-Control-Max-Age", String(PREFLIGHT_AGE_SECONDS)];
   const headers = requested["access-control-request-headers"];
-  if (headers) answer.push("Access-Control-Allow-Headers", headers);
+  if (headers) response.push("Access-Control-Allow-Headers", headers);
   const method = requested["access-control-request-method"];
-  if (method) answer.push("Access-Control-Allow-Methods", method);
-  return answer;
+  if (method) response.push("Access-Control-Allow-Methods", method);
+  return response;
 }

@@ -10,35 +10,35 @@ import type { IamApi } from "../../access/iam/iam-api.js";
 import { UNVERIFIED_SCOPE } from "../../access/signatures/client-scope.js";
 import { requireSignature } from "../../access/signatures/signature-presence.js";
 import type { Clock } from "../../core/clock.js";
-import type { Strangers } from "../../core/connections/strangers.js";
+import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import { CoveyError } from "../../core/errors.js";
 import type { TracePart } from "../../core/request-trace.js";
 import type { Database } from "../../database/database.js";
 import type { Logger } from "../logging.js";
-import { holdAnswer } from "../memory/held-answer.js";
+import { holdResponse } from "../memory/held-response.js";
 import type { MemoryAccount } from "../memory/memory-account.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import type { RequestMetrics, RequestRecorder } from "../metrics/request-metrics.js";
 import { errorForClient, OperationRunner } from "../operation-runner.js";
 import type { PageGuard } from "../page-guard.js";
-import { allowanceExhausted } from "../security/allowance.js";
+import { cpuBudgetExhausted } from "../security/cpu-budget.js";
 import type { Authentication, Connection, Gate, GateRequest } from "../security/gate.js";
-import { ownerOf, type Pass } from "../security/pass.js";
+import { ownerOf, type AuthContext } from "../security/auth-context.js";
 import type { RequestTracer } from "../tracing/request-tracer.js";
 import { acceptedCoding } from "./accepted-coding.js";
 import { compressBody, decodeBody } from "./compression.js";
 import { DEFAULT_JSON_TYPE, JSON_1_1, jsonType } from "./content-type.js";
 import { corsHeaders, preflightHeaders } from "./cors.js";
-import { errorAnswer } from "./error-body.js";
-import { answerForm, formFailure, isForm } from "./form-requests.js";
+import { errorResponse } from "./error-body.js";
+import { handleForm, formFailure, isForm } from "./form-requests.js";
 import { parseInput } from "./input.js";
 import type { HttpLimits } from "./limits.js";
 import { readBody, RequestAborted, RequestTooLarge } from "./request-body.js";
 import { readRequestHeaders, type RequestHeaders } from "./request-headers.js";
 import { RequestIds } from "./request-id.js";
-import { deliverAnswer } from "./answer-delivery.js";
+import { deliverResponse } from "./response-delivery.js";
 import { ResponseDate } from "./response-date.js";
-import type { Answer, Reply } from "./response.js";
+import type { HttpResponse, Reply } from "./response.js";
 import { SdkAttempts, type SdkAttempt } from "./sdk-attempts.js";
 import { Targets, unknownTargetMessage, type Target } from "./targets.js";
 
@@ -56,7 +56,7 @@ export interface HandlerOptions {
   readonly limits: HttpLimits;
   /** The memory account that requests and responses are charged to. */
   readonly memory: MemoryAccount;
-  readonly strangers: Strangers;
+  readonly unauthenticated: UnauthenticatedConnections;
   readonly authentication: Authentication;
   /** Required with `verify`. */
   readonly gate?: Gate | undefined;
@@ -86,7 +86,7 @@ interface Exchange {
   readonly operation: string | undefined;
   /** Present for IAM and STS requests. */
   readonly iam: HandlerOptions["iam"];
-  pass: Pass | undefined;
+  auth: AuthContext | undefined;
   attempt: SdkAttempt | undefined;
   /** The JSON request, once parsed. */
   input: unknown;
@@ -142,33 +142,33 @@ export class DynamoDbHandler {
     const headers = readRequestHeaders(request.rawHeaders);
     if (request.method === "POST") {
       void this.#postFrom(request, headers).then((reply) => {
-        if (reply !== undefined) deliverAnswer(request, response, reply, this.#options);
+        if (reply !== undefined) deliverResponse(request, response, reply, this.#options);
       });
     } else {
       const requestId = this.#requestIds.next();
-      const deliver = (plain: Answer): void => {
+      const deliver = (plain: HttpResponse): void => {
         const reply = {
           requestId,
           date: this.#date.now(),
-          answer: this.#final(headers, plain),
+          response: this.#final(headers, plain),
           heldBytes: 0,
         };
-        deliverAnswer(request, response, reply, this.#options);
+        deliverResponse(request, response, reply, this.#options);
       };
-      const plain = this.#plainAnswer(request, headers);
+      const plain = this.#plainResponse(request, headers);
       if (plain !== undefined) deliver(plain);
       else void this.#localNodes(request, headers, requestId).then(deliver);
     }
   }
 
   #postFrom(request: IncomingMessage, headers: RequestHeaders): Promise<Reply | undefined> {
-    const { limits, strangers } = this.#options;
+    const { limits, unauthenticated } = this.#options;
     return this.post({
       headers,
       url: request.url ?? "/",
       connection: request.socket,
       readBody: (memory) =>
-        readBody(request, headers.contentLength, limits.requestBytesMax, { memory, strangers }),
+        readBody(request, headers.contentLength, limits.requestBytesMax, { memory, unauthenticated }),
     });
   }
 
@@ -184,7 +184,7 @@ export class DynamoDbHandler {
       post,
       operation: target?.operation,
       iam: isForm(headers) ? this.#options.iam : undefined,
-      pass: undefined,
+      auth: undefined,
       attempt: undefined,
       input: undefined,
       requestId,
@@ -192,15 +192,15 @@ export class DynamoDbHandler {
       trace: this.#options.tracer?.begin(target?.operation ?? "unknown", requestId, headers.traceparent),
     };
     const recorder = target?.recorder ?? this.#targets.unknown;
-    const { memory, gate, strangers } = this.#options;
+    const { memory, gate, unauthenticated } = this.#options;
     // Until the signature is verified, charge the body to the principal that authenticated the connection (W10).
-    const requests = gate ? memory.requests.of(strangers.ownerOf(post.connection)) : memory.requests;
+    const requests = gate ? memory.requests.of(unauthenticated.ownerOf(post.connection)) : memory.requests;
     let owner: string | undefined;
     let bytesTaken = 0;
     let bytesUnpacked = 0;
     let heldBytes: number;
     let problem: string | undefined;
-    let answer: Answer;
+    let response: HttpResponse;
     try {
       const refusal = this.#refusal(headers);
       if (refusal !== undefined) throw refusal;
@@ -211,25 +211,30 @@ export class DynamoDbHandler {
       const read = post.readBody(requests);
       let body = read instanceof Promise ? await read : read;
       bytesTaken = body.length;
-      exchange.pass = head && gate.admit(head, claim, body);
-      owner = ownerOf(exchange.pass);
-      strangers.trust(post.connection, owner);
-      const allowance = exchange.pass?.allowance;
+      exchange.auth = head && gate.admit(head, claim, body);
+      owner = ownerOf(exchange.auth);
+      unauthenticated.trust(post.connection, owner);
+      const cpuBudget = exchange.auth?.cpuBudget;
       if (headers.contentEncoding !== undefined) {
-        if (allowance?.admitDecoding() === false) throw allowanceExhausted();
+        if (cpuBudget?.admitDecoding() === false) throw cpuBudgetExhausted();
         const plain = await decodeBody(body, headers.contentEncoding, requestBytesMax, {
           memory: memory.unpacked.of(owner),
-          allowance,
+          cpuBudget,
         });
         if (plain !== body) bytesUnpacked = plain.length;
         body = plain;
       }
-      if (allowance?.admitJudging() === false) throw allowanceExhausted();
-      allowance?.start();
-      const answering = this.#answer(exchange, target, body);
-      allowance?.stop();
-      answer = await answering;
-      heldBytes = holdAnswer(memory.answers.of(owner), answer.body.length, target?.operation, exchange.input);
+      if (cpuBudget?.admitParsing() === false) throw cpuBudgetExhausted();
+      cpuBudget?.start();
+      const responding = this.#respond(exchange, target, body);
+      cpuBudget?.stop();
+      response = await responding;
+      heldBytes = holdResponse(
+        memory.responses.of(owner),
+        response.body.length,
+        target?.operation,
+        exchange.input,
+      );
     } catch (thrown) {
       if (thrown instanceof RequestAborted) {
         recorder.countError(thrown.name);
@@ -237,16 +242,16 @@ export class DynamoDbHandler {
         return undefined;
       }
       problem = thrown instanceof Error ? thrown.name : "unknown";
-      answer = this.#closingFloods(post.connection, this.#failure(exchange, recorder, thrown));
+      response = this.#closeIfFlooding(post.connection, this.#failure(exchange, recorder, thrown));
       // A failed condition can return items.
-      heldBytes = holdAnswer(memory.answers.of(owner), answer.body.length);
+      heldBytes = holdResponse(memory.responses.of(owner), response.body.length);
     } finally {
       requests.release(bytesTaken);
       if (bytesUnpacked > 0) memory.unpacked.of(owner).release(bytesUnpacked);
     }
     recorder.observeMs(this.#options.clock.monotonicMs() - exchange.startMs);
     exchange.trace?.end(problem);
-    return { requestId, date: this.#date.now(), answer: this.#final(headers, answer), heldBytes, owner };
+    return { requestId, date: this.#date.now(), response: this.#final(headers, response), heldBytes, owner };
   }
 
   /** Counts a request whose client disconnected before sending all of it. */
@@ -266,11 +271,15 @@ export class DynamoDbHandler {
   }
 
   /** Runs the checks in DynamoDB's order, then executes the request. Errors from both propagate. */
-  #answer(exchange: Exchange, target: Target | undefined, body: Buffer): Answer | Promise<Answer> {
+  #respond(
+    exchange: Exchange,
+    target: Target | undefined,
+    body: Buffer,
+  ): HttpResponse | Promise<HttpResponse> {
     const { headers, url } = exchange.post;
     if (exchange.iam !== undefined) {
       if (this.#options.authentication === "any") requireSignature(headers, url);
-      return answerForm(exchange.iam, body, exchange);
+      return handleForm(exchange.iam, body, exchange);
     }
     const contentType = jsonType(headers.contentType);
     if (contentType === undefined && body.length > 0) return UNKNOWN_PAGE;
@@ -285,7 +294,12 @@ export class DynamoDbHandler {
     return this.#execute(exchange, target, input, contentType ?? DEFAULT_JSON_TYPE);
   }
 
-  async #execute(exchange: Exchange, target: Target, input: unknown, contentType: string): Promise<Answer> {
+  async #execute(
+    exchange: Exchange,
+    target: Target,
+    input: unknown,
+    contentType: string,
+  ): Promise<HttpResponse> {
     const { operationId, retry } = this.#attemptOf(exchange);
     exchange.input = input;
     const body = await this.#runner.run({
@@ -293,7 +307,7 @@ export class DynamoDbHandler {
       operationId,
       retry,
       input,
-      pass: exchange.pass,
+      auth: exchange.auth,
       // The timeout starts when the body is complete, because uploads have their own time limit.
       arrivedMs: this.#options.arrivedMs(),
       timeoutMs: undefined,
@@ -304,17 +318,21 @@ export class DynamoDbHandler {
   }
 
   #attemptOf(exchange: Exchange): SdkAttempt {
-    const { operation, post, pass } = exchange;
-    const scope = pass?.scope ?? (this.#options.authentication === "verify" ? UNVERIFIED_SCOPE : undefined);
+    const { operation, post, auth } = exchange;
+    const scope = auth?.scope ?? (this.#options.authentication === "verify" ? UNVERIFIED_SCOPE : undefined);
     return (exchange.attempt ??= this.#attempts.begin(operation, post.headers, scope));
   }
 
   /** Closes the connection after the response if too many signatures have failed (W3). */
-  #closingFloods(connection: Connection, refusal: Answer): Answer {
+  #closeIfFlooding(connection: Connection, refusal: HttpResponse): HttpResponse {
     return this.#options.gate?.mustClose(connection) === true ? { ...refusal, headers: CLOSE } : refusal;
   }
 
-  #maybeCompressed(headers: RequestHeaders, contentType: string, body: Uint8Array): Answer | Promise<Answer> {
+  #maybeCompressed(
+    headers: RequestHeaders,
+    contentType: string,
+    body: Uint8Array,
+  ): HttpResponse | Promise<HttpResponse> {
     const { httpGzipBytesMin } = this.#options.limits;
     const { acceptEncoding } = headers;
     const worthIt = httpGzipBytesMin > 0 && body.length >= httpGzipBytesMin;
@@ -328,7 +346,7 @@ export class DynamoDbHandler {
     }));
   }
 
-  #failure(exchange: Exchange, recorder: RequestRecorder, thrown: unknown): Answer {
+  #failure(exchange: Exchange, recorder: RequestRecorder, thrown: unknown): HttpResponse {
     const contentType = jsonType(exchange.post.headers.contentType) ?? DEFAULT_JSON_TYPE;
     if (thrown instanceof RequestTooLarge) {
       recorder.countError(thrown.name);
@@ -342,7 +360,7 @@ export class DynamoDbHandler {
     const error = this.#attempts.failed({ ...this.#attemptOf(exchange), input: exchange.input }, cause);
     recorder.countError(error.code);
     if (exchange.iam !== undefined) return formFailure(error, exchange.requestId);
-    return { ...errorAnswer(error), contentType, headers: NO_HEADERS };
+    return { ...errorResponse(error), contentType, headers: NO_HEADERS };
   }
 
   #errorForClient(requestId: string, { target }: RequestHeaders, thrown: unknown): CoveyError {
@@ -353,7 +371,7 @@ export class DynamoDbHandler {
    * Responds to non-POST requests, which come from browsers and load balancers. Returns undefined for `/localnodes`,
    * which may have to wait for the gate.
    */
-  #plainAnswer(request: IncomingMessage, headers: RequestHeaders): Answer | undefined {
+  #plainResponse(request: IncomingMessage, headers: RequestHeaders): HttpResponse | undefined {
     const path = request.url ?? "/";
     const isRead = request.method === "GET" || request.method === "HEAD";
     // Skip the host check, because load balancers use their own host names and this page reveals nothing. The trailing
@@ -361,36 +379,40 @@ export class DynamoDbHandler {
     if (isRead && path === "/") return text(200, "text/plain", `healthy: ${headers.host ?? ""} `);
     const refusal = this.#refusal(headers);
     if (refusal !== undefined)
-      return { ...errorAnswer(refusal), contentType: DEFAULT_JSON_TYPE, headers: NO_HEADERS };
+      return { ...errorResponse(refusal), contentType: DEFAULT_JSON_TYPE, headers: NO_HEADERS };
     if (request.method === "OPTIONS" && headers.origin !== undefined) {
       return text(200, "text/plain", "", preflightHeaders(request.headers));
     }
     return isRead && path === "/localnodes" ? undefined : UNKNOWN_PAGE;
   }
 
-  async #localNodes(request: IncomingMessage, headers: RequestHeaders, requestId: string): Promise<Answer> {
-    const { gate, strangers, liveNodes } = this.#options;
+  async #localNodes(
+    request: IncomingMessage,
+    headers: RequestHeaders,
+    requestId: string,
+  ): Promise<HttpResponse> {
+    const { gate, unauthenticated, liveNodes } = this.#options;
     const { method = "", url = "", rawHeaders, socket: connection } = request;
     try {
       const head = { method, url, rawHeaders, services: DYNAMODB, connection, name: url, requestId };
-      const pass = gate?.admit(head, await gate.check(head), NO_BODY);
-      strangers.trust(connection, ownerOf(pass));
+      const auth = gate?.admit(head, await gate.check(head), NO_BODY);
+      unauthenticated.trust(connection, ownerOf(auth));
       return text(200, "application/json", JSON.stringify(liveNodes()));
     } catch (thrown) {
       const error = this.#errorForClient(requestId, headers, thrown);
-      const answer = { ...errorAnswer(error), contentType: DEFAULT_JSON_TYPE, headers: NO_HEADERS };
-      return this.#closingFloods(connection, answer);
+      const response = { ...errorResponse(error), contentType: DEFAULT_JSON_TYPE, headers: NO_HEADERS };
+      return this.#closeIfFlooding(connection, response);
     }
   }
 
   /** Adds the CORS and Connection headers, which do not depend on the operation. */
-  #final(headers: RequestHeaders, answer: Answer): Answer {
-    if (headers.origin === undefined && !this.#draining) return answer;
-    const more = [...answer.headers];
+  #final(headers: RequestHeaders, response: HttpResponse): HttpResponse {
+    if (headers.origin === undefined && !this.#draining) return response;
+    const more = [...response.headers];
     const allowed = headers.origin && this.#options.pageGuard.allowedOrigin(headers.origin);
     if (allowed) more.push(...corsHeaders(allowed));
     if (this.#draining && !more.includes("Connection")) more.push(...CLOSE);
-    return { ...answer, headers: more };
+    return { ...response, headers: more };
   }
 }
 
@@ -415,9 +437,9 @@ function text(
   contentType: string,
   body: string,
   headers: readonly string[] = NO_HEADERS,
-): Answer {
+): HttpResponse {
   return { status, contentType, body: Buffer.from(body), headers };
 }
 
 /** DynamoDB's response to any request that is not in its protocol. */
-const UNKNOWN_PAGE: Answer = text(404, "application/xml", "<UnknownOperationException/>\n");
+const UNKNOWN_PAGE: HttpResponse = text(404, "application/xml", "<UnknownOperationException/>\n");

@@ -3,18 +3,18 @@
  * slow, idle and excess connections. Requests are handled by `dynamodb-handler.ts`.
  */
 import type { Server } from "node:http";
-import { Strangers } from "../../core/connections/strangers.js";
+import { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import { closeServer, createHttpServer, listen } from "../listener.js";
 import type { MemoryShare } from "../memory/memory-share.js";
-import { figuresOf } from "../metrics/figures.js";
+import { metricsOf } from "../metrics/collectors.js";
 import type { Metrics } from "../metrics/metrics.js";
 import { DynamoDbHandler, type HandlerOptions } from "./dynamodb-handler.js";
 import { FastPath } from "./fast-path/fast-path.js";
-import { answerUnreadableRequests } from "./unreadable-request.js";
+import { rejectUnreadableRequests } from "./unreadable-request.js";
 import type { NodeTls } from "../tls/node-tls.js";
 import { TlsAcceptor } from "../tls/tls-acceptor.js";
 
-export interface DynamoDbServerOptions extends Omit<HandlerOptions, "metrics" | "strangers"> {
+export interface DynamoDbServerOptions extends Omit<HandlerOptions, "metrics" | "unauthenticated"> {
   readonly metrics: Metrics;
   /** If absent, the server uses plaintext. */
   readonly tls?: NodeTls | undefined;
@@ -33,10 +33,10 @@ export interface DynamoDbServer {
 export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbServer {
   const { clock, limits, metrics } = options;
   // Limit the memory of unverified bodies, because a signature can be verified only once the body is complete (W6).
-  const strangers = new Strangers(limits.httpConnectionsMax, (heldBytes) =>
+  const unauthenticated = new UnauthenticatedConnections(limits.httpConnectionsMax, (heldBytes) =>
     options.authentication === "verify" ? unverifiedBytesMax(options.memory.requests, heldBytes) : Infinity,
   );
-  const handler = new DynamoDbHandler({ ...options, strangers, metrics: metrics.requests });
+  const handler = new DynamoDbHandler({ ...options, unauthenticated, metrics: metrics.requests });
   const server = createHttpServer(
     {
       headersTimeout: limits.httpHeadersTimeoutMs,
@@ -47,12 +47,12 @@ export function createDynamoDbServer(options: DynamoDbServerOptions): DynamoDbSe
     },
     (request, response) => handler.handle(request, response),
   );
-  answerUnreadableRequests(server);
+  rejectUnreadableRequests(server);
   let handedOver = 0;
-  const fastPath = FastPath.before(server, { handler, strangers, clock, limits }, () => handedOver++);
-  const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1", strangers);
-  strangers.watch(server);
-  registerFigures(metrics, server, handler, () => handedOver);
+  const fastPath = FastPath.before(server, { handler, unauthenticated, clock, limits }, () => handedOver++);
+  const acceptor = options.tls && new TlsAcceptor(server, options.tls, "http/1.1", unauthenticated);
+  unauthenticated.watch(server);
+  registerMetrics(metrics, server, handler, () => handedOver);
 
   return {
     start: async (host, port) => {
@@ -76,7 +76,7 @@ function unverifiedBytesMax({ bytesMax, freeBytes }: MemoryShare, heldBytes: num
   return Math.max(bytesMax / 16, Math.min(bytesMax / 2, (3 / 4) * (freeBytes + heldBytes)));
 }
 
-function registerFigures(
+function registerMetrics(
   { registry }: Metrics,
   server: Server,
   handler: DynamoDbHandler,
@@ -89,8 +89,8 @@ function registerFigures(
     socket.once("close", () => connections--);
   });
   server.on("drop", () => refused++);
-  const gauge = figuresOf(registry, "gauge");
-  const counter = figuresOf(registry, "counter");
+  const gauge = metricsOf(registry, "gauge");
+  const counter = metricsOf(registry, "counter");
   counter(
     "covey_http_connections_handed_over_total",
     "Connections moved to the slower node:http path because their requests differ from those of SDKs.",

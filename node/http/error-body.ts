@@ -41,14 +41,14 @@ const FORMS: Readonly<Record<ErrorCode, WireForm>> = {
   InternalServerError: { ...dynamoDb("InternalServerError"), status: 500 },
 };
 
-export interface ErrorAnswer {
+export interface ErrorResponse {
   readonly status: number;
   /** UTF-8 JSON. */
   readonly body: Buffer;
 }
 
 /** Returns the status and body for an error. An empty message is omitted. */
-export function errorAnswer(error: CoveyError): ErrorAnswer {
+export function errorResponse(error: CoveyError): ErrorResponse {
   const { status, type, messageMember } = FORMS[error.code];
   const message = error.message === "" ? {} : { [messageMember]: error.message };
   const body = { __type: type, ...message, ...error.details };

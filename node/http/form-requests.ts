@@ -1,11 +1,11 @@
 /** Requests of the IAM and STS query API, which share the DynamoDB endpoint (U5). */
 import { iamErrorXml, type IamApi } from "../../access/iam/iam-api.js";
-import type { Authorize } from "../../access/need.js";
+import type { Authorize } from "../../access/permission.js";
 import type { CoveyError } from "../../core/errors.js";
-import { unrecognized, type Pass } from "../security/pass.js";
+import { unrecognized, type AuthContext } from "../security/auth-context.js";
 import { RequestTooLarge } from "./request-body.js";
 import type { RequestHeaders } from "./request-headers.js";
-import type { Answer } from "./response.js";
+import type { HttpResponse } from "./response.js";
 
 /** Large enough for the longest policy that IAM accepts, percent-encoded. */
 const FORM_BYTES_MAX = 512 * 1024;
@@ -18,42 +18,42 @@ export function isForm({ target, contentType = "" }: RequestHeaders): boolean {
  * Handles an IAM or STS request. A request without a verified caller runs as the administrator. Rejects with
  * RequestTooLarge.
  */
-export async function answerForm(
+export async function handleForm(
   iam: Pick<IamApi, "handle">,
   body: Buffer,
-  { requestId, pass }: { readonly requestId: string; readonly pass: Pass | undefined },
-): Promise<Answer> {
+  { requestId, auth }: { readonly requestId: string; readonly auth: AuthContext | undefined },
+): Promise<HttpResponse> {
   if (body.length > FORM_BYTES_MAX) throw new RequestTooLarge(FORM_BYTES_MAX);
   const form = new URLSearchParams(body.toString());
   const outcome = await iam.handle({
     form,
     requestId,
-    caller: pass?.caller,
-    authorize: pass && renewing(pass),
+    caller: auth?.caller,
+    authorize: auth && renewing(auth),
   });
   const { service, action: name, auditParameters: parameters, errorCode } = outcome;
-  if (outcome.isChange) pass?.record({ service, name, parameters, errorCode });
-  return xmlAnswer(outcome);
+  if (outcome.isChange) auth?.record({ service, name, parameters, errorCode });
+  return xmlResponse(outcome);
 }
 
 /**
  * Renews the auth context before each permission check. An action waits for the latest identities, and with its
  * original permissions it could undo its caller's revocation (U6).
  */
-function renewing(pass: Pass): Authorize | undefined {
-  const { authorize } = pass;
+function renewing(auth: AuthContext): Authorize | undefined {
+  const { authorize } = auth;
   if (authorize === undefined) return undefined;
-  const renewed: Authorize = (need) => {
-    if (!pass.renew()) throw unrecognized();
-    authorize(need);
+  const renewed: Authorize = (permission) => {
+    if (!auth.renew()) throw unrecognized();
+    authorize(permission);
   };
   return Object.assign(renewed, { confirm: authorize.confirm });
 }
 
-export function formFailure(error: CoveyError, requestId: string): Answer {
-  return xmlAnswer(iamErrorXml(error, requestId));
+export function formFailure(error: CoveyError, requestId: string): HttpResponse {
+  return xmlResponse(iamErrorXml(error, requestId));
 }
 
-function xmlAnswer({ status, xml }: { readonly status: number; readonly xml: string }): Answer {
+function xmlResponse({ status, xml }: { readonly status: number; readonly xml: string }): HttpResponse {
   return { status, contentType: "text/xml", body: Buffer.from(xml), headers: [] };
 }

@@ -3,7 +3,7 @@
  * before reading still gets the error response. If the client keeps sending, the connection is closed.
  */
 import type { IncomingMessage } from "node:http";
-import type { Strangers } from "../../core/connections/strangers.js";
+import type { UnauthenticatedConnections } from "../../core/connections/unauthenticated-connections.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 
 /** How much is read before the connection is closed, as a multiple of the size limit. */
@@ -46,7 +46,10 @@ export function readBody(
   request: IncomingMessage,
   declaredBytes: number | undefined,
   bytesMax: number,
-  { memory, strangers }: { readonly memory: MemoryShare; readonly strangers: Strangers },
+  {
+    memory,
+    unauthenticated,
+  }: { readonly memory: MemoryShare; readonly unauthenticated: UnauthenticatedConnections },
 ): Promise<Buffer> {
   // The client may have disconnected while the request waited for the gate.
   if (request.destroyed) return Promise.reject(new RequestAborted());
@@ -69,7 +72,7 @@ export function readBody(
       refusal = why;
       chunks.length = 0;
       memory.release(bytesTaken);
-      strangers.hold(socket, -bytesTaken);
+      unauthenticated.hold(socket, -bytesTaken);
       bytesTaken = 0;
     };
 
@@ -94,11 +97,11 @@ export function readBody(
       chunks.push(chunk);
       if (chunks.length - chunksJoined === PIECES_JOINED)
         chunks.push(Buffer.concat(chunks.splice(chunksJoined++)));
-      strangers.hold(socket, chunk.length);
+      unauthenticated.hold(socket, chunk.length);
     });
     request.on("end", () => {
       complete = true;
-      strangers.hold(socket, -bytesTaken);
+      unauthenticated.hold(socket, -bytesTaken);
       if (refusal) reject(refusal);
       else resolve(chunks.length === 1 ? chunks[0]! : chunks.length === 0 ? NO_BYTES : Buffer.concat(chunks));
     });

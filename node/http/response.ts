@@ -14,7 +14,7 @@ const JOINED_BYTES_MAX = 16 * 1024;
 /** DynamoDB's value for the Server header. */
 const SERVER = "Server";
 
-export interface Answer {
+export interface HttpResponse {
   readonly status: number;
   readonly contentType: string;
   readonly body: Uint8Array;
@@ -28,7 +28,7 @@ export interface Reply {
   readonly requestId: string;
   /** Value of the Date header. */
   readonly date: string;
-  readonly answer: Answer;
+  readonly response: HttpResponse;
   /** Bytes charged to the response memory share until the response is delivered. */
   readonly heldBytes: number;
   /** The user or role that `heldBytes` is charged to. */
@@ -36,13 +36,13 @@ export interface Reply {
 }
 
 /** Returns true if the response has `Connection: close`. */
-export function closesConnection({ headers }: Answer): boolean {
+export function closesConnection({ headers }: HttpResponse): boolean {
   return headers.length > 0 && headers.includes("close");
 }
 
 /** Sends a response through `node:http`. */
-export function sendAnswer(response: ServerResponse, { requestId, date, answer }: Reply): void {
-  const { status, contentType, body, headers } = answer;
+export function sendResponse(response: ServerResponse, { requestId, date, response: result }: Reply): void {
+  const { status, contentType, body, headers } = result;
   const head = [
     "Server",
     SERVER,
@@ -65,21 +65,21 @@ export function sendAnswer(response: ServerResponse, { requestId, date, answer }
 }
 
 /**
- * Writes a response directly to a socket, producing the same bytes as `sendAnswer`. Returns false on backpressure, in
+ * Writes a response directly to a socket, producing the same bytes as `sendResponse`. Returns false on backpressure, in
  * which case the socket emits `drain` later.
  */
-export function writeAnswer(
+export function writeResponse(
   socket: Socket,
-  { requestId, date, answer }: Reply,
+  { requestId, date, response }: Reply,
   keepAliveMs: number,
 ): boolean {
-  const { status, contentType, body, headers } = answer;
+  const { status, contentType, body, headers } = response;
   let head =
     `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nServer: ${SERVER}\r\nDate: ${date}` +
     `\r\nx-amzn-RequestId: ${requestId}\r\nx-amz-crc32: ${crc32(body)}` +
     `\r\nContent-Type: ${contentType}\r\nContent-Length: ${body.length}\r\n`;
   for (let i = 0; i + 1 < headers.length; i += 2) head += `${headers[i]}: ${headers[i + 1]}\r\n`;
-  if (!closesConnection(answer))
+  if (!closesConnection(response))
     head += `Connection: keep-alive\r\nKeep-Alive: timeout=${Math.floor(keepAliveMs / 1_000)}\r\n`;
   head += "\r\n";
   if (body.length <= JOINED_BYTES_MAX) return socket.write(head + oneCharacterPerByte(body), "latin1");

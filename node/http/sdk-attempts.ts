@@ -8,7 +8,7 @@
  */
 import { scopedId } from "../../access/signatures/client-scope.js";
 import { BoundedMap } from "../../core/bounded-map.js";
-import { isPassing, type CoveyError } from "../../core/errors.js";
+import { isTransient, type CoveyError } from "../../core/errors.js";
 import { OPERATION_ID_LENGTH_MAX, type OperationId } from "../../core/ids.js";
 import { errorOfAttempt, isWrite, type RequestAttempt } from "../attempt.js";
 import type { RequestHeaders } from "./request-headers.js";
@@ -44,7 +44,7 @@ export class SdkAttempts {
   /** Records a failed attempt and returns the error to report to the client. */
   failed(attempt: SdkAttempt, error: CoveyError): CoveyError {
     const { operationId, retry, number } = attempt;
-    const hadNoEffect = !retry && error.outcome === "none" && isPassing(error);
+    const hadNoEffect = !retry && error.outcome === "none" && isTransient(error);
     if (hadNoEffect && isWrite(attempt)) this.#refused.set(operationId!, number!);
     return errorOfAttempt(attempt, error);
   }

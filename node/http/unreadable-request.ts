@@ -13,10 +13,10 @@ const STATUSES: Readonly<Record<string, string>> = {
 /** `node:http` stores the response in progress in this private field, and has no public accessor for it. */
 type HttpSocket = Duplex & { readonly _httpMessage?: ServerResponse | null };
 
-export function answerUnreadableRequests(server: Server): void {
+export function rejectUnreadableRequests(server: Server): void {
   server.on("clientError", (error: NodeJS.ErrnoException, socket: HttpSocket) => {
-    const isInsideAnswer = socket._httpMessage?.headersSent === true;
-    if (socket.writable && !isInsideAnswer) {
+    const isInsideResponse = socket._httpMessage?.headersSent === true;
+    if (socket.writable && !isInsideResponse) {
       const status = STATUSES[error.code ?? ""] ?? "400 Bad Request";
       socket.write(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`);
     }

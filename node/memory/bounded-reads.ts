@@ -21,19 +21,19 @@ interface Waiting {
 export class BoundedReads implements Pick<Database, "operations" | "execute"> {
   readonly #database: Pick<Database, "operations" | "execute">;
   readonly #memory: MemoryShare;
-  readonly #answers: MemoryShare;
+  readonly #responses: MemoryShare;
   readonly #clock: Clock;
   /** In arrival order. */
   readonly #waiting = new Set<Waiting>();
 
   constructor(
     database: Pick<Database, "operations" | "execute">,
-    memory: Pick<MemoryAccount, "reads" | "answers">,
+    memory: Pick<MemoryAccount, "reads" | "responses">,
     clock: Clock,
   ) {
     this.#database = database;
     this.#memory = memory.reads;
-    this.#answers = memory.answers;
+    this.#responses = memory.responses;
     this.#clock = clock;
   }
 
@@ -47,15 +47,16 @@ export class BoundedReads implements Pick<Database, "operations" | "execute"> {
     // Cap the reservation, so that one request always fits, however low the limit is.
     const bytes = Math.min(resultBytes, Math.floor(this.#memory.bytesMax / 2));
     return this.#read(bytes, context, () => {
-      if (effectOf(operation, input) !== "read") this.#requireRoomForAnswer(resultBytes);
+      if (effectOf(operation, input) !== "read") this.#requireRoomForResponse(resultBytes);
       return this.#database.execute(operation, input, context);
     });
   }
 
   /** The response to a write cannot be refused afterwards, so the write does not start unless its response would fit. */
-  #requireRoomForAnswer(bytes: number): void {
-    const answers = this.#answers;
-    if (!answers.fits(Math.min(bytes, answers.bytesMax / 2))) throw throttled(`memory for ${answers.name}`);
+  #requireRoomForResponse(bytes: number): void {
+    const responses = this.#responses;
+    if (!responses.fits(Math.min(bytes, responses.bytesMax / 2)))
+      throw throttled(`memory for ${responses.name}`);
   }
 
   async #read(bytes: number, context: RequestContext, read: () => Promise<Uint8Array>): Promise<Uint8Array> {

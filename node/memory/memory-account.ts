@@ -6,7 +6,7 @@
  * memory, so resident memory may grow by a small multiple of the limit.
  */
 import type { Registry } from "prom-client";
-import { figuresOf, type Sample } from "../metrics/figures.js";
+import { metricsOf, type Sample } from "../metrics/collectors.js";
 import { MemoryShare } from "./memory-share.js";
 
 /** Shares are measured in eighths of the limit. The largest decompressed request must fit in the smallest share. */
@@ -22,7 +22,7 @@ export class MemoryAccount {
   /** Results being collected by multi-item reads. */
   readonly reads: MemoryShare;
   /** Responses not yet delivered to clients. */
-  readonly answers: MemoryShare;
+  readonly responses: MemoryShare;
   /** Frames queued for peers, including bulk transfers. */
   readonly peers: MemoryShare;
 
@@ -33,15 +33,15 @@ export class MemoryAccount {
     this.unpacked = share("unpacked requests", 1);
     this.messages = share("messages", 1);
     this.reads = share("reads", 2);
-    this.answers = share("answers", 1);
+    this.responses = share("responses", 1);
     this.peers = share("peer queues", 1);
   }
 
   register(registry: Registry): void {
-    const shares = [this.requests, this.unpacked, this.messages, this.reads, this.answers, this.peers];
-    const ofEach = (figure: "bytes" | "bytesMax" | "refused") => (): Sample[] =>
-      shares.map((share) => ({ labels: { share: share.name.replace(" ", "_") }, value: share[figure] }));
-    const gauge = figuresOf(registry, "gauge");
+    const shares = [this.requests, this.unpacked, this.messages, this.reads, this.responses, this.peers];
+    const ofEach = (stat: "bytes" | "bytesMax" | "refused") => (): Sample[] =>
+      shares.map((share) => ({ labels: { share: share.name.replace(" ", "_") }, value: share[stat] }));
+    const gauge = metricsOf(registry, "gauge");
     gauge(
       "covey_memory_held_bytes",
       "Bytes that the node holds for clients and peers, by kind of data.",
@@ -52,7 +52,7 @@ export class MemoryAccount {
       "Limit of the bytes that the node holds for clients and peers, by kind of data.",
       ofEach("bytesMax"),
     );
-    const counter = figuresOf(registry, "counter");
+    const counter = metricsOf(registry, "counter");
     counter(
       "covey_memory_refused_total",
       "Requests and messages refused because the memory for their kind of data was full.",

@@ -7,9 +7,9 @@ import { createHistogram, performance } from "node:perf_hooks";
 import type { Registry } from "prom-client";
 import { nextMultiple } from "../../core/intervals.js";
 import { PHASE_MS } from "../../core/system.js";
-import { figuresOf } from "./figures.js";
+import { metricsOf } from "./collectors.js";
 
-const LOOK_MS = { idle: 250, working: 100, busy: 20 };
+const POLL_MS = { idle: 250, working: 100, busy: 20 };
 /** Event-loop utilization since the last sample above which each sampling interval applies. */
 const UTILIZATION_MIN = { working: 0.03, busy: 0.3 };
 const PREFIX = "nodejs_eventloop_lag";
@@ -21,12 +21,12 @@ const NS_PER_SECOND = 1e9;
  */
 export function registerEventLoopLag(registry: Registry): void {
   const lags = createHistogram();
-  look((lagMs) => lags.record(Math.max(1, Math.round(lagMs * NS_PER_MS))));
+  poll((lagMs) => lags.record(Math.max(1, Math.round(lagMs * NS_PER_MS))));
   // Statistics since the previous scrape, updated when the first gauge is read.
   const summary = { min: 0, max: 0, mean: 0, stddev: 0, p50: 0, p90: 0, p99: 0 };
   const gauge = (name: string, help: string, read: () => number | Promise<number>): void => {
     registry.removeSingleMetric(name);
-    figuresOf(registry, "gauge")(name, help, read);
+    metricsOf(registry, "gauge")(name, help, read);
   };
   gauge(`${PREFIX}_seconds`, "Lag of event loop in seconds.", () => {
     if (lags.count > 0) {
@@ -49,7 +49,7 @@ export function registerEventLoopLag(registry: Registry): void {
 }
 
 /** Repeatedly calls `seen` with the timer's delay in milliseconds. */
-function look(seen: (lagMs: number) => void, intervalMs = LOOK_MS.idle): void {
+function poll(seen: (lagMs: number) => void, intervalMs = POLL_MS.idle): void {
   const startMs = performance.now();
   const idleMs = performance.nodeTiming.idleTime;
   // Align with the node's other intervals to share wakeups. Timers can fire up to a millisecond early.
@@ -58,8 +58,8 @@ function look(seen: (lagMs: number) => void, intervalMs = LOOK_MS.idle): void {
     const nowMs = performance.now();
     seen(nowMs - dueMs);
     const utilization = 1 - (performance.nodeTiming.idleTime - idleMs) / (nowMs - startMs);
-    if (utilization > UTILIZATION_MIN.busy) look(seen, LOOK_MS.busy);
-    else look(seen, utilization > UTILIZATION_MIN.working ? LOOK_MS.working : LOOK_MS.idle);
+    if (utilization > UTILIZATION_MIN.busy) poll(seen, POLL_MS.busy);
+    else poll(seen, utilization > UTILIZATION_MIN.working ? POLL_MS.working : POLL_MS.idle);
   };
   setTimeout(looked, Math.ceil(dueMs - startMs)).unref();
 }

@@ -1,18 +1,18 @@
 /** Metrics for this node's pending and delivered global index changes. */
 import type { Registry } from "prom-client";
 import type { Jobs } from "../../database/jobs/jobs.js";
-import { figuresOf } from "./figures.js";
+import { metricsOf } from "./collectors.js";
 
 export function registerFeedMetrics(registry: Registry, { feed, indexRepair }: Jobs): void {
-  const gauge = figuresOf(registry, "gauge");
-  const counter = figuresOf(registry, "counter");
+  const gauge = metricsOf(registry, "gauge");
+  const counter = metricsOf(registry, "counter");
   gauge("covey_outbox_bytes", "Bytes of changes waiting for global indexes, by source partition.", () =>
-    feed.figures().map(({ partition, bytes }) => ({ labels: { partition }, value: bytes })),
+    feed.stats().map(({ partition, bytes }) => ({ labels: { partition }, value: bytes })),
   );
   gauge(
     "covey_outbox_age_seconds",
     "How long a partition has waited for a global index to accept changes; the maximum over all indexes.",
-    () => feed.figures().map(({ partition, ageMs }) => ({ labels: { partition }, value: ageMs / 1_000 })),
+    () => feed.stats().map(({ partition, ageMs }) => ({ labels: { partition }, value: ageMs / 1_000 })),
   );
   counter(
     "covey_outbox_rows_fed_total",

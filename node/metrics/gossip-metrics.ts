@@ -3,7 +3,7 @@ import type { Registry } from "prom-client";
 import type { GossipDriver } from "../../gossip/gossip-driver.js";
 import type { MemberEventKind } from "../../gossip/swim/gossip-event.js";
 import { MEMBER_STATES } from "../../gossip/wire/member.js";
-import { figuresOf } from "./figures.js";
+import { metricsOf } from "./collectors.js";
 
 /** The events that are counted. "recovered" means that a member refuted a suspicion. */
 const COUNTED: readonly MemberEventKind[] = ["joined", "suspected", "recovered", "died", "left", "returned"];
@@ -17,7 +17,7 @@ export function registerGossipMetrics(
     const count = counts.get(kind);
     if (count !== undefined) counts.set(kind, count + 1);
   });
-  figuresOf(registry, "gauge")(
+  metricsOf(registry, "gauge")(
     "covey_gossip_members",
     "Nodes that this node knows from gossip, itself included, by state.",
     () => {
@@ -28,7 +28,7 @@ export function registerGossipMetrics(
       }));
     },
   );
-  figuresOf(registry, "counter")(
+  metricsOf(registry, "counter")(
     "covey_gossip_events_total",
     "Changes of other nodes' states seen by this node; recovered: a suspicion was refuted.",
     () => Array.from(counts, ([event, value]) => ({ labels: { event }, value })),

@@ -2,11 +2,11 @@
 import type { Registry } from "prom-client";
 import type { Jobs } from "../../database/jobs/jobs.js";
 import type { JobStats } from "../../database/jobs/runner/task-runner.js";
-import { figuresOf } from "./figures.js";
+import { metricsOf } from "./collectors.js";
 
 export function registerJobMetrics(registry: Registry, jobs: Jobs): void {
-  const counter = figuresOf(registry, "counter");
-  const gauge = figuresOf(registry, "gauge");
+  const counter = metricsOf(registry, "counter");
+  const gauge = metricsOf(registry, "gauge");
   const byJob = (read: (stats: JobStats) => number) => () =>
     jobs.stats().map((stats) => ({ labels: { name: stats.name }, value: read(stats) }));
   counter(

@@ -3,7 +3,7 @@
  * preallocated arrays. prom-client's histogram hashes its labels on every observation, which adds measurably to a
  * request.
  */
-import type { Sample } from "./figures.js";
+import type { Sample } from "./collectors.js";
 
 /** Bucket upper bounds in seconds, ranging from a cache hit to a timeout, with about three per decade. */
 export const LATENCY_BOUNDS_SECONDS: readonly number[] = [

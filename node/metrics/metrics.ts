@@ -22,13 +22,13 @@ const REDUNDANT = [
 ];
 
 /** prom-client's event-loop lag sampler cannot be disabled, so run it only once a day. */
-const HARDLY_EVER_MS = 24 * 3_600_000;
+const ONE_DAY_MS = 24 * 3_600_000;
 
 /** `processMetrics` adds the process's memory, CPU, event loop and garbage collection metrics. */
 export function createMetrics(options: { processMetrics: boolean }): Metrics {
   const registry = new Registry();
   if (options.processMetrics) {
-    collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: HARDLY_EVER_MS });
+    collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: ONE_DAY_MS });
     registerEventLoopLag(registry);
     for (const name of REDUNDANT) registry.removeSingleMetric(name);
   }

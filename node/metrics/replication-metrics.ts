@@ -1,9 +1,9 @@
 /** Metrics for replication and peer links. */
 import type { Registry } from "prom-client";
 import type { NodeId } from "../../core/ids.js";
-import type { Hints } from "../../replication/log/log-keeper.js";
+import type { Hints } from "../../replication/log/log-retention.js";
 import type { ReplicationDriver } from "../../replication/replication-driver.js";
-import { figuresOf, type Sample } from "./figures.js";
+import { metricsOf, type Sample } from "./collectors.js";
 
 export function registerReplicationMetrics(
   registry: Registry,
@@ -12,12 +12,12 @@ export function registerReplicationMetrics(
     readonly transport: { readonly oversizedMessages: number; links(): readonly { readonly up: boolean }[] };
   },
 ): void {
-  const gauge = figuresOf(registry, "gauge");
-  const counter = figuresOf(registry, "counter");
+  const gauge = metricsOf(registry, "gauge");
+  const counter = metricsOf(registry, "counter");
   const { replication, transport } = parts;
-  const sum = (figure: (replica: ReturnType<ReplicationDriver["replicaOf"]> & object) => number): number => {
+  const sum = (stat: (replica: ReturnType<ReplicationDriver["replicaOf"]> & object) => number): number => {
     let total = 0;
-    for (const replica of replication.replicas()) total += figure(replica);
+    for (const replica of replication.replicas()) total += stat(replica);
     return total;
   };
   gauge("covey_partitions", "Partitions with a replica on this node, including the system group.", () =>
@@ -80,17 +80,17 @@ export function registerReplicationMetrics(
   );
   counter(
     "covey_quorum_reads_total",
-    "Strong reads sent to all replicas because the proposer was slow.",
+    "Strong reads sent to all replicas because the leader was slow.",
     () => replication.quorumReads.begun,
   );
   counter(
-    "covey_quorum_reads_answered_total",
+    "covey_quorum_reads_served_total",
     "Strong reads sent to all replicas and answered by a majority.",
-    () => replication.quorumReads.answered,
+    () => replication.quorumReads.replied,
   );
   counter(
     "covey_quorum_reads_pending_total",
-    "Strong reads sent to all replicas but left to the proposer because of an entry with an unknown outcome.",
+    "Strong reads sent to all replicas but left to the leader because of an entry with an unknown outcome.",
     () => replication.quorumReads.pending,
   );
   const { handoff } = replication;
@@ -156,6 +156,6 @@ export function registerReplicationMetrics(
   );
 }
 
-function byPeer(hints: ReadonlyMap<NodeId, Hints>, figure: keyof Hints): Sample[] {
-  return Array.from(hints, ([peer, { [figure]: value }]) => ({ labels: { peer }, value }));
+function byPeer(hints: ReadonlyMap<NodeId, Hints>, stat: keyof Hints): Sample[] {
+  return Array.from(hints, ([peer, { [stat]: value }]) => ({ labels: { peer }, value }));
 }

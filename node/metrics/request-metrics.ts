@@ -5,7 +5,7 @@
  * Label cardinality is bounded, because operations are limited to those that a server offers and codes to `ErrorCode`.
  */
 import type { Registry } from "prom-client";
-import { figuresOf, type Sample } from "./figures.js";
+import { metricsOf, type Sample } from "./collectors.js";
 import { LatencyHistogram } from "./latency-histogram.js";
 
 const DURATION = "covey_request_duration_seconds";
@@ -40,13 +40,13 @@ export class RequestMetrics {
   readonly #recorders = new Map<string, RequestRecorder>();
 
   constructor(registry: Registry) {
-    const histogram = figuresOf(registry, "histogram");
+    const histogram = metricsOf(registry, "histogram");
     histogram(DURATION, "Time from receiving a request's headers to its response.", () =>
       [...this.#recorders.values()].flatMap(({ protocol, operation, latency }) =>
         latency.samples(DURATION, { protocol, operation }),
       ),
     );
-    const counter = figuresOf(registry, "counter");
+    const counter = metricsOf(registry, "counter");
     counter("covey_request_errors_total", "Requests that failed, by error code.", () =>
       [...this.#recorders.values()].flatMap(errorSamples),
     );

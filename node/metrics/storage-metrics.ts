@@ -1,9 +1,9 @@
 /** Metrics for the disk, the row cache and RocksDB. */
 import { statfs } from "node:fs/promises";
 import type { Registry } from "prom-client";
-import type { CacheFigures } from "../../storage/cache/row-cache.js";
-import type { StoreFigures } from "../../storage/rocks/store-figures.js";
-import { figuresOf } from "./figures.js";
+import type { CacheStats } from "../../storage/cache/row-cache.js";
+import type { StoreStats } from "../../storage/rocks/store-stats.js";
+import { metricsOf } from "./collectors.js";
 import type { LatencyHistogram } from "./latency-histogram.js";
 
 /**
@@ -17,9 +17,9 @@ export interface StorageParts {
   readonly dataDirectory: string;
   readonly store: {
     readonly syncs: LatencyHistogram;
-    readonly cacheFigures: CacheFigures | undefined;
+    readonly cacheStats: CacheStats | undefined;
     /** Resolves to undefined while no store is open. */
-    figures(): Promise<StoreFigures | undefined>;
+    stats(): Promise<StoreStats | undefined>;
   };
   /** Returns how long the disk has been unresponsive. */
   readonly silentMs: () => number;
@@ -27,9 +27,9 @@ export interface StorageParts {
 
 export function registerStorageMetrics(registry: Registry, parts: StorageParts): void {
   const { dataDirectory, store, silentMs } = parts;
-  const gauge = figuresOf(registry, "gauge");
+  const gauge = metricsOf(registry, "gauge");
   const isSilent = (): boolean => silentMs() > SILENT_MS;
-  figuresOf(registry, "histogram")(SYNC, "Duration of journal writes and RocksDB log syncs.", () =>
+  metricsOf(registry, "histogram")(SYNC, "Duration of journal writes and RocksDB log syncs.", () =>
     store.syncs.samples(SYNC, {}),
   );
   gauge(
@@ -48,8 +48,8 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
     return [{ labels: {}, value: bavail * bsize }];
   });
 
-  const counter = figuresOf(registry, "counter");
-  const ofCache = (figure: keyof CacheFigures) => (): number => store.cacheFigures?.[figure] ?? 0;
+  const counter = metricsOf(registry, "counter");
+  const ofCache = (stat: keyof CacheStats) => (): number => store.cacheStats?.[stat] ?? 0;
   counter("covey_cache_hits_total", "Reads of a row or a range served from the row cache.", ofCache("hits"));
   counter(
     "covey_cache_misses_total",
@@ -64,43 +64,35 @@ export function registerStorageMetrics(registry: Registry, parts: StorageParts):
   gauge("covey_cache_bytes", "Memory used by entries in the row cache.", ofCache("bytes"));
 
   // A scrape reads all gauges concurrently, so they share one read of the store's stats.
-  let reading: Promise<StoreFigures | undefined> | undefined;
-  const ofStore = (name: string, help: string, read: (figures: StoreFigures) => number): void =>
+  let reading: Promise<StoreStats | undefined> | undefined;
+  const ofStore = (name: string, help: string, read: (stats: StoreStats) => number): void =>
     gauge(name, help, async () => {
       if (isSilent()) return [];
-      reading ??= store.figures().finally(() => (reading = undefined));
-      const figures = await reading;
-      return figures === undefined ? [] : [{ labels: {}, value: read(figures) }];
+      reading ??= store.stats().finally(() => (reading = undefined));
+      const stats = await reading;
+      return stats === undefined ? [] : [{ labels: {}, value: read(stats) }];
     });
   ofStore(
     "covey_store_memtable_bytes",
     "Memory that holds writes not yet in table files.",
-    (figures) => figures.memtableBytes,
+    (stats) => stats.memtableBytes,
   );
   ofStore(
     "covey_store_table_reader_bytes",
     "Memory that holds indexes and filters of table files.",
-    (figures) => figures.tableReaderBytes,
+    (stats) => stats.tableReaderBytes,
   );
-  ofStore(
-    "covey_store_table_file_bytes",
-    "Size of the table files in use.",
-    (figures) => figures.tableFileBytes,
-  );
+  ofStore("covey_store_table_file_bytes", "Size of the table files in use.", (stats) => stats.tableFileBytes);
   ofStore(
     "covey_store_compaction_pending_bytes",
     "Estimated bytes that compactions must rewrite to catch up.",
-    (figures) => figures.pendingCompactionBytes,
+    (stats) => stats.pendingCompactionBytes,
   );
-  ofStore(
-    "covey_store_compactions_running",
-    "Compactions in progress.",
-    (figures) => figures.runningCompactions,
-  );
+  ofStore("covey_store_compactions_running", "Compactions in progress.", (stats) => stats.runningCompactions);
   ofStore(
     "covey_store_flushes_running",
     "Flushes from memory to table files in progress.",
-    (figures) => figures.runningFlushes,
+    (stats) => stats.runningFlushes,
   );
   ofStore(
     "covey_store_writes_slowed",

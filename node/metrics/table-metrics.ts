@@ -5,7 +5,7 @@
 import type { Registry } from "prom-client";
 import type { ErrorCode } from "../../core/errors.js";
 import type { TableMeter } from "../../database/tables/table-meter.js";
-import { figuresOf, type Sample } from "./figures.js";
+import { metricsOf, type Sample } from "./collectors.js";
 import { LatencyHistogram } from "./latency-histogram.js";
 
 const TABLES_MAX = 100;
@@ -21,13 +21,13 @@ const AGE_BOUNDS_SECONDS = [1, 10, 60, 600, 3_600, 21_600, 86_400];
 const DURATION = "covey_table_request_duration_seconds";
 const STREAM_AGE = "covey_stream_read_age_seconds";
 
-class OperationFigures {
+class OperationStats {
   readonly latency = new LatencyHistogram(DURATION_BOUNDS_SECONDS);
   readonly errors = new Map<ErrorCode, number>();
 }
 
-class TableFigures {
-  readonly operations = new Map<string, OperationFigures>();
+class TableStats {
+  readonly operations = new Map<string, OperationStats>();
   readonly streamAge = new LatencyHistogram(AGE_BOUNDS_SECONDS);
   readUnits = 0;
   writtenUnits = 0;
@@ -37,13 +37,13 @@ class TableFigures {
 }
 
 export class TableMetrics implements TableMeter {
-  readonly #tables = new Map<string, TableFigures>();
+  readonly #tables = new Map<string, TableStats>();
   readonly #monotonicMs: () => number;
 
   constructor(registry: Registry, monotonicMs: () => number = () => performance.now()) {
     this.#monotonicMs = monotonicMs;
-    const histogram = figuresOf(registry, "histogram");
-    const counter = figuresOf(registry, "counter");
+    const histogram = metricsOf(registry, "histogram");
+    const counter = metricsOf(registry, "counter");
     histogram(
       DURATION,
       "Duration of requests, by table and operation, excluding receiving and sending.",
@@ -64,8 +64,8 @@ export class TableMetrics implements TableMeter {
           ),
         ),
     );
-    const units = (figure: "readUnits" | "writtenUnits") => (): Sample[] =>
-      this.#samples(({ [figure]: value }, table) => (value === 0 ? [] : [{ labels: { table }, value }]));
+    const units = (stat: "readUnits" | "writtenUnits") => (): Sample[] =>
+      this.#samples(({ [stat]: value }, table) => (value === 0 ? [] : [{ labels: { table }, value }]));
     counter(
       "covey_consumed_read_units_total",
       "Read capacity units consumed by requests to this node, indexes included.",
@@ -83,12 +83,12 @@ export class TableMetrics implements TableMeter {
     );
   }
 
-  answered(table: string, operation: string, durationMs: number, error: ErrorCode | undefined): void {
+  recordRequest(table: string, operation: string, durationMs: number, error: ErrorCode | undefined): void {
     const { operations } = this.#of(table);
-    let figures = operations.get(operation);
-    if (figures === undefined) operations.set(operation, (figures = new OperationFigures()));
-    figures.latency.observeMs(durationMs);
-    if (error !== undefined) figures.errors.set(error, (figures.errors.get(error) ?? 0) + 1);
+    let stats = operations.get(operation);
+    if (stats === undefined) operations.set(operation, (stats = new OperationStats()));
+    stats.latency.observeMs(durationMs);
+    if (error !== undefined) stats.errors.set(error, (stats.errors.get(error) ?? 0) + 1);
   }
 
   readonly read = (table: string, units: number): void => void (this.#of(table).readUnits += units);
@@ -99,27 +99,27 @@ export class TableMetrics implements TableMeter {
     this.#of(table).streamAge.observeMs(Math.max(0, ageMs));
   }
 
-  #of(table: string): TableFigures {
-    let figures = this.#tables.get(table);
-    if (figures === undefined) {
+  #of(table: string): TableStats {
+    let stats = this.#tables.get(table);
+    if (stats === undefined) {
       if (this.#tables.size >= TABLES_MAX && table !== OTHER) return this.#of(OTHER);
-      this.#tables.set(table, (figures = new TableFigures()));
+      this.#tables.set(table, (stats = new TableStats()));
     }
-    figures.isUsed = true;
-    return figures;
+    stats.isUsed = true;
+    return stats;
   }
 
-  #samples(samplesOf: (figures: TableFigures, table: string) => Sample[]): Sample[] {
+  #samples(samplesOf: (stats: TableStats, table: string) => Sample[]): Sample[] {
     this.#makeRoom();
-    return [...this.#tables].flatMap(([table, figures]) => samplesOf(figures, table));
+    return [...this.#tables].flatMap(([table, stats]) => samplesOf(stats, table));
   }
 
   #makeRoom(): void {
     const nowMs = this.#monotonicMs();
-    for (const [table, figures] of this.#tables) {
-      if (figures.isUsed) figures.usedMs = nowMs;
-      figures.isUsed = false;
-      if (this.#tables.size >= TABLES_MAX && nowMs - figures.usedMs > IDLE_MS) this.#tables.delete(table);
+    for (const [table, stats] of this.#tables) {
+      if (stats.isUsed) stats.usedMs = nowMs;
+      stats.isUsed = false;
+      if (this.#tables.size >= TABLES_MAX && nowMs - stats.usedMs > IDLE_MS) this.#tables.delete(table);
     }
   }
 }

@@ -3,7 +3,7 @@ import type { Registry } from "prom-client";
 import type { OwnershipState } from "../../ring/topology.js";
 import type { MoveView } from "../../cluster/topology/move-progress.js";
 import type { TopologyDriver } from "../../cluster/topology/topology-driver.js";
-import { figuresOf } from "./figures.js";
+import { metricsOf } from "./collectors.js";
 
 const STATES: readonly OwnershipState[] = ["joining", "active", "leaving"];
 const PHASES: readonly MoveView["phase"][] = ["waiting", "learners", "joint"];
@@ -13,7 +13,7 @@ export function registerTopologyMetrics(
   driver: TopologyDriver,
   unappliedSettings: () => number,
 ): void {
-  const gauge = figuresOf(registry, "gauge");
+  const gauge = metricsOf(registry, "gauge");
   gauge("covey_topology_epoch", "Epoch of the topology in force on this node.", () => driver.topology.epoch);
   gauge(
     "covey_topology_fenced_stores",

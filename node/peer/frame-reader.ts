@@ -8,7 +8,7 @@ import { GOODBYE_REASONS, type Goodbye, type Hello } from "./hello.js";
 import { DELIMITED, fieldKey, FRAME, VARINT } from "./peer-fields.js";
 import { RECORDS_MAX } from "./peer-limits.js";
 import { RecordReader } from "./record-reader.js";
-import type { RememberedStrings } from "./remembered-strings.js";
+import type { StringCache } from "./string-cache.js";
 import { WireError, WireReader } from "./wire-reader.js";
 
 export interface Frame {
@@ -33,7 +33,7 @@ export interface FrameRefusal {
 /** Generous upper bound on the size of a hello or goodbye. */
 const SIGNAL_BYTES_MAX = 16 * 1024;
 
-export function readFrame(bytes: Uint8Array, strings: RememberedStrings): Frame | FrameRefusal {
+export function readFrame(bytes: Uint8Array, strings: StringCache): Frame | FrameRefusal {
   try {
     return readFields(new WireReader(bytes, strings));
   } catch (error) {

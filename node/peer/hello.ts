@@ -4,7 +4,7 @@
  */
 import { isKeyed, isProven, type NodeKey } from "../../core/node-key.js";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
-import type { StoreStart } from "../../storage/directory/store-edition.js";
+import type { StoreStart } from "../../storage/directory/store-generation.js";
 import { PROTOCOL_VERSION } from "./peer-limits.js";
 
 export interface Hello extends StoreStart {
@@ -82,7 +82,7 @@ function isSigned(hello: Hello): boolean {
 }
 
 /** Returns the reason to reject `hello`, or `undefined` if it is acceptable. */
-export function judgeHello(
+export function validateHello(
   hello: Hello,
   { self, peer, isFenced, isOutdated }: Expectation,
 ): Goodbye | undefined {

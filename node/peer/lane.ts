@@ -16,7 +16,7 @@ import { backoffMs } from "./backoff.js";
 import { OpenedCall } from "./call/opened-call.js";
 import {
   compareStreams,
-  judgeHello,
+  validateHello,
   signHello,
   type Goodbye,
   type GoodbyeReason,
@@ -180,7 +180,7 @@ export class Lane implements StreamOwner {
   }
 
   onHello(stream: PeerStream, hello: Hello): void {
-    const refusal = judgeHello(hello, {
+    const refusal = validateHello(hello, {
       self: this.#context.identity(),
       peer: this.#owner.peer,
       isFenced: this.#context.isFenced,
@@ -240,7 +240,7 @@ export class Lane implements StreamOwner {
       capabilities: [],
       certificate: this.#announced?.certificate.raw ?? new Uint8Array(0),
       startId: this.#context.self.startId,
-      startEdition: this.#context.self.startEdition,
+      startGeneration: this.#context.self.startGeneration,
     };
     return signHello(hello, this.#context.key);
   }

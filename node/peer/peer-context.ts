@@ -5,7 +5,7 @@ import type { Clock } from "../../core/clock.js";
 import type { ClusterId, NodeId, StoreId } from "../../core/ids.js";
 import type { NodeKey } from "../../core/node-key.js";
 import type { Random } from "../../core/random.js";
-import type { StoreStart } from "../../storage/directory/store-edition.js";
+import type { StoreStart } from "../../storage/directory/store-generation.js";
 import type { MemoryShare } from "../memory/memory-share.js";
 import type { PeerLimits } from "./peer-limits.js";
 import type { StreamKind } from "./peer-service.js";

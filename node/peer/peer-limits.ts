@@ -40,7 +40,7 @@ export interface PeerLimits {
   readonly stopTimeoutMs: number;
 }
 
-const BULK_PATIENCE = 5;
+const BULK_TIMEOUT_FACTOR = 5;
 
 /**
  * Gives the bulk stream a longer timeout than the exchange stream, because a large chunk on a slow network does not
@@ -48,7 +48,7 @@ const BULK_PATIENCE = 5;
  * with the exchange stream.
  */
 export function bulkLimits(limits: PeerLimits): PeerLimits {
-  return { ...limits, silentHeartbeatsMax: BULK_PATIENCE * limits.silentHeartbeatsMax };
+  return { ...limits, silentHeartbeatsMax: BULK_TIMEOUT_FACTOR * limits.silentHeartbeatsMax };
 }
 
 export const DEFAULT_PEER_LIMITS: PeerLimits = {

@@ -8,7 +8,7 @@
 import type { NodeId, StoreId } from "../../core/ids.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import type { TransportListener } from "../../replication/transport.js";
-import { judgeHello, type GoodbyeReason, type Hello } from "./hello.js";
+import { validateHello, type GoodbyeReason, type Hello } from "./hello.js";
 import { Lane, type LaneOwner } from "./lane.js";
 import type { PeerAddress, PeerContext } from "./peer-context.js";
 import type { StreamKind } from "./peer-service.js";
@@ -103,7 +103,7 @@ export class PeerLink implements LaneOwner {
 
   /** Accepts or rejects a stream that the peer opened. */
   accept(kind: StreamKind, stream: PeerStream, hello: Hello): void {
-    const refusal = judgeHello(hello, {
+    const refusal = validateHello(hello, {
       self: this.#context.identity(),
       peer: this.peer,
       isFenced: this.#context.isFenced,
@@ -158,7 +158,7 @@ export class PeerLink implements LaneOwner {
     if (lane !== this.#exchange) return;
     const { clusterId } = this.#context.identity();
     const hello = this.#exchange.peerHello;
-    if (hello !== undefined && this.#parted(hello, clusterId)) return;
+    if (hello !== undefined && this.#closeIfForeign(hello, clusterId)) return;
     const up = hello !== undefined && clusterId !== "" && hello.clusterId === clusterId;
     if (up === this.#up) return;
     this.#up = up;
@@ -179,7 +179,7 @@ export class PeerLink implements LaneOwner {
   }
 
   /** Closes the exchange lane and returns true if the two nodes have joined different clusters since they connected. */
-  #parted(hello: Hello, clusterId: string): boolean {
+  #closeIfForeign(hello: Hello, clusterId: string): boolean {
     if (hello.clusterId === "" || clusterId === "" || hello.clusterId === clusterId) return false;
     this.#exchange.close(
       "foreignCluster",

@@ -20,7 +20,7 @@ import { FrameWriter } from "./frame-writer.js";
 import type { Goodbye, GoodbyeReason, Hello } from "./hello.js";
 import { Outbox, type Offer } from "./outbox.js";
 import type { PeerLimits } from "./peer-limits.js";
-import { RememberedStrings } from "./remembered-strings.js";
+import { StringCache } from "./string-cache.js";
 
 /**
  * One in this many heartbeats is a ping, which measures the round trip. The rest are empty frames. Each end sends its
@@ -86,7 +86,7 @@ export class PeerStream {
   readonly #call: FrameCall;
   readonly #clock: Clock;
   readonly #limits: PeerLimits;
-  readonly #strings = new RememberedStrings();
+  readonly #strings = new StringCache();
   readonly #outbox: Outbox;
   readonly #identity: PeerIdentity | undefined;
   #owner: StreamOwner;

@@ -15,13 +15,13 @@ import type { NodeKey } from "../../core/node-key.js";
 import type { Random } from "../../core/random.js";
 import type { PeerMessage } from "../../replication/messages.js";
 import type { Transport, TransportListener } from "../../replication/transport.js";
-import type { StoreStart } from "../../storage/directory/store-edition.js";
+import type { StoreStart } from "../../storage/directory/store-generation.js";
 import { refuse } from "../grpc/call-screen.js";
 import { remoteOf } from "../grpc/grpc-intake.js";
 import type { BareMethods } from "../grpc/grpc-server.js";
 import { MemoryShare } from "../memory/memory-share.js";
 import { AcceptedCall } from "./call/accepted-call.js";
-import { judgeHello, type Goodbye, type Hello } from "./hello.js";
+import { validateHello, type Goodbye, type Hello } from "./hello.js";
 import type { PeerAddress, PeerContext, PeerSelf } from "./peer-context.js";
 import { PeerLink, type LinkStatistics } from "./peer-link.js";
 import { bulkLimits, DEFAULT_PEER_LIMITS, type PeerLimits } from "./peer-limits.js";
@@ -52,19 +52,19 @@ export interface PeerTransportOptions {
 /**
  * Maximum number of accepted streams that have not sent a hello. A real cluster never has this many at the same time.
  */
-const STRANGERS_MAX = 256;
+const UNAUTHENTICATED_MAX = 256;
 
 export class PeerTransport implements Transport {
   /** Handlers to register with the node's gRPC server. */
   readonly methods: BareMethods = new Map([
-    [PEER_PATHS.exchange, (stream) => this.#meet("exchange", stream)],
-    [PEER_PATHS.bulk, (stream) => this.#meet("bulk", stream)],
+    [PEER_PATHS.exchange, (stream) => this.#onIncomingStream("exchange", stream)],
+    [PEER_PATHS.bulk, (stream) => this.#onIncomingStream("bulk", stream)],
   ]);
 
   readonly #context: PeerContext;
   readonly #listener: TransportListener;
   readonly #links = new Map<NodeId, PeerLink>();
-  readonly #strangers = new Set<PeerStream>();
+  readonly #unauthenticated = new Set<PeerStream>();
   readonly #unfinished = new Set<PeerStream>();
   /** Accepted streams, keyed by remote address. Openers use a separate connection for each stream. */
   readonly #accepted = new Map<string, PeerStream>();
@@ -186,7 +186,7 @@ export class PeerTransport implements Transport {
     this.#stopped = true;
     this.#cancelHeartbeat?.();
     for (const link of this.#links.values()) link.release("stopping", "the node is stopping");
-    for (const stream of this.#strangers) stream.close("stopping", "the node is stopping");
+    for (const stream of this.#unauthenticated) stream.close("stopping", "the node is stopping");
     const { clock, limits } = this.#context;
     const cancelTimeout = clock.after(limits.stopTimeoutMs, () => {
       for (const stream of this.#unfinished) stream.cancel();
@@ -211,7 +211,7 @@ export class PeerTransport implements Transport {
   }
 
   /** Handles an incoming stream, whose first frame must be a hello. */
-  #meet(kind: StreamKind, http2Stream: ServerHttp2Stream): void {
+  #onIncomingStream(kind: StreamKind, http2Stream: ServerHttp2Stream): void {
     const call = new AcceptedCall(http2Stream, this.#context.clock);
     // Send no goodbye. By not reading it, an unauthenticated caller could keep the call open and use up the clients'
     // memory share.
@@ -223,7 +223,7 @@ export class PeerTransport implements Transport {
       onUnknownKind: () => undefined,
       onBulkWanted: () => undefined,
       onClosed: (stream, goodbye, by) => {
-        this.#strangers.delete(stream);
+        this.#unauthenticated.delete(stream);
         this.#reportRefusal(kind, stream.peer?.nodeId, goodbye, by);
       },
     };
@@ -234,22 +234,22 @@ export class PeerTransport implements Transport {
     void stream.finished.then(() => {
       if (this.#accepted.get(remote) === stream) this.#accepted.delete(remote);
     });
-    this.#strangers.add(stream);
+    this.#unauthenticated.add(stream);
     if (this.#stopped) stream.close("stopping", "the node is stopping");
-    else if (this.#strangers.size > STRANGERS_MAX)
+    else if (this.#unauthenticated.size > UNAUTHENTICATED_MAX)
       stream.close("overflow", "too many streams without a hello");
     else stream.checkCertificate();
   }
 
   #admit(kind: StreamKind, stream: PeerStream, hello: Hello): void {
-    this.#strangers.delete(stream);
+    this.#unauthenticated.delete(stream);
     const link = this.#links.get(hello.nodeId);
     if (link !== undefined) {
       link.accept(kind, stream, hello);
       return;
     }
     const { identity, isFenced, isOutdated } = this.#context;
-    const refusal = judgeHello(hello, { self: identity(), peer: undefined, isFenced, isOutdated })!;
+    const refusal = validateHello(hello, { self: identity(), peer: undefined, isFenced, isOutdated })!;
     stream.close(refusal.reason, refusal.detail);
   }
 
@@ -268,7 +268,7 @@ export class PeerTransport implements Transport {
 
   #heartbeat(): void {
     for (const link of this.#links.values()) link.heartbeat();
-    for (const stream of this.#strangers) stream.heartbeat();
+    for (const stream of this.#unauthenticated) stream.heartbeat();
   }
 
   #track(stream: PeerStream): void {

@@ -164,7 +164,7 @@ export const RECORDS: {
     partition: io.unsigned32(2, message.partition),
     result: io.optionalBytes(3, message.result),
     error: io.optional(4, failure, message.error),
-    proposer: io.id(5, message.proposer),
+    leader: io.id(5, message.leader),
     index: io.unsigned(6, message.index),
   })),
   digest: record(8, (io, message) => ({
@@ -353,8 +353,8 @@ export const RECORDS: {
     epoch: io.unsigned(2, message.epoch),
     question: io.unsigned(10, message.question),
   })),
-  commitAnswer: record(32, (io, message) => ({
-    kind: "commitAnswer",
+  commitReply: record(32, (io, message) => ({
+    kind: "commitReply",
     partition: io.unsigned32(1, message.partition),
     epoch: io.unsigned(2, message.epoch),
     ballot: io.ballot(3, message.ballot),

@@ -4,7 +4,7 @@
  *
  * Nothing is copied. Byte fields are views into the received buffer, so holding one keeps the whole buffer in memory.
  */
-import type { RememberedStrings } from "./remembered-strings.js";
+import type { StringCache } from "./string-cache.js";
 import { DELIMITED, FIXED32, VARINT } from "./peer-fields.js";
 
 /** Thrown for malformed input. It is always caught inside the codec. */
@@ -17,13 +17,13 @@ const FIXED64 = 1;
 
 export class WireReader {
   readonly #bytes: Uint8Array;
-  readonly #strings: RememberedStrings;
+  readonly #strings: StringCache;
   #position = 0;
   #end: number;
   /** The last key that `next` consumed or skipped. */
   #passed = 0;
 
-  constructor(bytes: Uint8Array, strings: RememberedStrings) {
+  constructor(bytes: Uint8Array, strings: StringCache) {
     this.#bytes = bytes;
     this.#strings = strings;
     this.#end = bytes.length;

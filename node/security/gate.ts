@@ -3,7 +3,7 @@
  * `check` for the head and `admit` for the body, so that the body of a request with an unknown key is never buffered.
  */
 import type { AuditEvent, AuditLog } from "../../access/audit-log.js";
-import type { Need } from "../../access/need.js";
+import type { Permission } from "../../access/permission.js";
 import { refusalOf } from "../../access/policies/authorizer.js";
 import type { AccessKey, AccessKeys, Caller } from "../../access/principal.js";
 import { scopeOf } from "../../access/signatures/client-scope.js";
@@ -12,12 +12,12 @@ import { identitiesUnavailable, SharedRefresh } from "../../access/signatures/sh
 import { SKEW_MS, Verifier, type SignatureClaim, type SignedHead } from "../../access/signatures/verifier.js";
 import { BoundedMap } from "../../core/bounded-map.js";
 import type { Clock } from "../../core/clock.js";
-import type { ConnectionEnds } from "../../core/connections/strangers.js";
-import { CoveyError, isPassing, type ErrorCode } from "../../core/errors.js";
+import type { ConnectionEnds } from "../../core/connections/unauthenticated-connections.js";
+import { CoveyError, isTransient, type ErrorCode } from "../../core/errors.js";
 import type { Freshness } from "../../replication/system-group/freshness.js";
 import type { Logger } from "../logging.js";
-import { Allowance } from "./allowance.js";
-import { unrecognized, userOrRoleOf, type Change, type Pass } from "./pass.js";
+import { CpuBudget } from "./cpu-budget.js";
+import { unrecognized, userOrRoleOf, type Change, type AuthContext } from "./auth-context.js";
 
 /** The setting `auth`. */
 export type Authentication = "verify" | "any" | "none";
@@ -52,7 +52,7 @@ export interface GateRequest extends SignedHead {
  */
 const ACCESS_KEY_ID = /^A[KS]IA[A-Z0-9]{8,32}$/;
 const WARNINGS_MAX = 10_000;
-const ALLOWANCES_MAX = 10_000;
+const CPU_BUDGETS_MAX = 10_000;
 const MESSAGE_LENGTH_MAX = 2_048;
 
 export class Gate {
@@ -61,7 +61,7 @@ export class Gate {
     refused: new Map<ErrorCode, number>(),
     connectionsClosed: 0,
     refreshes: 0,
-    allowancesExhausted: 0,
+    cpuBudgetsExhausted: 0,
   };
   readonly #options: GateOptions;
   readonly #verifier = new Verifier();
@@ -71,7 +71,7 @@ export class Gate {
   readonly #flooding = new WeakSet<Connection>();
   readonly #warned = new Set<string>();
   /** Keyed by user, role or session access key id, oldest first. */
-  readonly #allowances = new BoundedMap<string, Allowance>(ALLOWANCES_MAX);
+  readonly #cpuBudgets = new BoundedMap<string, CpuBudget>(CPU_BUDGETS_MAX);
 
   constructor(options: GateOptions) {
     this.#options = options;
@@ -101,8 +101,8 @@ export class Gate {
   }
 
   /** Verifies the signature over the raw `body` and returns the auth context. Throws CoveyError. */
-  admit(request: GateRequest, claim: SignatureClaim | undefined, body: Uint8Array): Pass {
-    if (claim === undefined) return this.#anonymousPass(request);
+  admit(request: GateRequest, claim: SignatureClaim | undefined, body: Uint8Array): AuthContext {
+    if (claim === undefined) return this.#anonymousAuth(request);
     try {
       const key = this.#find(claim);
       if (key === undefined || this.#isFromFuture(key)) throw unrecognized();
@@ -114,7 +114,7 @@ export class Gate {
       this.#verifier.verify(request, body, claim, key.secretAccessKey);
       this.#authenticated.add(request.connection);
       this.counts.verified++;
-      return this.#pass(request, claim, key);
+      return this.#auth(request, claim, key);
     } catch (error) {
       return this.#refuseSignature(request, claim, error);
     }
@@ -148,7 +148,7 @@ export class Gate {
     return expiresAtMs !== undefined && this.#options.clock.wallMs() >= expiresAtMs;
   }
 
-  #pass(request: GateRequest, claim: SignatureClaim, { principal }: AccessKey): Pass {
+  #auth(request: GateRequest, claim: SignatureClaim, { principal }: AccessKey): AuthContext {
     let caller: Caller = {
       principal,
       accessKeyId: claim.signer.accessKeyId,
@@ -156,11 +156,11 @@ export class Gate {
       isSecureTransport: request.connection.encrypted === true,
     };
     let wasAllowed = false;
-    const allowance = this.#allowanceOf(caller);
-    const authorize = (need: Need, needCount?: number): void => {
-      this.#authorize(request, caller, need, needCount);
+    const cpuBudget = this.#cpuBudgetOf(caller);
+    const authorize = (permission: Permission, permissionCount?: number): void => {
+      this.#authorize(request, caller, permission, permissionCount);
       wasAllowed = true;
-      allowance?.allowed();
+      cpuBudget?.allowed();
     };
     const renew = (): boolean => {
       const key = this.#find(claim);
@@ -177,7 +177,7 @@ export class Gate {
     }
     return {
       caller,
-      allowance,
+      cpuBudget,
       scope: scopeOf(principal),
       authorize,
       renew,
@@ -188,23 +188,23 @@ export class Gate {
     };
   }
 
-  #allowanceOf({ principal, accessKeyId }: Caller): Allowance | undefined {
+  #cpuBudgetOf({ principal, accessKeyId }: Caller): CpuBudget | undefined {
     if (principal.kind === "administrator") return undefined;
-    const allowance = this.#allowanceFor(userOrRoleOf(principal));
-    return principal.kind === "session" ? this.#allowanceFor(accessKeyId, allowance) : allowance;
+    const cpuBudget = this.#cpuBudgetFor(userOrRoleOf(principal));
+    return principal.kind === "session" ? this.#cpuBudgetFor(accessKeyId, cpuBudget) : cpuBudget;
   }
 
-  #allowanceFor(owner: string, ofRole?: Allowance): Allowance {
-    let allowance = this.#allowances.get(owner);
-    if (allowance === undefined) {
-      allowance = new Allowance(this.#options.clock, () => this.#exhausted(owner), ofRole);
-      this.#allowances.set(owner, allowance);
+  #cpuBudgetFor(owner: string, ofRole?: CpuBudget): CpuBudget {
+    let cpuBudget = this.#cpuBudgets.get(owner);
+    if (cpuBudget === undefined) {
+      cpuBudget = new CpuBudget(this.#options.clock, () => this.#exhausted(owner), ofRole);
+      this.#cpuBudgets.set(owner, cpuBudget);
     }
-    return allowance;
+    return cpuBudget;
   }
 
   #exhausted(principal: string): void {
-    this.counts.allowancesExhausted++;
+    this.counts.cpuBudgetsExhausted++;
     if (this.#warned.has(principal) || this.#warned.size >= WARNINGS_MAX) return;
     this.#warned.add(principal);
     this.#options.logger.warn(
@@ -213,7 +213,7 @@ export class Gate {
     );
   }
 
-  #anonymousPass(request: GateRequest): Pass {
+  #anonymousAuth(request: GateRequest): AuthContext {
     if (this.#options.authentication === "verify")
       throw new Error("a request was admitted before its headers were checked");
     const sourceIp = addressOf(request.connection);
@@ -226,10 +226,15 @@ export class Gate {
     this.#options.audit?.changed({ ...change, ...caller, requestId });
   }
 
-  #authorize({ requestId }: GateRequest, caller: Caller, need: Need, needCount?: number): void {
-    const message = refusalOf(caller, need, this.#options.clock.wallMs(), needCount);
+  #authorize(
+    { requestId }: GateRequest,
+    caller: Caller,
+    permission: Permission,
+    permissionCount?: number,
+  ): void {
+    const message = refusalOf(caller, permission, this.#options.clock.wallMs(), permissionCount);
     if (message === undefined) return;
-    const [service = "", name = ""] = need.action.split(":");
+    const [service = "", name = ""] = permission.action.split(":");
     const errorMessage = message.slice(0, MESSAGE_LENGTH_MAX);
     this.#refuse(new CoveyError("AccessDeniedException", message), {
       service,
@@ -245,7 +250,7 @@ export class Gate {
     if (!(error instanceof CoveyError)) throw error;
     const { connection, services, name, requestId } = request;
     const sourceIp = addressOf(connection);
-    const isFlood = !isPassing(error) && this.#failures.add(sourceIp, this.#options.clock.monotonicMs());
+    const isFlood = !isTransient(error) && this.#failures.add(sourceIp, this.#options.clock.monotonicMs());
     // Keep authenticated connections open. Behind a load balancer, legitimate clients share addresses, and even
     // connections, with attackers.
     if (isFlood && !this.#authenticated.has(connection) && !this.#flooding.has(connection)) {

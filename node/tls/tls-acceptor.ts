@@ -6,7 +6,10 @@
 import type { Server, Socket } from "node:net";
 import { createSecureContext, createServer, type TLSSocket } from "node:tls";
 import { TLS_SETTINGS } from "../../core/connections/tls-settings.js";
-import { connectionKey, type Strangers } from "../../core/connections/strangers.js";
+import {
+  connectionKey,
+  type UnauthenticatedConnections,
+} from "../../core/connections/unauthenticated-connections.js";
 import { ANY_NODE_NAME } from "../../access/tls/authority.js";
 import { describeCertificate, type IssuedCertificate } from "../../access/tls/node-certificates.js";
 import type { NodeTls } from "./node-tls.js";
@@ -24,7 +27,7 @@ const HINT_BODY = JSON.stringify({
   message: HINT,
   error: { code: "tls-required", message: HINT },
 });
-const PLAIN_HTTP_ANSWER = `HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\nContent-Length: ${HINT_BODY.length}\r\nConnection: close\r\n\r\n${HINT_BODY}`;
+const PLAIN_HTTP_RESPONSE = `HTTP/1.1 400 Bad Request\r\nContent-Type: application/json\r\nContent-Length: ${HINT_BODY.length}\r\nConnection: close\r\n\r\n${HINT_BODY}`;
 
 /** ALPN protocol name. `h2` is used on the gRPC port, where peers present their certificates. */
 type Protocol = "http/1.1" | "h2";
@@ -35,7 +38,7 @@ interface Handshake {
 }
 
 export class TlsAcceptor {
-  readonly #strangers: Strangers | undefined;
+  readonly #unauthenticated: UnauthenticatedConnections | undefined;
   readonly #tls: NodeTls;
   readonly #protocol: Protocol;
   readonly #handOver: (socket: TLSSocket) => void;
@@ -45,8 +48,13 @@ export class TlsAcceptor {
   #refusalLoggedMs = -Infinity;
 
   /** Takes over the current `connection` listeners of `server`, which must not have accepted a connection yet. */
-  constructor(server: Server, tls: NodeTls, protocol: Protocol, strangers?: Strangers) {
-    this.#strangers = strangers;
+  constructor(
+    server: Server,
+    tls: NodeTls,
+    protocol: Protocol,
+    unauthenticated?: UnauthenticatedConnections,
+  ) {
+    this.#unauthenticated = unauthenticated;
     this.#tls = tls;
     this.#protocol = protocol;
     const listeners = server.listeners("connection");
@@ -85,7 +93,7 @@ export class TlsAcceptor {
     } else {
       if (this.#protocol === "h2") this.#logRefusal(socket, "the other end does not use TLS");
       // Discard further input, because closing with unread bytes would reset the connection and lose the response.
-      socket.on("data", () => undefined).end(PLAIN_HTTP_ANSWER);
+      socket.on("data", () => undefined).end(PLAIN_HTTP_RESPONSE);
     }
   }
 
@@ -134,9 +142,10 @@ export class TlsAcceptor {
     if (handshake === undefined || foreign !== undefined || lacksHttp2) return void socket.destroy();
     handshake.cancelTimeout();
     this.#handshakes.delete(key);
-    this.#strangers?.wrap(socket);
+    this.#unauthenticated?.wrap(socket);
     // Node.js reports a resumed TLS 1.3 session as authorized even if it never had a certificate.
-    if (socket.authorized && socket.getPeerCertificate().raw !== undefined) this.#strangers?.trust(socket);
+    if (socket.authorized && socket.getPeerCertificate().raw !== undefined)
+      this.#unauthenticated?.trust(socket);
     this.#handOver(socket);
   }
 

@@ -54,7 +54,7 @@ export class RequestTracer {
    */
   begin(operation: string, requestId: string, traceparent?: string): TracePart | undefined {
     const parent = contextOf(traceparent) ?? ROOT_CONTEXT;
-    const place = new Place(this.#parts, requestId, parent, SpanKind.SERVER);
+    const place = new TraceParent(this.#parts, requestId, parent, SpanKind.SERVER);
     const part = place.begin(operation);
     return part.isReported ? part : undefined;
   }
@@ -62,12 +62,12 @@ export class RequestTracer {
   /** Continues a trace that another node started. */
   readonly continueTrace = (text: string): RequestTrace | undefined => {
     const [requestId = "", traceparent = ""] = text.split(" ");
-    return new Place(this.#parts, requestId, contextOf(traceparent), SpanKind.SERVER);
+    return new TraceParent(this.#parts, requestId, contextOf(traceparent), SpanKind.SERVER);
   };
 }
 
 /** A position in a trace under which child parts can start. */
-class Place implements RequestTrace {
+class TraceParent implements RequestTrace {
   readonly #parts: TracerParts;
   readonly #requestId: string;
   /** If undefined, no spans are created here. */
@@ -100,7 +100,7 @@ class Place implements RequestTrace {
   }
 }
 
-class Part extends Place implements TracePart {
+class Part extends TraceParent implements TracePart {
   readonly #parts: TracerParts;
   readonly #line: object;
   readonly #span: Span | undefined;

@@ -179,7 +179,7 @@ export namespace covey {
                 storeId: string;
 
                 /** The store generation. Increases each time the store is opened, and about once a second while it is being written. */
-                edition: number;
+                generation: number;
 
                 /** StoreState bootCount. */
                 bootCount: number;
@@ -188,7 +188,7 @@ export namespace covey {
                 startId: string;
 
                 /** The generation that the store had when this start opened it. Set only for the sender's own store. */
-                startEdition: number;
+                startGeneration: number;
 
                 /**
                  * Creates a new StoreState instance using the specified properties.
@@ -226,7 +226,7 @@ export namespace covey {
                     storeId?: (string|null);
 
                     /** The store generation. Increases each time the store is opened, and about once a second while it is being written. */
-                    edition?: (number|null);
+                    generation?: (number|null);
 
                     /** StoreState bootCount */
                     bootCount?: (number|null);
@@ -235,7 +235,7 @@ export namespace covey {
                     startId?: (string|null);
 
                     /** The generation that the store had when this start opened it. Set only for the sender's own store. */
-                    startEdition?: (number|null);
+                    startGeneration?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -413,8 +413,8 @@ export namespace covey {
                 /** See StoreState. The receiver closes the stream if it has seen a later generation from an earlier start. */
                 startId: string;
 
-                /** Hello startEdition. */
-                startEdition: number;
+                /** Hello startGeneration. */
+                startGeneration: number;
 
                 /**
                  * With TLS, the sender's newest certificate (DER) for the key that it used in the handshake. A node resends its Hello
@@ -494,8 +494,8 @@ export namespace covey {
                     /** See StoreState. The receiver closes the stream if it has seen a later generation from an earlier start. */
                     startId?: (string|null);
 
-                    /** Hello startEdition */
-                    startEdition?: (number|null);
+                    /** Hello startGeneration */
+                    startGeneration?: (number|null);
 
                     /**
                      * With TLS, the sender's newest certificate (DER) for the key that it used in the handshake. A node resends its Hello
@@ -741,13 +741,13 @@ export namespace covey {
                 hintOffer?: (covey.peer.v1.HintOffer.$Properties|null);
 
                 /** Record commitQuestion. */
-                commitQuestion?: (covey.peer.v1.CommitQuestion.$Properties|null);
+                commitQuestion?: (covey.peer.v1.CommitRequest.$Properties|null);
 
-                /** Record commitAnswer. */
-                commitAnswer?: (covey.peer.v1.CommitAnswer.$Properties|null);
+                /** Record commitReply. */
+                commitReply?: (covey.peer.v1.CommitReply.$Properties|null);
 
                 /** Record message. */
-                message?: ("accept"|"accepted"|"acceptRefused"|"confirm"|"confirmed"|"forward"|"forwardReply"|"digest"|"preVote"|"preVoteReply"|"prepare"|"promised"|"fetch"|"fetched"|"takeOver"|"catchUp"|"caughtUp"|"transferRequest"|"transferChunk"|"control"|"scrubRequest"|"scrubReply"|"scrubRowsRequest"|"scrubRows"|"scrubHeal"|"quorumRead"|"quorumReadReply"|"hintRequest"|"hints"|"hintOffer"|"commitQuestion"|"commitAnswer");
+                message?: ("accept"|"accepted"|"acceptRefused"|"confirm"|"confirmed"|"forward"|"forwardReply"|"digest"|"preVote"|"preVoteReply"|"prepare"|"promised"|"fetch"|"fetched"|"takeOver"|"catchUp"|"caughtUp"|"transferRequest"|"transferChunk"|"control"|"scrubRequest"|"scrubReply"|"scrubRowsRequest"|"scrubRows"|"scrubHeal"|"quorumRead"|"quorumReadReply"|"hintRequest"|"hints"|"hintOffer"|"commitQuestion"|"commitReply");
 
                 /**
                  * Creates a new Record instance using the specified properties.
@@ -872,13 +872,13 @@ export namespace covey {
                     hintOffer?: (covey.peer.v1.HintOffer.$Properties|null);
 
                     /** Record commitQuestion */
-                    commitQuestion?: (covey.peer.v1.CommitQuestion.$Properties|null);
+                    commitQuestion?: (covey.peer.v1.CommitRequest.$Properties|null);
 
-                    /** Record commitAnswer */
-                    commitAnswer?: (covey.peer.v1.CommitAnswer.$Properties|null);
+                    /** Record commitReply */
+                    commitReply?: (covey.peer.v1.CommitReply.$Properties|null);
 
                     /** Record message */
-                    message?: ("accept"|"accepted"|"acceptRefused"|"confirm"|"confirmed"|"forward"|"forwardReply"|"digest"|"preVote"|"preVoteReply"|"prepare"|"promised"|"fetch"|"fetched"|"takeOver"|"catchUp"|"caughtUp"|"transferRequest"|"transferChunk"|"control"|"scrubRequest"|"scrubReply"|"scrubRowsRequest"|"scrubRows"|"scrubHeal"|"quorumRead"|"quorumReadReply"|"hintRequest"|"hints"|"hintOffer"|"commitQuestion"|"commitAnswer");
+                    message?: ("accept"|"accepted"|"acceptRefused"|"confirm"|"confirmed"|"forward"|"forwardReply"|"digest"|"preVote"|"preVoteReply"|"prepare"|"promised"|"fetch"|"fetched"|"takeOver"|"catchUp"|"caughtUp"|"transferRequest"|"transferChunk"|"control"|"scrubRequest"|"scrubReply"|"scrubRowsRequest"|"scrubRows"|"scrubHeal"|"quorumRead"|"quorumReadReply"|"hintRequest"|"hints"|"hintOffer"|"commitQuestion"|"commitReply");
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -916,11 +916,11 @@ export namespace covey {
                   hintRequest?: covey.peer.v1.HintRequest.$Shape|null;
                   hints?: covey.peer.v1.Hints.$Shape|null;
                   hintOffer?: covey.peer.v1.HintOffer.$Shape|null;
-                  commitQuestion?: covey.peer.v1.CommitQuestion.$Shape|null;
-                  commitAnswer?: covey.peer.v1.CommitAnswer.$Shape|null;
+                  commitQuestion?: covey.peer.v1.CommitRequest.$Shape|null;
+                  commitReply?: covey.peer.v1.CommitReply.$Shape|null;
                   $unknowns?: Uint8Array[];
                 } & (
-                  ({ message?: undefined; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "accept"; accept: covey.peer.v1.Accept.$Shape; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "accepted"; accept?: null; accepted: covey.peer.v1.Accepted.$Shape; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "acceptRefused"; accept?: null; accepted?: null; acceptRefused: covey.peer.v1.AcceptRefused.$Shape; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "confirm"; accept?: null; accepted?: null; acceptRefused?: null; confirm: covey.peer.v1.Confirm.$Shape; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "confirmed"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed: covey.peer.v1.Confirmed.$Shape; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "forward"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward: covey.peer.v1.Forward.$Shape; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "forwardReply"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply: covey.peer.v1.ForwardReply.$Shape; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "digest"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest: covey.peer.v1.Digest.$Shape; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "preVote"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote: covey.peer.v1.PreVote.$Shape; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "preVoteReply"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply: covey.peer.v1.PreVoteReply.$Shape; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "prepare"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare: covey.peer.v1.Prepare.$Shape; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "promised"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised: covey.peer.v1.Promised.$Shape; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "fetch"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch: covey.peer.v1.Fetch.$Shape; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "fetched"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched: covey.peer.v1.Fetched.$Shape; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "takeOver"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver: covey.peer.v1.TakeOver.$Shape; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "catchUp"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp: covey.peer.v1.CatchUp.$Shape; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "caughtUp"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp: covey.peer.v1.CaughtUp.$Shape; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "transferRequest"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest: covey.peer.v1.TransferRequest.$Shape; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "transferChunk"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk: covey.peer.v1.TransferChunk.$Shape; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "control"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control: covey.peer.v1.Control.$Shape; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "scrubRequest"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest: covey.peer.v1.ScrubRequest.$Shape; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "scrubReply"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply: covey.peer.v1.ScrubReply.$Shape; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "scrubRowsRequest"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest: covey.peer.v1.ScrubRowsRequest.$Shape; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "scrubRows"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows: covey.peer.v1.ScrubRows.$Shape; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "scrubHeal"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal: covey.peer.v1.ScrubHeal.$Shape; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "quorumRead"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead: covey.peer.v1.QuorumRead.$Shape; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "quorumReadReply"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply: covey.peer.v1.QuorumReadReply.$Shape; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "hintRequest"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest: covey.peer.v1.HintRequest.$Shape; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "hints"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints: covey.peer.v1.Hints.$Shape; hintOffer?: null; commitQuestion?: null; commitAnswer?: null }|{ message?: "hintOffer"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer: covey.peer.v1.HintOffer.$Shape; commitQuestion?: null; commitAnswer?: null }|{ message?: "commitQuestion"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion: covey.peer.v1.CommitQuestion.$Shape; commitAnswer?: null }|{ message?: "commitAnswer"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitAnswer: covey.peer.v1.CommitAnswer.$Shape })
+                  ({ message?: undefined; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "accept"; accept: covey.peer.v1.Accept.$Shape; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "accepted"; accept?: null; accepted: covey.peer.v1.Accepted.$Shape; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "acceptRefused"; accept?: null; accepted?: null; acceptRefused: covey.peer.v1.AcceptRefused.$Shape; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "confirm"; accept?: null; accepted?: null; acceptRefused?: null; confirm: covey.peer.v1.Confirm.$Shape; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "confirmed"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed: covey.peer.v1.Confirmed.$Shape; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "forward"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward: covey.peer.v1.Forward.$Shape; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "forwardReply"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply: covey.peer.v1.ForwardReply.$Shape; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "digest"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest: covey.peer.v1.Digest.$Shape; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "preVote"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote: covey.peer.v1.PreVote.$Shape; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "preVoteReply"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply: covey.peer.v1.PreVoteReply.$Shape; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "prepare"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare: covey.peer.v1.Prepare.$Shape; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "promised"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised: covey.peer.v1.Promised.$Shape; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "fetch"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch: covey.peer.v1.Fetch.$Shape; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "fetched"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched: covey.peer.v1.Fetched.$Shape; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "takeOver"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver: covey.peer.v1.TakeOver.$Shape; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "catchUp"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp: covey.peer.v1.CatchUp.$Shape; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "caughtUp"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp: covey.peer.v1.CaughtUp.$Shape; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "transferRequest"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest: covey.peer.v1.TransferRequest.$Shape; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "transferChunk"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk: covey.peer.v1.TransferChunk.$Shape; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "control"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control: covey.peer.v1.Control.$Shape; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "scrubRequest"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest: covey.peer.v1.ScrubRequest.$Shape; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "scrubReply"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply: covey.peer.v1.ScrubReply.$Shape; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "scrubRowsRequest"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest: covey.peer.v1.ScrubRowsRequest.$Shape; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "scrubRows"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows: covey.peer.v1.ScrubRows.$Shape; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "scrubHeal"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal: covey.peer.v1.ScrubHeal.$Shape; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "quorumRead"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead: covey.peer.v1.QuorumRead.$Shape; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "quorumReadReply"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply: covey.peer.v1.QuorumReadReply.$Shape; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "hintRequest"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest: covey.peer.v1.HintRequest.$Shape; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "hints"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints: covey.peer.v1.Hints.$Shape; hintOffer?: null; commitQuestion?: null; commitReply?: null }|{ message?: "hintOffer"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer: covey.peer.v1.HintOffer.$Shape; commitQuestion?: null; commitReply?: null }|{ message?: "commitQuestion"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion: covey.peer.v1.CommitRequest.$Shape; commitReply?: null }|{ message?: "commitReply"; accept?: null; accepted?: null; acceptRefused?: null; confirm?: null; confirmed?: null; forward?: null; forwardReply?: null; digest?: null; preVote?: null; preVoteReply?: null; prepare?: null; promised?: null; fetch?: null; fetched?: null; takeOver?: null; catchUp?: null; caughtUp?: null; transferRequest?: null; transferChunk?: null; control?: null; scrubRequest?: null; scrubReply?: null; scrubRowsRequest?: null; scrubRows?: null; scrubHeal?: null; quorumRead?: null; quorumReadReply?: null; hintRequest?: null; hints?: null; hintOffer?: null; commitQuestion?: null; commitReply: covey.peer.v1.CommitReply.$Shape })
                 );
             }
 
@@ -2076,69 +2076,69 @@ export namespace covey {
             }
 
             /**
-             * Properties of a CommitQuestion.
-             * @deprecated Use covey.peer.v1.CommitQuestion.$Properties instead.
+             * Properties of a CommitRequest.
+             * @deprecated Use covey.peer.v1.CommitRequest.$Properties instead.
              */
-            interface ICommitQuestion extends covey.peer.v1.CommitQuestion.$Properties {
+            interface ICommitRequest extends covey.peer.v1.CommitRequest.$Properties {
             }
 
             /** Asks for the commit index on behalf of a waiting eventual read. */
-            class CommitQuestion {
+            class CommitRequest {
 
                 /**
-                 * Constructs a new CommitQuestion.
+                 * Constructs a new CommitRequest.
                  * @param [properties] Properties to set
                  */
-                constructor(properties?: covey.peer.v1.CommitQuestion.$Properties);
+                constructor(properties?: covey.peer.v1.CommitRequest.$Properties);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** CommitQuestion partition. */
+                /** CommitRequest partition. */
                 partition: number;
 
-                /** CommitQuestion epoch. */
+                /** CommitRequest epoch. */
                 epoch: number;
 
                 /** Request id, echoed in the reply. */
                 round: number;
 
                 /**
-                 * Creates a new CommitQuestion instance using the specified properties.
+                 * Creates a new CommitRequest instance using the specified properties.
                  * @param [properties] Properties to set
-                 * @returns CommitQuestion instance
+                 * @returns CommitRequest instance
                  */
-                static create(properties: covey.peer.v1.CommitQuestion.$Shape): covey.peer.v1.CommitQuestion & covey.peer.v1.CommitQuestion.$Shape;
-                static create(properties?: covey.peer.v1.CommitQuestion.$Properties): covey.peer.v1.CommitQuestion;
+                static create(properties: covey.peer.v1.CommitRequest.$Shape): covey.peer.v1.CommitRequest & covey.peer.v1.CommitRequest.$Shape;
+                static create(properties?: covey.peer.v1.CommitRequest.$Properties): covey.peer.v1.CommitRequest;
 
                 /**
-                 * Encodes the specified CommitQuestion message. Does not implicitly {@link covey.peer.v1.CommitQuestion.verify|verify} messages.
-                 * @param message CommitQuestion message or plain object to encode
+                 * Encodes the specified CommitRequest message. Does not implicitly {@link covey.peer.v1.CommitRequest.verify|verify} messages.
+                 * @param message CommitRequest message or plain object to encode
                  * @param [writer] Writer to encode to
                  * @returns Writer
                  */
-                static encode(message: covey.peer.v1.CommitQuestion.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+                static encode(message: covey.peer.v1.CommitRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
 
                 /**
-                 * Decodes a CommitQuestion message from the specified reader or buffer.
+                 * Decodes a CommitRequest message from the specified reader or buffer.
                  * @param reader Reader or buffer to decode from
                  * @param [length] Message length if known beforehand
-                 * @returns {covey.peer.v1.CommitQuestion & covey.peer.v1.CommitQuestion.$Shape} CommitQuestion
+                 * @returns {covey.peer.v1.CommitRequest & covey.peer.v1.CommitRequest.$Shape} CommitRequest
                  * @throws {Error} If the payload is not a reader or valid buffer
                  * @throws {$protobuf.util.ProtocolError} If required fields are missing
                  */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.peer.v1.CommitQuestion & covey.peer.v1.CommitQuestion.$Shape;
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.peer.v1.CommitRequest & covey.peer.v1.CommitRequest.$Shape;
             }
 
-            namespace CommitQuestion {
+            namespace CommitRequest {
 
-                /** Properties of a CommitQuestion. */
+                /** Properties of a CommitRequest. */
                 interface $Properties {
 
-                    /** CommitQuestion partition */
+                    /** CommitRequest partition */
                     partition?: (number|null);
 
-                    /** CommitQuestion epoch */
+                    /** CommitRequest epoch */
                     epoch?: (number|null);
 
                     /** Request id, echoed in the reply. */
@@ -2148,97 +2148,97 @@ export namespace covey {
                     $unknowns?: Uint8Array[];
                 }
 
-                /** Shape of a CommitQuestion. */
-                type $Shape = covey.peer.v1.CommitQuestion.$Properties;
+                /** Shape of a CommitRequest. */
+                type $Shape = covey.peer.v1.CommitRequest.$Properties;
             }
 
             /**
-             * Properties of a CommitAnswer.
-             * @deprecated Use covey.peer.v1.CommitAnswer.$Properties instead.
+             * Properties of a CommitReply.
+             * @deprecated Use covey.peer.v1.CommitReply.$Properties instead.
              */
-            interface ICommitAnswer extends covey.peer.v1.CommitAnswer.$Properties {
+            interface ICommitReply extends covey.peer.v1.CommitReply.$Properties {
             }
 
-            /** Represents a CommitAnswer. */
-            class CommitAnswer {
+            /** Represents a CommitReply. */
+            class CommitReply {
 
                 /**
-                 * Constructs a new CommitAnswer.
+                 * Constructs a new CommitReply.
                  * @param [properties] Properties to set
                  */
-                constructor(properties?: covey.peer.v1.CommitAnswer.$Properties);
+                constructor(properties?: covey.peer.v1.CommitReply.$Properties);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** CommitAnswer partition. */
+                /** CommitReply partition. */
                 partition: number;
 
-                /** CommitAnswer epoch. */
+                /** CommitReply epoch. */
                 epoch: number;
 
-                /** CommitAnswer ballot. */
+                /** CommitReply ballot. */
                 ballot?: (covey.peer.v1.Ballot.$Properties|null);
 
-                /** CommitAnswer commitIndex. */
+                /** CommitReply commitIndex. */
                 commitIndex: number;
 
-                /** CommitAnswer round. */
+                /** CommitReply round. */
                 round: number;
 
                 /**
-                 * Creates a new CommitAnswer instance using the specified properties.
+                 * Creates a new CommitReply instance using the specified properties.
                  * @param [properties] Properties to set
-                 * @returns CommitAnswer instance
+                 * @returns CommitReply instance
                  */
-                static create(properties: covey.peer.v1.CommitAnswer.$Shape): covey.peer.v1.CommitAnswer & covey.peer.v1.CommitAnswer.$Shape;
-                static create(properties?: covey.peer.v1.CommitAnswer.$Properties): covey.peer.v1.CommitAnswer;
+                static create(properties: covey.peer.v1.CommitReply.$Shape): covey.peer.v1.CommitReply & covey.peer.v1.CommitReply.$Shape;
+                static create(properties?: covey.peer.v1.CommitReply.$Properties): covey.peer.v1.CommitReply;
 
                 /**
-                 * Encodes the specified CommitAnswer message. Does not implicitly {@link covey.peer.v1.CommitAnswer.verify|verify} messages.
-                 * @param message CommitAnswer message or plain object to encode
+                 * Encodes the specified CommitReply message. Does not implicitly {@link covey.peer.v1.CommitReply.verify|verify} messages.
+                 * @param message CommitReply message or plain object to encode
                  * @param [writer] Writer to encode to
                  * @returns Writer
                  */
-                static encode(message: covey.peer.v1.CommitAnswer.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+                static encode(message: covey.peer.v1.CommitReply.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
 
                 /**
-                 * Decodes a CommitAnswer message from the specified reader or buffer.
+                 * Decodes a CommitReply message from the specified reader or buffer.
                  * @param reader Reader or buffer to decode from
                  * @param [length] Message length if known beforehand
-                 * @returns {covey.peer.v1.CommitAnswer & covey.peer.v1.CommitAnswer.$Shape} CommitAnswer
+                 * @returns {covey.peer.v1.CommitReply & covey.peer.v1.CommitReply.$Shape} CommitReply
                  * @throws {Error} If the payload is not a reader or valid buffer
                  * @throws {$protobuf.util.ProtocolError} If required fields are missing
                  */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.peer.v1.CommitAnswer & covey.peer.v1.CommitAnswer.$Shape;
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): covey.peer.v1.CommitReply & covey.peer.v1.CommitReply.$Shape;
             }
 
-            namespace CommitAnswer {
+            namespace CommitReply {
 
-                /** Properties of a CommitAnswer. */
+                /** Properties of a CommitReply. */
                 interface $Properties {
 
-                    /** CommitAnswer partition */
+                    /** CommitReply partition */
                     partition?: (number|null);
 
-                    /** CommitAnswer epoch */
+                    /** CommitReply epoch */
                     epoch?: (number|null);
 
-                    /** CommitAnswer ballot */
+                    /** CommitReply ballot */
                     ballot?: (covey.peer.v1.Ballot.$Properties|null);
 
-                    /** CommitAnswer commitIndex */
+                    /** CommitReply commitIndex */
                     commitIndex?: (number|null);
 
-                    /** CommitAnswer round */
+                    /** CommitReply round */
                     round?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
-                /** Shape of a CommitAnswer. */
-                type $Shape = covey.peer.v1.CommitAnswer.$Properties;
+                /** Shape of a CommitReply. */
+                type $Shape = covey.peer.v1.CommitReply.$Properties;
             }
 
             /**
@@ -4002,7 +4002,7 @@ export namespace covey {
                 error?: (covey.peer.v1.ForwardReply.Failure.$Properties|null);
 
                 /** Empty if the leader is unknown. */
-                proposer: string;
+                leader: string;
 
                 /** The log index of a write's entry. */
                 index: number;
@@ -4052,7 +4052,7 @@ export namespace covey {
                     error?: (covey.peer.v1.ForwardReply.Failure.$Properties|null);
 
                     /** Empty if the leader is unknown. */
-                    proposer?: (string|null);
+                    leader?: (string|null);
 
                     /** The log index of a write's entry. */
                     index?: (number|null);
@@ -5131,7 +5131,7 @@ export namespace covey {
             replicaNodeIds: string[];
 
             /** The last known leader. Send writes and strong reads to this node. Empty if unknown. */
-            proposerNodeId: string;
+            leaderNodeId: string;
 
             /**
              * Creates a new Partition instance using the specified properties.
@@ -5169,7 +5169,7 @@ export namespace covey {
                 replicaNodeIds?: (string[]|null);
 
                 /** The last known leader. Send writes and strong reads to this node. Empty if unknown. */
-                proposerNodeId?: (string|null);
+                leaderNodeId?: (string|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -12088,7 +12088,7 @@ export namespace covey {
              * Set if the client chose this node as the presumed leader of this partition. If the node knows of a different
              * leader, the Reply names it.
              */
-            proposerOfPartition?: (number|null);
+            leaderOfPartition?: (number|null);
 
             /**
              * Set this if an earlier attempt at the same operation got no response or may have taken effect. That attempt may
@@ -12156,7 +12156,7 @@ export namespace covey {
                  * Set if the client chose this node as the presumed leader of this partition. If the node knows of a different
                  * leader, the Reply names it.
                  */
-                proposerOfPartition?: (number|null);
+                leaderOfPartition?: (number|null);
 
                 /**
                  * Set this if an earlier attempt at the same operation got no response or may have taken effect. That attempt may
@@ -12352,8 +12352,8 @@ export namespace covey {
             /** Reply error. */
             error?: (covey.v1.Error.$Properties|null);
 
-            /** The leader's node id. Set only if the call had `proposer_of_partition` and another node is the leader. */
-            proposerNodeId: string;
+            /** The leader's node id. Set only if the call had `leader_of_partition` and another node is the leader. */
+            leaderNodeId: string;
 
             /** The log positions of the call's writes. */
             written: covey.v1.Written.$Properties[];
@@ -12402,8 +12402,8 @@ export namespace covey {
                 /** Reply error */
                 error?: (covey.v1.Error.$Properties|null);
 
-                /** The leader's node id. Set only if the call had `proposer_of_partition` and another node is the leader. */
-                proposerNodeId?: (string|null);
+                /** The leader's node id. Set only if the call had `leader_of_partition` and another node is the leader. */
+                leaderNodeId?: (string|null);
 
                 /** The log positions of the call's writes. */
                 written?: (covey.v1.Written.$Properties[]|null);
@@ -12420,7 +12420,7 @@ export namespace covey {
               id?: number|null;
               body?: Uint8Array|null;
               error?: covey.v1.Error.$Shape|null;
-              proposerNodeId?: string|null;
+              leaderNodeId?: string|null;
               written?: covey.v1.Written.$Shape[]|null;
               $unknowns?: Uint8Array[];
             } & (

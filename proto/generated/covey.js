@@ -273,10 +273,10 @@ export const covey = $root.covey = (() => {
                 };
 
                 StoreState.prototype.storeId = "";
-                StoreState.prototype.edition = 0;
+                StoreState.prototype.generation = 0;
                 StoreState.prototype.bootCount = 0;
                 StoreState.prototype.startId = "";
-                StoreState.prototype.startEdition = 0;
+                StoreState.prototype.startGeneration = 0;
 
                 StoreState.create = function(properties) {
                     return new StoreState(properties);
@@ -291,14 +291,14 @@ export const covey = $root.covey = (() => {
                         throw $Error("max depth exceeded");
                     if (message.storeId != null && $Object.hasOwnProperty.call(message, "storeId") && message.storeId !== "")
                         writer.uint32(10).string(message.storeId);
-                    if (message.edition != null && $Object.hasOwnProperty.call(message, "edition") && (typeof message.edition === "object" ? message.edition.low || message.edition.high : message.edition !== 0))
-                        writer.uint32(16).uint64(message.edition);
+                    if (message.generation != null && $Object.hasOwnProperty.call(message, "generation") && (typeof message.generation === "object" ? message.generation.low || message.generation.high : message.generation !== 0))
+                        writer.uint32(16).uint64(message.generation);
                     if (message.bootCount != null && $Object.hasOwnProperty.call(message, "bootCount") && (typeof message.bootCount === "object" ? message.bootCount.low || message.bootCount.high : message.bootCount !== 0))
                         writer.uint32(24).uint64(message.bootCount);
                     if (message.startId != null && $Object.hasOwnProperty.call(message, "startId") && message.startId !== "")
                         writer.uint32(34).string(message.startId);
-                    if (message.startEdition != null && $Object.hasOwnProperty.call(message, "startEdition") && (typeof message.startEdition === "object" ? message.startEdition.low || message.startEdition.high : message.startEdition !== 0))
-                        writer.uint32(40).uint64(message.startEdition);
+                    if (message.startGeneration != null && $Object.hasOwnProperty.call(message, "startGeneration") && (typeof message.startGeneration === "object" ? message.startGeneration.low || message.startGeneration.high : message.startGeneration !== 0))
+                        writer.uint32(40).uint64(message.startGeneration);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -345,9 +345,9 @@ export const covey = $root.covey = (() => {
                                 if (wireType !== 0)
                                     break;
                                 if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                                    message.edition = value;
+                                    message.generation = value;
                                 else
-                                    delete message.edition;
+                                    delete message.generation;
                                 continue;
                             }
                         case 3: {
@@ -372,9 +372,9 @@ export const covey = $root.covey = (() => {
                                 if (wireType !== 0)
                                     break;
                                 if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                                    message.startEdition = value;
+                                    message.startGeneration = value;
                                 else
-                                    delete message.startEdition;
+                                    delete message.startGeneration;
                                 continue;
                             }
                         }
@@ -559,7 +559,7 @@ export const covey = $root.covey = (() => {
                 Hello.prototype.proof = $util.newBuffer([]);
                 Hello.prototype.capabilities = $util.emptyArray;
                 Hello.prototype.startId = "";
-                Hello.prototype.startEdition = 0;
+                Hello.prototype.startGeneration = 0;
                 Hello.prototype.certificate = $util.newBuffer([]);
 
                 Hello.create = function(properties) {
@@ -594,8 +594,8 @@ export const covey = $root.covey = (() => {
                             writer.uint32(74).string(message.capabilities[i]);
                     if (message.startId != null && $Object.hasOwnProperty.call(message, "startId") && message.startId !== "")
                         writer.uint32(82).string(message.startId);
-                    if (message.startEdition != null && $Object.hasOwnProperty.call(message, "startEdition") && (typeof message.startEdition === "object" ? message.startEdition.low || message.startEdition.high : message.startEdition !== 0))
-                        writer.uint32(88).uint64(message.startEdition);
+                    if (message.startGeneration != null && $Object.hasOwnProperty.call(message, "startGeneration") && (typeof message.startGeneration === "object" ? message.startGeneration.low || message.startGeneration.high : message.startGeneration !== 0))
+                        writer.uint32(88).uint64(message.startGeneration);
                     if (message.proof != null && $Object.hasOwnProperty.call(message, "proof") && message.proof.length)
                         writer.uint32(98).bytes(message.proof);
                     if (message.certificate != null && $Object.hasOwnProperty.call(message, "certificate") && message.certificate.length)
@@ -735,9 +735,9 @@ export const covey = $root.covey = (() => {
                                 if (wireType !== 0)
                                     break;
                                 if (typeof (value = reader.uint64()) === "object" ? value.low || value.high : value !== 0)
-                                    message.startEdition = value;
+                                    message.startGeneration = value;
                                 else
-                                    delete message.startEdition;
+                                    delete message.startGeneration;
                                 continue;
                             }
                         case 13: {
@@ -927,12 +927,12 @@ export const covey = $root.covey = (() => {
                 Record.prototype.hints = null;
                 Record.prototype.hintOffer = null;
                 Record.prototype.commitQuestion = null;
-                Record.prototype.commitAnswer = null;
+                Record.prototype.commitReply = null;
 
                 let $oneOfFields;
 
                 $Object.defineProperty(Record.prototype, "message", {
-                    get: $util.oneOfGetter($oneOfFields = ["accept", "accepted", "acceptRefused", "confirm", "confirmed", "forward", "forwardReply", "digest", "preVote", "preVoteReply", "prepare", "promised", "fetch", "fetched", "takeOver", "catchUp", "caughtUp", "transferRequest", "transferChunk", "control", "scrubRequest", "scrubReply", "scrubRowsRequest", "scrubRows", "scrubHeal", "quorumRead", "quorumReadReply", "hintRequest", "hints", "hintOffer", "commitQuestion", "commitAnswer"]),
+                    get: $util.oneOfGetter($oneOfFields = ["accept", "accepted", "acceptRefused", "confirm", "confirmed", "forward", "forwardReply", "digest", "preVote", "preVoteReply", "prepare", "promised", "fetch", "fetched", "takeOver", "catchUp", "caughtUp", "transferRequest", "transferChunk", "control", "scrubRequest", "scrubReply", "scrubRowsRequest", "scrubRows", "scrubHeal", "quorumRead", "quorumReadReply", "hintRequest", "hints", "hintOffer", "commitQuestion", "commitReply"]),
                     set: $util.oneOfSetter($oneOfFields)
                 });
 
@@ -1008,9 +1008,9 @@ export const covey = $root.covey = (() => {
                     if (message.hintOffer != null && $Object.hasOwnProperty.call(message, "hintOffer"))
                         $root.covey.peer.v1.HintOffer.encode(message.hintOffer, writer.uint32(242).fork(), _depth + 1).ldelim();
                     if (message.commitQuestion != null && $Object.hasOwnProperty.call(message, "commitQuestion"))
-                        $root.covey.peer.v1.CommitQuestion.encode(message.commitQuestion, writer.uint32(250).fork(), _depth + 1).ldelim();
-                    if (message.commitAnswer != null && $Object.hasOwnProperty.call(message, "commitAnswer"))
-                        $root.covey.peer.v1.CommitAnswer.encode(message.commitAnswer, writer.uint32(258).fork(), _depth + 1).ldelim();
+                        $root.covey.peer.v1.CommitRequest.encode(message.commitQuestion, writer.uint32(250).fork(), _depth + 1).ldelim();
+                    if (message.commitReply != null && $Object.hasOwnProperty.call(message, "commitReply"))
+                        $root.covey.peer.v1.CommitReply.encode(message.commitReply, writer.uint32(258).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -1257,15 +1257,15 @@ export const covey = $root.covey = (() => {
                         case 31: {
                                 if (wireType !== 2)
                                     break;
-                                message.commitQuestion = $root.covey.peer.v1.CommitQuestion.decode(reader, reader.size(), $undefined, _depth + 1, message.commitQuestion);
+                                message.commitQuestion = $root.covey.peer.v1.CommitRequest.decode(reader, reader.size(), $undefined, _depth + 1, message.commitQuestion);
                                 message.message = "commitQuestion";
                                 continue;
                             }
                         case 32: {
                                 if (wireType !== 2)
                                     break;
-                                message.commitAnswer = $root.covey.peer.v1.CommitAnswer.decode(reader, reader.size(), $undefined, _depth + 1, message.commitAnswer);
-                                message.message = "commitAnswer";
+                                message.commitReply = $root.covey.peer.v1.CommitReply.decode(reader, reader.size(), $undefined, _depth + 1, message.commitReply);
+                                message.message = "commitReply";
                                 continue;
                             }
                         }
@@ -2966,24 +2966,24 @@ export const covey = $root.covey = (() => {
                 return Confirmed;
             })();
 
-            v1.CommitQuestion = (function() {
+            v1.CommitRequest = (function() {
 
-                const CommitQuestion = function (properties) {
+                const CommitRequest = function (properties) {
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                CommitQuestion.prototype.partition = 0;
-                CommitQuestion.prototype.epoch = 0;
-                CommitQuestion.prototype.round = 0;
+                CommitRequest.prototype.partition = 0;
+                CommitRequest.prototype.epoch = 0;
+                CommitRequest.prototype.round = 0;
 
-                CommitQuestion.create = function(properties) {
-                    return new CommitQuestion(properties);
+                CommitRequest.create = function(properties) {
+                    return new CommitRequest(properties);
                 };
 
-                CommitQuestion.encode = function (message, writer, _depth) {
+                CommitRequest.encode = function (message, writer, _depth) {
                     if (!writer)
                         writer = $Writer.create();
                     if (_depth === $undefined)
@@ -3002,7 +3002,7 @@ export const covey = $root.covey = (() => {
                     return writer;
                 };
 
-                CommitQuestion.decode = function (reader, length, _end, _depth, _target) {
+                CommitRequest.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
                         reader = $Reader.create(reader);
                     if (_depth === $undefined)
@@ -3019,7 +3019,7 @@ export const covey = $root.covey = (() => {
                         length = reader.len;
                         reader.len = end;
                     }
-                    message = _target || new $root.covey.peer.v1.CommitQuestion();
+                    message = _target || new $root.covey.peer.v1.CommitRequest();
                     while (reader.pos < end) {
                         let start = reader.pos;
                         let tag = reader.tag();
@@ -3073,29 +3073,29 @@ export const covey = $root.covey = (() => {
                     return message;
                 };
 
-                return CommitQuestion;
+                return CommitRequest;
             })();
 
-            v1.CommitAnswer = (function() {
+            v1.CommitReply = (function() {
 
-                const CommitAnswer = function (properties) {
+                const CommitReply = function (properties) {
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                CommitAnswer.prototype.partition = 0;
-                CommitAnswer.prototype.epoch = 0;
-                CommitAnswer.prototype.ballot = null;
-                CommitAnswer.prototype.commitIndex = 0;
-                CommitAnswer.prototype.round = 0;
+                CommitReply.prototype.partition = 0;
+                CommitReply.prototype.epoch = 0;
+                CommitReply.prototype.ballot = null;
+                CommitReply.prototype.commitIndex = 0;
+                CommitReply.prototype.round = 0;
 
-                CommitAnswer.create = function(properties) {
-                    return new CommitAnswer(properties);
+                CommitReply.create = function(properties) {
+                    return new CommitReply(properties);
                 };
 
-                CommitAnswer.encode = function (message, writer, _depth) {
+                CommitReply.encode = function (message, writer, _depth) {
                     if (!writer)
                         writer = $Writer.create();
                     if (_depth === $undefined)
@@ -3118,7 +3118,7 @@ export const covey = $root.covey = (() => {
                     return writer;
                 };
 
-                CommitAnswer.decode = function (reader, length, _end, _depth, _target) {
+                CommitReply.decode = function (reader, length, _end, _depth, _target) {
                     if (!(reader instanceof $Reader))
                         reader = $Reader.create(reader);
                     if (_depth === $undefined)
@@ -3135,7 +3135,7 @@ export const covey = $root.covey = (() => {
                         length = reader.len;
                         reader.len = end;
                     }
-                    message = _target || new $root.covey.peer.v1.CommitAnswer();
+                    message = _target || new $root.covey.peer.v1.CommitReply();
                     while (reader.pos < end) {
                         let start = reader.pos;
                         let tag = reader.tag();
@@ -3204,7 +3204,7 @@ export const covey = $root.covey = (() => {
                     return message;
                 };
 
-                return CommitAnswer;
+                return CommitReply;
             })();
 
             v1.TakeOver = (function() {
@@ -5821,7 +5821,7 @@ export const covey = $root.covey = (() => {
                 ForwardReply.prototype.partition = 0;
                 ForwardReply.prototype.result = null;
                 ForwardReply.prototype.error = null;
-                ForwardReply.prototype.proposer = "";
+                ForwardReply.prototype.leader = "";
                 ForwardReply.prototype.index = 0;
 
                 let $oneOfFields;
@@ -5851,8 +5851,8 @@ export const covey = $root.covey = (() => {
                         writer.uint32(26).bytes(message.result);
                     if (message.error != null && $Object.hasOwnProperty.call(message, "error"))
                         $root.covey.peer.v1.ForwardReply.Failure.encode(message.error, writer.uint32(34).fork(), _depth + 1).ldelim();
-                    if (message.proposer != null && $Object.hasOwnProperty.call(message, "proposer") && message.proposer !== "")
-                        writer.uint32(42).string(message.proposer);
+                    if (message.leader != null && $Object.hasOwnProperty.call(message, "leader") && message.leader !== "")
+                        writer.uint32(42).string(message.leader);
                     if (message.index != null && $Object.hasOwnProperty.call(message, "index") && (typeof message.index === "object" ? message.index.low || message.index.high : message.index !== 0))
                         writer.uint32(48).uint64(message.index);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
@@ -5923,9 +5923,9 @@ export const covey = $root.covey = (() => {
                                 if (wireType !== 2)
                                     break;
                                 if ((value = reader.stringVerify()).length)
-                                    message.proposer = value;
+                                    message.leader = value;
                                 else
-                                    delete message.proposer;
+                                    delete message.leader;
                                 continue;
                             }
                         case 6: {
@@ -7402,7 +7402,7 @@ export const covey = $root.covey = (() => {
             };
 
             Partition.prototype.replicaNodeIds = $util.emptyArray;
-            Partition.prototype.proposerNodeId = "";
+            Partition.prototype.leaderNodeId = "";
 
             Partition.create = function(properties) {
                 return new Partition(properties);
@@ -7418,8 +7418,8 @@ export const covey = $root.covey = (() => {
                 if (message.replicaNodeIds != null && message.replicaNodeIds.length)
                     for (let i = 0; i < message.replicaNodeIds.length; ++i)
                         writer.uint32(10).string(message.replicaNodeIds[i]);
-                if (message.proposerNodeId != null && $Object.hasOwnProperty.call(message, "proposerNodeId") && message.proposerNodeId !== "")
-                    writer.uint32(18).string(message.proposerNodeId);
+                if (message.leaderNodeId != null && $Object.hasOwnProperty.call(message, "leaderNodeId") && message.leaderNodeId !== "")
+                    writer.uint32(18).string(message.leaderNodeId);
                 if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                     for (let i = 0; i < message.$unknowns.length; ++i)
                         writer.raw(message.$unknowns[i]);
@@ -7465,9 +7465,9 @@ export const covey = $root.covey = (() => {
                             if (wireType !== 2)
                                 break;
                             if ((value = reader.stringVerify()).length)
-                                message.proposerNodeId = value;
+                                message.leaderNodeId = value;
                             else
-                                delete message.proposerNodeId;
+                                delete message.leaderNodeId;
                             continue;
                         }
                     }
@@ -17886,15 +17886,15 @@ export const covey = $root.covey = (() => {
             Call.prototype.body = $util.newBuffer([]);
             Call.prototype.operationId = "";
             Call.prototype.timeoutMs = 0;
-            Call.prototype.proposerOfPartition = null;
+            Call.prototype.leaderOfPartition = null;
             Call.prototype.retry = false;
             Call.prototype.written = $util.emptyArray;
 
             let $oneOfFields;
 
             // Virtual OneOf for proto3 optional field
-            $Object.defineProperty(Call.prototype, "_proposerOfPartition", {
-                get: $util.oneOfGetter($oneOfFields = ["proposerOfPartition"]),
+            $Object.defineProperty(Call.prototype, "_leaderOfPartition", {
+                get: $util.oneOfGetter($oneOfFields = ["leaderOfPartition"]),
                 set: $util.oneOfSetter($oneOfFields)
             });
 
@@ -17919,8 +17919,8 @@ export const covey = $root.covey = (() => {
                     writer.uint32(34).string(message.operationId);
                 if (message.timeoutMs != null && $Object.hasOwnProperty.call(message, "timeoutMs") && message.timeoutMs !== 0)
                     writer.uint32(40).uint32(message.timeoutMs);
-                if (message.proposerOfPartition != null && $Object.hasOwnProperty.call(message, "proposerOfPartition"))
-                    writer.uint32(48).uint32(message.proposerOfPartition);
+                if (message.leaderOfPartition != null && $Object.hasOwnProperty.call(message, "leaderOfPartition"))
+                    writer.uint32(48).uint32(message.leaderOfPartition);
                 if (message.retry != null && $Object.hasOwnProperty.call(message, "retry") && message.retry !== false)
                     writer.uint32(56).bool(message.retry);
                 if (message.written != null && message.written.length)
@@ -18007,8 +18007,8 @@ export const covey = $root.covey = (() => {
                     case 6: {
                             if (wireType !== 0)
                                 break;
-                            message.proposerOfPartition = reader.uint32();
-                            message._proposerOfPartition = "proposerOfPartition";
+                            message.leaderOfPartition = reader.uint32();
+                            message._leaderOfPartition = "leaderOfPartition";
                             continue;
                         }
                     case 7: {
@@ -18258,7 +18258,7 @@ export const covey = $root.covey = (() => {
             Reply.prototype.id = 0;
             Reply.prototype.body = null;
             Reply.prototype.error = null;
-            Reply.prototype.proposerNodeId = "";
+            Reply.prototype.leaderNodeId = "";
             Reply.prototype.written = $util.emptyArray;
 
             let $oneOfFields;
@@ -18285,8 +18285,8 @@ export const covey = $root.covey = (() => {
                     writer.uint32(18).bytes(message.body);
                 if (message.error != null && $Object.hasOwnProperty.call(message, "error"))
                     $root.covey.v1.Error.encode(message.error, writer.uint32(26).fork(), _depth + 1).ldelim();
-                if (message.proposerNodeId != null && $Object.hasOwnProperty.call(message, "proposerNodeId") && message.proposerNodeId !== "")
-                    writer.uint32(34).string(message.proposerNodeId);
+                if (message.leaderNodeId != null && $Object.hasOwnProperty.call(message, "leaderNodeId") && message.leaderNodeId !== "")
+                    writer.uint32(34).string(message.leaderNodeId);
                 if (message.written != null && message.written.length)
                     for (let i = 0; i < message.written.length; ++i)
                         $root.covey.v1.Written.encode(message.written[i], writer.uint32(42).fork(), _depth + 1).ldelim();
@@ -18350,9 +18350,9 @@ export const covey = $root.covey = (() => {
                             if (wireType !== 2)
                                 break;
                             if ((value = reader.stringVerify()).length)
-                                message.proposerNodeId = value;
+                                message.leaderNodeId = value;
                             else
-                                delete message.proposerNodeId;
+                                delete message.leaderNodeId;
                             continue;
                         }
                     case 5: {

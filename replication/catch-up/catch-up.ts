@@ -37,16 +37,16 @@ import {
   STATE_RANGES,
   type Applied,
 } from "../log/records.js";
-import type { LogKeeper } from "../log/log-keeper.js";
+import type { LogRetention } from "../log/log-retention.js";
 import type { OperationTable } from "../log/operation-table.js";
 import { readLocks } from "../log/locks.js";
 import { restoreOperations } from "../log/restore.js";
 import { checksumOf, TransferSource, type TransferredReplica } from "./transfer-source.js";
 
 /** How long a lagging replica waits for the leader to bring it up to date before it starts pulling. */
-const PATIENCE_MS = 300;
+const PULL_DELAY_MS = 300;
 /** Timeout for a request to a peer. */
-const ANSWER_MS = 3_000;
+const REPLY_MS = 3_000;
 /** How long snapshots may keep ending before our accepted entries until we ask a peer to take a new ballot. */
 const SHORT_MS = 3_000;
 /**
@@ -60,7 +60,7 @@ const NOTHING: Applied = { index: 0, ballot: BALLOT_NONE };
 
 /** The local replica, which both catches up from peers and helps them catch up. */
 interface CatchingUpReplica extends TransferredReplica {
-  readonly log: LogKeeper;
+  readonly log: LogRetention;
   readonly operations: OperationTable;
   readonly visibleIndex: LogIndex;
   /**
@@ -88,9 +88,9 @@ export class CatchUp {
   /** Each peer's commit position, from its latest digest. */
   readonly #peers = new Map<NodeId, Commit>();
   /** Each peer's commit index in its first digest. This shows what the replica missed before it was opened. */
-  readonly #toldFirst = new Map<NodeId, LogIndex>();
+  readonly #firstReported = new Map<NodeId, LogIndex>();
   /** Peers that failed to serve a request. They are skipped until they report progress again. */
-  readonly #passedOver = new Set<NodeId>();
+  readonly #skippedPeers = new Set<NodeId>();
   /** Ranges of entries that stand-ins hold for this replica. */
   readonly #offers = new Map<NodeId, { readonly fromIndex: LogIndex; readonly lastIndex: LogIndex }>();
   #behindSinceMs: number | undefined;
@@ -108,7 +108,7 @@ export class CatchUp {
   #unreadableCopies = 0;
   readonly #source: TransferSource;
   /** True while the catch-up rate limit delays the next request. */
-  #resting = false;
+  #isThrottled = false;
   /** Serializes the installation of chunks. */
   #work: Promise<void> = Promise.resolve();
   #closed = false;
@@ -134,7 +134,7 @@ export class CatchUp {
     return compareEnds({ index, ballot }, this.#accepted) > 0 ? { index, ballot } : this.#accepted;
   }
 
-  /** Caps the accepted end: no majority depends on this replica for entries beyond `end` (see lost-memory.ts). */
+  /** Caps the accepted end: no majority depends on this replica for entries beyond `end` (see voter-state-query.ts). */
   acceptedAtMost(end: Applied): void {
     if (compareEnds(end, this.#accepted) < 0) this.#accepted = end;
   }
@@ -163,25 +163,25 @@ export class CatchUp {
     if (order < 0 && commitIndex >= ownIndex) return;
     if (order > 0 && commitIndex <= ownIndex && !this.#giveWayTo(peer)) return;
     this.#peers.set(peer, commit);
-    if (!this.#toldFirst.has(peer)) this.#toldFirst.set(peer, commitIndex);
-    this.#passedOver.delete(peer);
+    if (!this.#firstReported.has(peer)) this.#firstReported.set(peer, commitIndex);
+    this.#skippedPeers.delete(peer);
     if (commitIndex > this.#replica.consensus.commitIndex) this.#behindSinceMs ??= nowMs;
   }
 
   /** Whether this replica has everything that the peer had committed at its first report. False before that report. */
   hasCaughtUpWith(peer: NodeId): boolean {
-    return (this.#toldFirst.get(peer) ?? Infinity) <= this.#replica.consensus.commitIndex;
+    return (this.#firstReported.get(peer) ?? Infinity) <= this.#replica.consensus.commitIndex;
   }
 
   maintain(nowMs: number): void {
     this.#source.maintain(nowMs);
-    if (this.#asked !== undefined && nowMs - this.#asked.atMs > ANSWER_MS) {
+    if (this.#asked !== undefined && nowMs - this.#asked.atMs > REPLY_MS) {
       // Skip this peer until it reports progress again.
-      this.#passOver(this.#asked.peer);
+      this.#skipPeer(this.#asked.peer);
       this.#offers.delete(this.#asked.peer);
       this.#finishAsking();
     }
-    if (this.#asked !== undefined || this.#resting) return;
+    if (this.#asked !== undefined || this.#isThrottled) return;
     const best = this.#bestPeer();
     if (this.#transferWanted) {
       if (best !== undefined && !this.#replica.hasLostMemory)
@@ -196,7 +196,7 @@ export class CatchUp {
       return;
     }
     this.#behindSinceMs ??= nowMs;
-    if (nowMs - this.#behindSinceMs >= PATIENCE_MS) this.#askEntries(source, nowMs);
+    if (nowMs - this.#behindSinceMs >= PULL_DELAY_MS) this.#askEntries(source, nowMs);
   }
 
   /** Bytes of rows received by the current transfer, or 0 if none is running. */
@@ -248,9 +248,9 @@ export class CatchUp {
     return true;
   }
 
-  #passOver(peer: NodeId): void {
+  #skipPeer(peer: NodeId): void {
     this.#peers.delete(peer);
-    this.#passedOver.add(peer);
+    this.#skippedPeers.add(peer);
   }
 
   #bestPeer(): { peer: NodeId; commitIndex: LogIndex } | undefined {
@@ -269,7 +269,7 @@ export class CatchUp {
     const { self, transport } = this.#context;
     const isAble = (peer: NodeId): boolean =>
       transport.isLinked(peer) &&
-      !this.#passedOver.has(peer) &&
+      !this.#skippedPeers.has(peer) &&
       (this.#peers.get(peer)?.commitIndex ?? newest) + SOURCE_LAG_MAX >= newest;
     return sourceFor(self, this.#replica.consensus.configuration, isAble);
   }
@@ -297,7 +297,7 @@ export class CatchUp {
   #finishAsking(): void {
     if (this.#asked === undefined) return;
     this.#asked = undefined;
-    this.#context.catchUpSlots.giveBack();
+    this.#context.catchUpSlots.release();
   }
 
   #sendEntries(to: NodeId, message: CatchUpRequest): void {
@@ -330,7 +330,7 @@ export class CatchUp {
       const commit = this.#peers.get(from);
       if (commit !== undefined && this.#compareCommitBallots(commit) > 0 && this.#giveWayTo(from)) return;
       this.#offers.delete(from);
-      return this.#passOver(from);
+      return this.#skipPeer(from);
     }
     const news = message.entries.filter(({ index }) => index > this.#replica.consensus.commitIndex);
     this.#context.handoff.entriesCaughtUp += news.length;
@@ -343,11 +343,11 @@ export class CatchUp {
   /** Requests more entries once the replica has appended the last batch and the rate limit allows it. */
   #askForMore(peer: NodeId, bytes: number): void {
     const { catchUpPace, clock, fail } = this.#context;
-    this.#resting = true;
+    this.#isThrottled = true;
     catchUpPace
       .spent(bytes)
       .then(() => {
-        this.#resting = false;
+        this.#isThrottled = false;
         if (!this.#closed && !this.#transferWanted)
           clock.atTurnEnd(() => this.#askEntries(peer, clock.monotonicMs()));
       })
@@ -375,7 +375,7 @@ export class CatchUp {
     const { consensus, family } = this.#replica;
     if (chunk.refused || chunk.checksum !== checksumOf(chunk.rows)) {
       // Skip this peer until it reports progress again.
-      this.#passOver(from);
+      this.#skipPeer(from);
       return this.#finishAsking();
     }
     // A first request that arrives twice can open a second snapshot under the same id.
@@ -392,7 +392,7 @@ export class CatchUp {
       const accepted = this.acceptedEnd;
       if (compareEnds(accepted, shown) > 0) {
         if (consensus.canVote) this.#transferWanted = false;
-        else this.#outgrow(from);
+        else this.#requestNewBallot(from);
         return this.#finishAsking();
       }
       this.#shortSinceMs = undefined;
@@ -472,7 +472,7 @@ export class CatchUp {
    * cannot be granted, to learn the peer's promise, and then ask it to take the next ballot. We wait first, because the
    * missing entries may still be in flight.
    */
-  #outgrow(peer: NodeId): void {
+  #requestNewBallot(peer: NodeId): void {
     const { clock, transport } = this.#context;
     const { header } = this.#replica.consensus;
     this.#shortSinceMs ??= clock.monotonicMs();

@@ -15,9 +15,9 @@ import type { Epoch, LogIndex, NodeId, PartitionId } from "../../core/ids.js";
 import { votersOf, type Configuration } from "../../ring/configuration.js";
 import { standInsOf } from "../../ring/stand-ins.js";
 import type { Mutation, Row } from "../../storage/store.js";
-import type { Hints, LogKeeper } from "../log/log-keeper.js";
+import type { Hints, LogRetention } from "../log/log-retention.js";
 import { pagesOf } from "../log/pages.js";
-import type { CatchUpRequest, HintRequest, HintsAnswer, LogEntry } from "../messages.js";
+import type { CatchUpRequest, HintRequest, HintsReply, LogEntry } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
 import { isReplica } from "../consensus/quorum.js";
 import type { Replica } from "../consensus/replica.js";
@@ -33,11 +33,11 @@ import {
 } from "../log/records.js";
 
 /** Timeout for a request to a replica. */
-const ANSWER_MS = 3_000;
-const ROWS_AT_ONCE = 1_000;
+const REPLY_MS = 3_000;
+const ROWS_PER_BATCH = 1_000;
 
 /** Cluster information that the layer above provides, as plain data. */
-export interface Neighbourhood {
+export interface RingView {
   /** Returns all members in ring order, starting at the partition's position. */
   ringOf(partition: PartitionId): readonly NodeId[];
   /** Whether gossip considers the node dead. */
@@ -47,13 +47,13 @@ export interface Neighbourhood {
 /** A local replica whose log can supply hints to other nodes. */
 interface HintSource {
   readonly consensus: Pick<Replica, "canVote">;
-  readonly log: LogKeeper;
+  readonly log: LogRetention;
   readonly visibleIndex: LogIndex;
   readFailed(error: unknown): void;
 }
 
 /** The contiguous entries kept for one replica. Empty when `firstIndex` is above `lastIndex`. */
-interface Kept {
+interface HintRange {
   readonly partition: PartitionId;
   readonly target: NodeId;
   /** The configuration epoch under which the entries were fetched. */
@@ -68,7 +68,7 @@ interface Kept {
 
 export interface StandInsOptions {
   readonly context: NodeContext;
-  readonly neighbourhood: Neighbourhood;
+  readonly neighbourhood: RingView;
   /** Indexed by partition number. Excludes the system group, which every node follows anyway. */
   readonly configurations: () => readonly Configuration[];
   readonly replicaOf: (partition: PartitionId) => HintSource | undefined;
@@ -78,7 +78,7 @@ export interface StandInsOptions {
 export class StandIns {
   readonly #options: StandInsOptions;
   readonly #context: NodeContext;
-  readonly #kept = new Map<string, Kept>();
+  readonly #kept = new Map<string, HintRange>();
   /** When each dead voter was first seen to be dead. */
   readonly #deadSinceMs = new Map<NodeId, number>();
   #stopped = false;
@@ -91,7 +91,7 @@ export class StandIns {
   /** Loads the hints stored before the last restart. */
   async start(): Promise<void> {
     const { store } = this.#context;
-    const range = { gte: HINTS_START, lt: HINTS_END, limit: ROWS_AT_ONCE };
+    const range = { gte: HINTS_START, lt: HINTS_END, limit: ROWS_PER_BATCH };
     for await (const rows of pagesOf(store, store.nodeFamily, range))
       for (const row of rows) this.#remember(row);
   }
@@ -113,11 +113,11 @@ export class StandIns {
   /** Called about once a second. */
   maintain(nowMs: number): void {
     const configurations = this.#options.configurations();
-    this.#lookWhoIsAway(configurations, nowMs);
+    this.#trackDeadNodes(configurations, nowMs);
     if (this.#deadSinceMs.size > 0)
       for (const [partition, configuration] of configurations.entries())
         this.#assign(partition, configuration);
-    for (const kept of this.#kept.values()) this.#attend(kept, configurations[kept.partition], nowMs);
+    for (const kept of this.#kept.values()) this.#maintainHints(kept, configurations[kept.partition], nowMs);
   }
 
   /** Sends a replica the hints kept for it. */
@@ -141,7 +141,7 @@ export class StandIns {
   }
 
   /** Sends a stand-in the committed entries that its target is missing. */
-  answer(to: NodeId, { partition, epoch, target, fromIndex }: HintRequest): void {
+  reply(to: NodeId, { partition, epoch, target, fromIndex }: HintRequest): void {
     const replica = this.#options.replicaOf(partition);
     if (replica === undefined || !replica.consensus.canVote) return;
     // Send only entries that were committed and written before the read began. Later ones may have been replaced since.
@@ -151,16 +151,16 @@ export class StandIns {
       ({ entries }) => {
         const committed = entries.filter((entry) => entry.index <= visibleIndex);
         const about = { kind: "hints", partition, epoch, target } as const;
-        const answer = { ...about, entries: committed, commitIndex: visibleIndex, fromIndex: keepFrom };
-        this.#context.transport.sendBulk(to, answer);
+        const reply = { ...about, entries: committed, commitIndex: visibleIndex, fromIndex: keepFrom };
+        this.#context.transport.sendBulk(to, reply);
       },
       (error: unknown) => replica.readFailed(error),
     );
   }
 
   /** Stores the entries from a replica's reply and drops the hints that are no longer needed. */
-  take(from: NodeId, answer: HintsAnswer): void {
-    const { partition, target, epoch, entries, commitIndex, fromIndex } = answer;
+  take(from: NodeId, reply: HintsReply): void {
+    const { partition, target, epoch, entries, commitIndex, fromIndex } = reply;
     const kept = this.#kept.get(nameOf(partition, target));
     if (kept?.asked?.peer !== from || kept.epoch !== epoch) return;
     kept.asked = undefined;
@@ -196,7 +196,7 @@ export class StandIns {
    * Returns the hints for a target, replacing those of another epoch. At startup, rows load oldest epoch first, so the
    * newest epoch wins.
    */
-  #keptFor(partition: PartitionId, target: NodeId, epoch: Epoch): Kept {
+  #keptFor(partition: PartitionId, target: NodeId, epoch: Epoch): HintRange {
     const known = this.#kept.get(nameOf(partition, target));
     if (known?.epoch === epoch) return known;
     if (known !== undefined) this.#drop(known);
@@ -206,7 +206,7 @@ export class StandIns {
     return kept;
   }
 
-  #lookWhoIsAway(configurations: readonly Configuration[], nowMs: number): void {
+  #trackDeadNodes(configurations: readonly Configuration[], nowMs: number): void {
     const voters = new Set<NodeId>();
     for (const { voters: sets } of configurations)
       for (const set of sets) for (const nodeId of set) voters.add(nodeId);
@@ -236,7 +236,7 @@ export class StandIns {
   }
 
   /** Fetches more entries from a replica, offers the hints to their target, and drops them once they are obsolete. */
-  #attend(kept: Kept, configuration: Configuration | undefined, nowMs: number): void {
+  #maintainHints(kept: HintRange, configuration: Configuration | undefined, nowMs: number): void {
     const { self, transport } = this.#context;
     const { partition, target, firstIndex, lastIndex } = kept;
     const isVoter = configuration !== undefined && votersOf(configuration).includes(target);
@@ -248,7 +248,7 @@ export class StandIns {
     const { epoch } = kept;
     if (!isEmpty && transport.isLinked(target))
       transport.send(target, { kind: "hintOffer", partition, epoch, fromIndex: firstIndex, lastIndex });
-    if (kept.resting || (kept.asked !== undefined && nowMs - kept.asked.atMs < ANSWER_MS)) return;
+    if (kept.resting || (kept.asked !== undefined && nowMs - kept.asked.atMs < REPLY_MS)) return;
     const last = kept.asked?.peer;
     const sources = votersOf(configuration).filter((id) => id !== target && transport.isLinked(id));
     // Try another replica if the last one did not reply.
@@ -256,14 +256,14 @@ export class StandIns {
     if (source !== undefined) this.#ask(kept, source);
   }
 
-  #ask(kept: Kept, peer: NodeId): void {
+  #ask(kept: HintRange, peer: NodeId): void {
     const { partition, target, epoch, lastIndex } = kept;
     kept.asked = { peer, atMs: this.#context.clock.monotonicMs() };
     const about = { kind: "hintRequest", partition, epoch, target } as const;
     this.#context.transport.send(peer, { ...about, fromIndex: lastIndex + 1 });
   }
 
-  #askForMore(kept: Kept, peer: NodeId, bytes: number): void {
+  #askForMore(kept: HintRange, peer: NodeId, bytes: number): void {
     const { catchUpPace, fail } = this.#context;
     kept.resting = true;
     catchUpPace
@@ -276,12 +276,12 @@ export class StandIns {
       .catch(fail);
   }
 
-  async #read(kept: Kept, fromIndex: LogIndex): Promise<LogEntry[]> {
+  async #read(kept: HintRange, fromIndex: LogIndex): Promise<LogEntry[]> {
     const { store, settings } = this.#context;
     const range = {
       gte: hintKey({ ...kept, index: fromIndex }),
       lt: hintKey({ ...kept, index: kept.lastIndex + 1 }),
-      limit: ROWS_AT_ONCE,
+      limit: ROWS_PER_BATCH,
     };
     const entries: LogEntry[] = [];
     let bytes = 0;
@@ -296,7 +296,7 @@ export class StandIns {
   }
 
   /** Drops the entries below `index` and returns the mutations that delete them from disk. */
-  #dropBelow(kept: Kept, index: LogIndex): Mutation[] {
+  #dropBelow(kept: HintRange, index: LogIndex): Mutation[] {
     const { firstIndex, lastIndex, bytes } = kept;
     if (index <= firstIndex) return [];
     const count = lastIndex - firstIndex + 1;
@@ -314,7 +314,7 @@ export class StandIns {
     if (kept !== undefined) this.#drop(kept);
   }
 
-  #drop(kept: Kept): void {
+  #drop(kept: HintRange): void {
     this.#kept.delete(nameOf(kept.partition, kept.target));
     const mutations = this.#dropBelow(kept, kept.lastIndex + 1);
     if (mutations.length > 0) this.#write(mutations);

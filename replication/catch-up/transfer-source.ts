@@ -43,7 +43,7 @@ export interface TransferredReplica {
   readFailed(error: unknown): void;
 }
 
-interface Serving {
+interface OutgoingTransfer {
   readonly transferId: number;
   readonly snapshot: Snapshot;
   readonly applied: Promise<Applied>;
@@ -59,7 +59,7 @@ export class TransferSource {
   readonly #context: NodeContext;
   readonly #replica: TransferredReplica;
   /** Open snapshots, keyed by receiver. A node that starts a new transfer has abandoned its previous one. */
-  readonly #serving = new Map<NodeId, Serving>();
+  readonly #serving = new Map<NodeId, OutgoingTransfer>();
   /** Chunks that are being read and sent. */
   readonly #sending = new Set<Promise<void>>();
 
@@ -114,7 +114,7 @@ export class TransferSource {
    * Returns the snapshot for a request, or undefined to refuse it. A transfer's first request opens a new snapshot,
    * which replaces any earlier one for that peer.
    */
-  #servingFor(to: NodeId, request: TransferRequest): Serving | undefined {
+  #servingFor(to: NodeId, request: TransferRequest): OutgoingTransfer | undefined {
     const known = this.#serving.get(to);
     if (known?.transferId === request.transferId) return known;
     if (request.afterKey !== undefined || !this.#replica.consensus.canVote) return undefined;
@@ -122,7 +122,7 @@ export class TransferSource {
     if (this.#serving.size >= SNAPSHOTS_MAX) this.#endServingFormerReplicas();
     if (this.#serving.size >= SNAPSHOTS_MAX) return undefined;
     const snapshot = this.#context.store.snapshot();
-    const serving: Serving = {
+    const serving: OutgoingTransfer = {
       transferId: request.transferId,
       snapshot,
       applied: snapshot.get(this.#replica.family, APPLIED_KEY).then(decodeApplied),
@@ -155,7 +155,7 @@ export class TransferSource {
   }
 
   async #nextRows(
-    serving: Serving,
+    serving: OutgoingTransfer,
     afterKey: Uint8Array | undefined,
   ): Promise<{ rows: Row[]; last: boolean }> {
     const { family } = this.#replica;
@@ -187,7 +187,7 @@ export class TransferSource {
   /** Adds the next record of operations after `afterKey` to `rows`. Resolves to false if more records follow. */
   async #addRecentOperations(
     rows: Row[],
-    serving: Serving,
+    serving: OutgoingTransfer,
     appliedIndex: LogIndex,
     afterKey: Uint8Array | undefined,
   ): Promise<boolean> {
@@ -213,7 +213,7 @@ export class TransferSource {
    * an empty log (R11).
    */
   async *#recentOperations(
-    { snapshot }: Serving,
+    { snapshot }: OutgoingTransfer,
     fromIndex: LogIndex,
     appliedIndex: LogIndex,
   ): AsyncGenerator<readonly KnownOperation[]> {
@@ -238,13 +238,13 @@ export class TransferSource {
     if (batch.length > 0) yield batch;
   }
 
-  #endServing(to: NodeId, serving: Serving): void {
+  #endServing(to: NodeId, serving: OutgoingTransfer): void {
     if (this.#serving.get(to) === serving) this.#serving.delete(to);
     serving.ended = true;
     this.#closeSnapshot(serving);
   }
 
-  #closeSnapshot(serving: Serving): void {
+  #closeSnapshot(serving: OutgoingTransfer): void {
     if (!serving.ended || serving.reading > 0 || serving.closed) return;
     serving.closed = true;
     serving.snapshot.close().catch(this.#context.fail);

@@ -12,7 +12,7 @@ import {
   compareLogs,
   type Accept,
   type CaughtUp,
-  type CommitAnswer,
+  type CommitReply,
   type Confirm,
   type Fetch,
   type LogEnd,
@@ -67,7 +67,7 @@ export class Acceptor {
   }
 
   /** The node we last promised. Undefined before the first promise, or if that node is no longer a voter. */
-  get proposer(): NodeId | undefined {
+  get leader(): NodeId | undefined {
     const { round, nodeId } = this.#promise.ballot;
     return round > 0 && isVoter(this.#parts.configuration, nodeId) ? nodeId : undefined;
   }
@@ -79,11 +79,9 @@ export class Acceptor {
   /** Refuses the pre-vote while we still hear from the leader (R12). A pre-vote does not change the promise. */
   preVote(from: NodeId, message: PreVote, nowMs: number, isLeading: boolean): void {
     this.#promise.sawRound(message.ballot.round - 1);
-    const { proposer } = this;
+    const { leader } = this;
     const isLoyal =
-      proposer !== undefined &&
-      proposer !== from &&
-      nowMs - this.#heardMs < this.#parts.settings.proposerSilentMs;
+      leader !== undefined && leader !== from && nowMs - this.#heardMs < this.#parts.settings.leaderSilentMs;
     this.#outgoing.send(from, {
       kind: "preVoteReply",
       ...headerOf(this.#parts),
@@ -98,7 +96,7 @@ export class Acceptor {
     if (!this.canVote) return;
     const before = this.#promise.ballot;
     const order = compareBallots(message.ballot, before);
-    // Round 0 is never a real ballot. Such a Prepare only queries our state (see lost-memory.ts).
+    // Round 0 is never a real ballot. Such a Prepare only queries our state (see voter-state-query.ts).
     const asked = message.ballot.round === 0;
     const isNewest = order > 0 || (order === 0 && from === before.nodeId);
     const granted = !asked && isNewest && this.reachesRequiredEnd(message);
@@ -129,8 +127,8 @@ export class Acceptor {
     const request = { to: from, ballot: message.ballot, fromIndex: message.fromIndex };
     if (message.fromIndex <= tail.baseIndex) return this.#outgoing.sendFromDisk(request);
     const entries = tail.slice(message.fromIndex, this.#parts.settings.acceptBytesMax);
-    const answer = this.fetchedFrom(request, entries, false)!;
-    this.#outgoing.send(answer.to, answer.message);
+    const reply = this.fetchedFrom(request, entries, false)!;
+    this.#outgoing.send(reply.to, reply.message);
   }
 
   /** See `Replica.fetchedFrom`. */
@@ -145,7 +143,7 @@ export class Acceptor {
   }
 
   accept(from: NodeId, message: Accept, nowMs: number): void {
-    if (!this.#hear(from, message.ballot, nowMs)) return;
+    if (!this.#checkBallot(from, message.ballot, nowMs)) return;
     if (message.previousIndex > this.#log.commitIndex) {
       const ballot = this.#log.tail.ballotAt(message.previousIndex);
       if (ballot === undefined) return this.#refuse(from, message.ballot, this.#log.lastIndex + 1);
@@ -174,7 +172,7 @@ export class Acceptor {
   /** Replies to the leader's check that it still holds the ballot (R7). */
   confirm(from: NodeId, message: Confirm, nowMs: number): void {
     const { ballot, round } = message;
-    if (!this.#hear(from, ballot, nowMs)) return;
+    if (!this.#checkBallot(from, ballot, nowMs)) return;
     if (this.#log.isVerifiedBy(ballot)) this.#log.learnCommit(message.commitIndex);
     const reply = { kind: "confirmed", ...headerOf(this.#parts), ballot, round } as const;
     if (this.#promise.isChanged) this.#outgoing.sendAfterWrite(from, reply);
@@ -182,7 +180,7 @@ export class Acceptor {
   }
 
   /** Learns the commit index from the leader's reply to our request (R37). */
-  commitAnswer({ ballot, commitIndex }: CommitAnswer): void {
+  commitReply({ ballot, commitIndex }: CommitReply): void {
     const isHeard = this.canVote && sameBallot(ballot, this.#promise.ballot);
     if (isHeard && this.#log.isVerifiedBy(ballot)) this.#log.learnCommit(commitIndex);
   }
@@ -207,7 +205,7 @@ export class Acceptor {
    * Checks the ballot of a leader's message. Returns false if the ballot is stale, in which case the sender gets a
    * refusal, or if we have no vote. A newer ballot raises our promise, because a majority has already promised it.
    */
-  #hear(from: NodeId, ballot: Ballot, nowMs: number): boolean {
+  #checkBallot(from: NodeId, ballot: Ballot, nowMs: number): boolean {
     if (!this.canVote) {
       // A learner that is waiting for its snapshot refuses explicitly. Otherwise the leader would keep resending the
       // same entries.

@@ -158,12 +158,12 @@ export class Campaign {
     if (message.trimmed || trimmed) {
       // We would need a transfer. The peer has the full log, so let it lead.
       this.#outgoing.send(from, { kind: "takeOver", ...headerOf(this.#parts), ballot });
-      this.giveUp(nowMs);
+      this.settleOtherAttempt(nowMs);
       return undefined;
     }
     // Adopting this log would undo a committed entry (R40).
     if (message.lastIndex < this.#log.commitIndex || this.#log.conflictsWith(message.entries)) {
-      this.giveUp(nowMs);
+      this.settleOtherAttempt(nowMs);
       return undefined;
     }
     this.#log.adopt(message.entries);
@@ -181,11 +181,11 @@ export class Campaign {
   /** Abandons the campaign if it has timed out. */
   tick(nowMs: number): void {
     if (this.#stage.kind !== "none" && nowMs - this.#stage.sinceMs > this.#parts.settings.campaignMs)
-      this.giveUp(nowMs);
+      this.settleOtherAttempt(nowMs);
   }
 
   /** Ends the campaign and backs off. */
-  giveUp(nowMs: number): void {
+  settleOtherAttempt(nowMs: number): void {
     this.#stage = NONE;
     this.backOff(nowMs);
   }
@@ -205,7 +205,7 @@ export class Campaign {
     if (this.#stage.kind !== "asking") return;
     const { outcome } = this.#stage.tally;
     if (outcome === "won") this.prepare(nowMs);
-    else if (outcome === "lost") this.giveUp(nowMs);
+    else if (outcome === "lost") this.settleOtherAttempt(nowMs);
   }
 
   /**
@@ -218,7 +218,7 @@ export class Campaign {
     const { ballot, promises } = stage;
     const { outcome } = stage.tally;
     if (outcome === "lost") {
-      this.giveUp(nowMs);
+      this.settleOtherAttempt(nowMs);
       return undefined;
     }
     if (outcome === "open" || !promises.has(this.#self)) return undefined;

@@ -38,8 +38,8 @@ export class FollowerProgress {
   #heardMs: number;
   /** Start of the current wait for an acknowledgment, or undefined if no entries are in flight. */
   #waitingSinceMs: number | undefined;
-  #unanswered: { lastIndex: LogIndex; bytes: number }[] = [];
-  #unansweredBytes = 0;
+  #unacked: { lastIndex: LogIndex; bytes: number }[] = [];
+  #unackedBytes = 0;
 
   constructor(nextIndex: LogIndex, nowMs: number) {
     this.#nextIndex = nextIndex;
@@ -64,10 +64,10 @@ export class FollowerProgress {
     this.#probeSent = false;
     if (matchIndex > this.#matchIndex) this.#matchIndex = matchIndex;
     this.#nextIndex = Math.max(this.#nextIndex, this.#matchIndex + 1);
-    while (this.#unanswered.length > 0 && this.#unanswered[0]!.lastIndex <= this.#matchIndex) {
-      this.#unansweredBytes -= this.#unanswered.shift()!.bytes;
+    while (this.#unacked.length > 0 && this.#unacked[0]!.lastIndex <= this.#matchIndex) {
+      this.#unackedBytes -= this.#unacked.shift()!.bytes;
     }
-    this.#waitingSinceMs = this.#unanswered.length > 0 ? nowMs : undefined;
+    this.#waitingSinceMs = this.#unacked.length > 0 ? nowMs : undefined;
   }
 
   refused(nextIndex: LogIndex, lastIndex: LogIndex, nowMs: number): void {
@@ -112,7 +112,7 @@ export class FollowerProgress {
   /**
    * Whether this commit index still has to be sent to the follower. False while probing, because a probe will carry it.
    */
-  isUntold(commitIndex: LogIndex): boolean {
+  needsCommitNotice(commitIndex: LogIndex): boolean {
     return commitIndex > this.#commitSent && !this.#probing;
   }
 
@@ -130,7 +130,7 @@ export class FollowerProgress {
     if (this.#probing)
       return this.#probeSent ? [] : [this.#probe(tail, bounds.acceptBytesMax, nowMs, commitIndex)];
     const spans: Span[] = [];
-    while (this.#nextIndex <= tail.lastIndex && this.#unansweredBytes < bounds.windowBytesMax) {
+    while (this.#nextIndex <= tail.lastIndex && this.#unackedBytes < bounds.windowBytesMax) {
       const span = spanAt(tail, this.#nextIndex, bounds.acceptBytesMax);
       if (span === undefined) {
         this.#probeFrom(this.#nextIndex);
@@ -164,8 +164,8 @@ export class FollowerProgress {
   #sent(span: Span, nowMs: number): void {
     const lastIndex = span.previousIndex + span.entries.length;
     const bytes = span.entries.reduce((sum, entry) => sum + entry.bytes.length, 0);
-    this.#unanswered.push({ lastIndex, bytes });
-    this.#unansweredBytes += bytes;
+    this.#unacked.push({ lastIndex, bytes });
+    this.#unackedBytes += bytes;
     this.#waitingSinceMs ??= nowMs;
     if (!this.#probing) this.#nextIndex = lastIndex + 1;
   }
@@ -174,8 +174,8 @@ export class FollowerProgress {
     this.#nextIndex = nextIndex;
     this.#probing = true;
     this.#probeSent = false;
-    this.#unanswered = [];
-    this.#unansweredBytes = 0;
+    this.#unacked = [];
+    this.#unackedBytes = 0;
     this.#waitingSinceMs = undefined;
   }
 }

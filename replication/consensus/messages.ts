@@ -128,15 +128,15 @@ export interface Confirmed extends BallotHeader {
  * Asks the leader for its commit index. Sent by a replica that has eventual reads waiting and holds entries that may be
  * committed (R37).
  */
-export interface CommitQuestion extends MessageHeader {
+export interface CommitRequest extends MessageHeader {
   readonly kind: "commitQuestion";
   /** Request id, unique until the sender restarts. */
   readonly question: number;
 }
 
 /** Only the leader sends this reply. */
-export interface CommitAnswer extends BallotHeader {
-  readonly kind: "commitAnswer";
+export interface CommitReply extends BallotHeader {
+  readonly kind: "commitReply";
   readonly question: number;
   readonly commitIndex: LogIndex;
 }
@@ -168,7 +168,7 @@ export type ConsensusMessage =
   | AcceptRefused
   | Confirm
   | Confirmed
-  | CommitQuestion
-  | CommitAnswer
+  | CommitRequest
+  | CommitReply
   | TakeOver
   | CaughtUp;

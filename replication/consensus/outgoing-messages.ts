@@ -11,16 +11,16 @@ type Messages = Pick<Output, "send" | "sendAfterWrite" | "diskRequests">;
 const NOTHING: Messages = { send: [], sendAfterWrite: [], diskRequests: [] };
 
 export class OutgoingMessages {
-  #atOnce: Outgoing[] = [];
+  #immediate: Outgoing[] = [];
   #afterWrite: Outgoing[] = [];
   #fromDisk: DiskRequest[] = [];
 
   get isEmpty(): boolean {
-    return this.#atOnce.length === 0 && this.#afterWrite.length === 0 && this.#fromDisk.length === 0;
+    return this.#immediate.length === 0 && this.#afterWrite.length === 0 && this.#fromDisk.length === 0;
   }
 
   send(to: NodeId, message: ConsensusMessage): void {
-    this.#atOnce.push({ to, message });
+    this.#immediate.push({ to, message });
   }
 
   sendAfterWrite(to: NodeId, message: ConsensusMessage): void {
@@ -39,8 +39,8 @@ export class OutgoingMessages {
   /** Returns the messages queued since the last call. The caller owns the arrays. */
   take(): Messages {
     if (this.isEmpty) return NOTHING;
-    const taken = { send: this.#atOnce, sendAfterWrite: this.#afterWrite, diskRequests: this.#fromDisk };
-    this.#atOnce = [];
+    const taken = { send: this.#immediate, sendAfterWrite: this.#afterWrite, diskRequests: this.#fromDisk };
+    this.#immediate = [];
     this.#afterWrite = [];
     this.#fromDisk = [];
     return taken;

@@ -35,11 +35,11 @@ export class Proposer {
   /** How much of our own log under this ballot is durable. */
   #selfMatch: LogIndex = 0;
   /** During a handover, nothing new is proposed until this time. */
-  #silentUntilMs = -Infinity;
+  #pausedUntilMs = -Infinity;
   /** Start of the current period with uncommitted entries or waiting reads. */
   #workingSinceMs: number | undefined;
   /** Whether to send the commit index even if there are no entries to carry it. */
-  #tellCommit = false;
+  #sendCommitNotice = false;
 
   /** Appends the OPEN entry. No entry counts as committed until it is (R3). */
   constructor(parts: ReplicaParts, ballot: Ballot, nowMs: number) {
@@ -60,7 +60,7 @@ export class Proposer {
 
   /** False during a handover and before OPEN is committed. */
   mayPropose(nowMs: number): boolean {
-    return this.isOpen && nowMs >= this.#silentUntilMs;
+    return this.isOpen && nowMs >= this.#pausedUntilMs;
   }
 
   /** Whether the current configuration's OPEN is committed (R30). */
@@ -133,11 +133,11 @@ export class Proposer {
   /**
    * Pauses proposals so that `to` can take over. Returns false if we cannot hand over now or `to` is not up to date.
    */
-  fallSilentFor(to: NodeId, nowMs: number): boolean {
+  pauseForHandOver(to: NodeId, nowMs: number): boolean {
     const { commitIndex, lastIndex } = this.#log;
     if (!this.mayPropose(nowMs) || this.matchIndexOf(to) !== lastIndex || commitIndex !== lastIndex)
       return false;
-    this.#silentUntilMs = nowMs + this.#parts.settings.campaignMs / 2;
+    this.#pausedUntilMs = nowMs + this.#parts.settings.campaignMs / 2;
     return true;
   }
 
@@ -162,10 +162,10 @@ export class Proposer {
     return index;
   }
 
-  /** Whether any follower still needs the commit index. It is sent with the next entries, or after `tellCommit`. */
-  get hasUntoldCommit(): boolean {
+  /** Whether any follower still needs the commit index. It is sent with the next entries, or after `sendCommitNotice`. */
+  get hasUnsentCommit(): boolean {
     for (const follower of this.#followers.values())
-      if (follower.isUntold(this.#log.commitIndex)) return true;
+      if (follower.needsCommitNotice(this.#log.commitIndex)) return true;
     return false;
   }
 
@@ -173,12 +173,12 @@ export class Proposer {
   get hasOutput(): boolean {
     for (const follower of this.#followers.values())
       if (follower.needsEntries(this.#log.lastIndex)) return true;
-    return this.#reads.any || this.hasUntoldCommit;
+    return this.#reads.any || this.hasUnsentCommit;
   }
 
   /** Schedules a commit notice, for when no entries have come along to carry the commit index. */
-  tellCommit(): void {
-    this.#tellCommit = true;
+  sendCommitNotice(): void {
+    this.#sendCommitNotice = true;
   }
 
   /** Sends each follower its pending entries, and starts one read round for all waiting reads. */
@@ -188,8 +188,8 @@ export class Proposer {
     const { commitIndex, tail } = this.#log;
     const { ballot, matchedEverywhere } = this;
     const round = this.#reads.seal(nowMs);
-    const commit = { commitIndex, tell: this.#tellCommit };
-    this.#tellCommit = false;
+    const commit = { commitIndex, tell: this.#sendCommitNotice };
+    this.#sendCommitNotice = false;
     for (const [to, follower] of this.#followers) {
       const spans = follower.next(tail, settings, nowMs, commit);
       for (const { previousIndex, previousBallot, entries } of spans) {

@@ -27,7 +27,7 @@ export interface QuorumReadPart {
 
 export type QuorumReadOutcome =
   | { readonly kind: "open" }
-  | { readonly kind: "answered"; readonly result: Uint8Array }
+  | { readonly kind: "served"; readonly result: Uint8Array }
   /** Every voter has replied, but too many hold entries that no replica has applied. */
   | { readonly kind: "pending" };
 
@@ -56,7 +56,7 @@ export class QuorumRead {
     const { appliedIndex, result } = freshest;
     const hasNothingAbove = (nodeId: NodeId): boolean =>
       (this.#parts.get(nodeId)?.lastIndex ?? Infinity) <= appliedIndex;
-    if (isQuorum(this.configuration, hasNothingAbove)) return { kind: "answered", result };
+    if (isQuorum(this.configuration, hasNothingAbove)) return { kind: "served", result };
     return this.#parts.size === votersOf(this.configuration).length ? PENDING : OPEN;
   }
 }

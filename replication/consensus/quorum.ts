@@ -45,20 +45,20 @@ export type TallyOutcome = "open" | "won" | "lost";
 /** Counts yes and no votes, once per voter. */
 export class Tally {
   readonly #configuration: Configuration;
-  readonly #answers = new Map<NodeId, boolean>();
+  readonly #replies = new Map<NodeId, boolean>();
 
   constructor(configuration: Configuration) {
     this.#configuration = configuration;
   }
 
   add(nodeId: NodeId, yes: boolean): void {
-    if (!this.#answers.has(nodeId)) this.#answers.set(nodeId, yes);
+    if (!this.#replies.has(nodeId)) this.#replies.set(nodeId, yes);
   }
 
   get outcome(): TallyOutcome {
-    if (isQuorum(this.#configuration, (nodeId) => this.#answers.get(nodeId) === true)) return "won";
+    if (isQuorum(this.#configuration, (nodeId) => this.#replies.get(nodeId) === true)) return "won";
     // The vote is lost if there would be no quorum even if all remaining voters said yes.
-    if (!isQuorum(this.#configuration, (nodeId) => this.#answers.get(nodeId) !== false)) return "lost";
+    if (!isQuorum(this.#configuration, (nodeId) => this.#replies.get(nodeId) !== false)) return "lost";
     return "open";
   }
 }

@@ -4,7 +4,7 @@ export interface ReplicaSettings {
    * How long a voter refuses pre-votes after it last heard from the leader (R12). A longer time means fewer competing
    * elections but slower failover.
    */
-  readonly proposerSilentMs: number;
+  readonly leaderSilentMs: number;
   /** Timeout for one campaign. */
   readonly campaignMs: number;
   /** Range of the random backoff after a failed campaign. */
@@ -22,7 +22,7 @@ export interface ReplicaSettings {
 }
 
 export const DEFAULT_REPLICA_SETTINGS: ReplicaSettings = {
-  proposerSilentMs: 1_000,
+  leaderSilentMs: 1_000,
   campaignMs: 1_000,
   backoffMs: [50, 250],
   resendMs: 400,

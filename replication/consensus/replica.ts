@@ -23,7 +23,7 @@ import type { LogTail } from "./log-tail.js";
 import type {
   Accepted,
   AcceptRefused,
-  CommitQuestion,
+  CommitRequest,
   LogEnd,
   LogEntry,
   ConsensusMessage,
@@ -177,8 +177,8 @@ export class Replica {
   }
 
   /** The node we last promised. Undefined before the first promise, or if that node is no longer a voter. */
-  get proposer(): NodeId | undefined {
-    return this.#acceptor.proposer;
+  get leader(): NodeId | undefined {
+    return this.#acceptor.leader;
   }
 
   /**
@@ -225,8 +225,8 @@ export class Replica {
         return this.#proposerWith(message.ballot)?.confirmed(from, message, nowMs);
       case "commitQuestion":
         return this.#onCommitQuestion(from, message);
-      case "commitAnswer":
-        return this.#acceptor.commitAnswer(message);
+      case "commitReply":
+        return this.#acceptor.commitReply(message);
       case "takeOver":
         return this.#onTakeOver(message);
       case "caughtUp":
@@ -293,7 +293,7 @@ export class Replica {
   /** Hands leadership over to a follower. Returns false if the follower is not up to date or we are not the leader. */
   handOver(to: NodeId, nowMs: number): boolean {
     this.#nowMs = nowMs;
-    if (this.#proposer?.fallSilentFor(to, nowMs) !== true) return false;
+    if (this.#proposer?.pauseForHandOver(to, nowMs) !== true) return false;
     this.#outgoing.send(to, { kind: "takeOver", ...this.header, ballot: this.#proposer.ballot });
     return true;
   }
@@ -331,7 +331,7 @@ export class Replica {
       proposer.reconfigured(isNewEpoch, nowMs);
       this.#advanceCommit(proposer);
     } else if (this.isCampaigning && isNewEpoch) {
-      this.#campaign.giveUp(nowMs);
+      this.#campaign.settleOtherAttempt(nowMs);
     }
   }
 
@@ -370,14 +370,14 @@ export class Replica {
     this.#standAside();
   }
 
-  /** Whether any follower still needs the commit index. It is sent with the next entries, or after `tellCommit`. */
-  get hasUntoldCommit(): boolean {
-    return this.#proposer?.hasUntoldCommit === true;
+  /** Whether any follower still needs the commit index. It is sent with the next entries, or after `sendCommitNotice`. */
+  get hasUnsentCommit(): boolean {
+    return this.#proposer?.hasUnsentCommit === true;
   }
 
   /** Schedules a commit notice, for when no entries have come along to carry the commit index. */
-  tellCommit(): void {
-    this.#proposer?.tellCommit();
+  sendCommitNotice(): void {
+    this.#proposer?.sendCommitNotice();
   }
 
   /** False if `takeOutput` would return no effects. */
@@ -450,12 +450,12 @@ export class Replica {
     if (sameBallot(message.ballot, this.promised)) this.campaign(this.#nowMs, { skipPreVote: true });
   }
 
-  #onCommitQuestion(to: NodeId, { question }: CommitQuestion): void {
+  #onCommitQuestion(to: NodeId, { question }: CommitRequest): void {
     if (this.#proposer?.isOpen !== true) return;
     const { ballot } = this.#proposer;
     const { commitIndex } = this;
     this.#outgoing.send(to, {
-      kind: "commitAnswer",
+      kind: "commitReply",
       ...this.header,
       ballot,
       question,

@@ -13,7 +13,7 @@ export class CatchUpSlots {
     return true;
   }
 
-  giveBack(): void {
+  release(): void {
     this.#taken--;
   }
 }

@@ -10,7 +10,7 @@ import type { CatchUpSlots } from "./catch-up-slots.js";
 import type { ElectionCounters } from "./election-counters.js";
 import type { HandoffCounters } from "./handoff-counters.js";
 import type { Corruption, IntegrityCounters } from "./integrity.js";
-import type { Pace } from "./pace.js";
+import type { RateLimiter } from "./pace.js";
 import type { ReplicationSettings } from "../settings.js";
 import type { Row } from "../machine.js";
 import type { Transport } from "../transport.js";
@@ -35,17 +35,17 @@ export interface NodeContext extends NodeParts {
   readonly agreedTime: AgreedTime;
   readonly catchUpSlots: CatchUpSlots;
   /** Rate limit on the data that this node's replicas receive while catching up. */
-  readonly catchUpPace: Pace;
+  readonly catchUpPace: RateLimiter;
   readonly elections: ElectionCounters;
   readonly handoff: HandoffCounters;
   /** Rate limit on disk reads by scrubs. */
-  readonly scrubPace: Pace;
+  readonly scrubPace: RateLimiter;
   readonly counters: IntegrityCounters;
   /**
    * Whether this node should leave the work to others, because its disk has stalled or because it is stopping and
    * another voter is not.
    */
-  readonly yields: (configuration: Configuration) => boolean;
+  readonly shouldYield: (configuration: Configuration) => boolean;
   /** Logs that the state machine threw on a command or that a payload was too large. The command had no effect. */
   readonly onCommandBug: (partition: PartitionId, error: unknown) => void;
   /**

@@ -5,7 +5,7 @@ import { pause } from "../../core/pause.js";
 /** Shorter pauses accumulate until they reach this length. */
 const PAUSE_MS_MIN = 10;
 
-export class Pace {
+export class RateLimiter {
   readonly #clock: Clock;
   readonly #bytesPerSecond: number;
   /** The time at which the rate limit allows the next read. */

@@ -86,7 +86,7 @@ export class OperationTable {
   }
 
   /** Whether an operation that began at `beganMs` on the monotonic clock may have been forgotten. */
-  mayHaveForgotten(beganMs: number): boolean {
+  mayHaveLostWrites(beganMs: number): boolean {
     return beganMs <= this.#forgottenMs;
   }
 

@@ -45,7 +45,7 @@ export interface Restored {
   readonly accepted: Applied;
   /** The error, if corrupt data was found (R15). The replica is then incomplete. */
   readonly corruption?: unknown;
-  /** True if the replica's promise or the end of its log is unknown (see lost-memory.ts). */
+  /** True if the replica's promise or the end of its log is unknown (see voter-state-query.ts). */
   readonly forgotten: boolean;
   /** True if the latest promise and entries may have been in a damaged journal record (R39). */
   readonly hasDamagedTail?: boolean;
@@ -167,7 +167,7 @@ async function restoreNothing(
  * have been higher and the log longer. So the replica has no vote until it has learned both bounds and received a
  * transfer.
  */
-export function amnesiac(found: Restored): Restored {
+export function withLostState(found: Restored): Restored {
   const { applied } = found;
   return {
     ...found,

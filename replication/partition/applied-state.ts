@@ -2,7 +2,7 @@
  * A replica's applied state. Committed effects are written in order, alongside the log (R5). Eventual reads see only
  * this state, and strong reads wait until it includes everything that they must see.
  */
-import { CoveyError, isPassing } from "../../core/errors.js";
+import { CoveyError, isTransient } from "../../core/errors.js";
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import { RecordKind } from "../../core/record-kind.js";
 import { MISS, type RowCache } from "../../storage/cache/row-cache.js";
@@ -88,7 +88,7 @@ export class AppliedState {
   }
 
   /** Serves a read from the applied state. If the state is replaced during the read, the read is redirected. */
-  answer(request: Uint8Array, settle: Settle, readHere?: ViewRead): void {
+  serve(request: Uint8Array, settle: Settle, readHere?: ViewRead): void {
     const generation = this.#generation;
     const reading = readHere?.(this.view) ?? this.#options.machine.read(request, this.view);
     reading.then(
@@ -102,7 +102,7 @@ export class AppliedState {
         else settle({ kind: "elsewhere", hint: undefined });
       },
       (error: unknown) => {
-        if (error instanceof CoveyError && !isPassing(error)) return settle({ kind: "refused", error });
+        if (error instanceof CoveyError && !isTransient(error)) return settle({ kind: "refused", error });
         // The store never throws these errors, so this is a bug. The read would fail at every other replica too.
         if (error instanceof RangeError || error instanceof TypeError) {
           this.#options.onBug(error);

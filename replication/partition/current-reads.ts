@@ -10,7 +10,7 @@
  */
 import type { Clock } from "../../core/clock.js";
 import { firstIdOf, type BootId, type LogIndex, type NodeId } from "../../core/ids.js";
-import type { CommitAnswer } from "../messages.js";
+import type { CommitReply } from "../messages.js";
 import { takeWhere } from "./pending.js";
 import type { PendingRequest } from "./request.js";
 import type { Replica } from "../consensus/replica.js";
@@ -36,7 +36,7 @@ export interface CurrentReadsOptions {
   readonly consensus: Replica;
   /** Returns the index up to which all effects are readable from the store. */
   readonly visibleIndex: () => LogIndex;
-  readonly answer: (read: PendingRequest) => void;
+  readonly serve: (read: PendingRequest) => void;
 }
 
 export class CurrentReads {
@@ -44,7 +44,7 @@ export class CurrentReads {
   readonly #waiting: Waiting[] = [];
   /** Ids of the latest commit-index request and of the latest one that got a reply. */
   #asked: number;
-  #answered: number;
+  #replied: number;
   /** True if the latest request is still to be sent at the end of this turn. */
   #isLeaving = false;
   #isTimed = false;
@@ -52,7 +52,7 @@ export class CurrentReads {
   constructor(options: CurrentReadsOptions) {
     this.#options = options;
     // Ids derive from the boot id (R38). A reopened replica reuses them, but under a new epoch (R31).
-    this.#asked = this.#answered = firstIdOf(options.boot);
+    this.#asked = this.#replied = firstIdOf(options.boot);
   }
 
   /** Whether a read that must reflect the log up to `afterIndex` can be served without waiting. */
@@ -61,14 +61,14 @@ export class CurrentReads {
     const visible = visibleIndex();
     if (afterIndex > visible) return false;
     // Without a reachable leader there is no one to ask, so waiting would not help.
-    return this.#dueIndex <= visible || (!consensus.isLeading && this.#otherProposer === undefined);
+    return this.#dueIndex <= visible || (!consensus.isLeading && this.#otherLeader === undefined);
   }
 
   /** Serves the read immediately, unless newer entries may be committed. */
   read(read: PendingRequest): void {
     const { afterIndex } = read.request;
-    const { clock, consensus, answer } = this.#options;
-    if (this.isCurrent(afterIndex)) return answer(read);
+    const { clock, consensus, serve } = this.#options;
+    if (this.isCurrent(afterIndex)) return serve(read);
     const index = Math.max(this.#dueIndex, afterIndex);
     const isInDoubt = !consensus.isLeading && index > consensus.commitIndex;
     this.#waiting.push({
@@ -77,14 +77,14 @@ export class CurrentReads {
       index,
       untilMs: clock.monotonicMs() + WAIT_MS,
     });
-    if (isInDoubt && this.#asked === this.#answered) this.#ask();
+    if (isInDoubt && this.#asked === this.#replied) this.#ask();
     this.#watch();
   }
 
   /** Handles the leader's reply with its commit index. The consensus replica has already processed it. */
-  told({ question, commitIndex }: CommitAnswer): void {
-    if (question <= this.#answered || question > this.#asked) return;
-    this.#answered = question;
+  onCommitReply({ question, commitIndex }: CommitReply): void {
+    if (question <= this.#replied || question > this.#asked) return;
+    this.#replied = question;
     for (const waiting of this.#waiting) {
       if (waiting.question === 0 || waiting.question > question) continue;
       waiting.index = Math.max(commitIndex, waiting.read.request.afterIndex);
@@ -99,7 +99,7 @@ export class CurrentReads {
     if (this.#waiting.length === 0) return;
     const visible = this.#options.visibleIndex();
     for (const { read } of takeWhere(this.#waiting, ({ index }) => index <= visible))
-      this.#options.answer(read);
+      this.#options.serve(read);
   }
 
   /** Redirects all waiting reads, because this replica can no longer serve them. */
@@ -113,15 +113,15 @@ export class CurrentReads {
     return consensus.isLeading ? consensus.commitIndex : consensus.lastIndex;
   }
 
-  get #otherProposer(): NodeId | undefined {
+  get #otherLeader(): NodeId | undefined {
     const { self, transport, consensus } = this.#options;
-    const { proposer } = consensus;
-    return proposer !== undefined && proposer !== self && transport.isLinked(proposer) ? proposer : undefined;
+    const { leader } = consensus;
+    return leader !== undefined && leader !== self && transport.isLinked(leader) ? leader : undefined;
   }
 
   /** Sends another request for the reads that arrived after the last one was sent. */
   #askForOthers(): void {
-    if (this.#waiting.some(({ question }) => question > this.#answered)) this.#ask();
+    if (this.#waiting.some(({ question }) => question > this.#replied)) this.#ask();
   }
 
   /**
@@ -135,10 +135,10 @@ export class CurrentReads {
     this.#options.clock.atTurnEnd(() => {
       this.#isLeaving = false;
       const { transport, consensus } = this.#options;
-      const proposer = this.#otherProposer;
+      const leader = this.#otherLeader;
       // The request then expires together with the reads that are waiting for it.
-      if (proposer === undefined) return;
-      transport.send(proposer, { kind: "commitQuestion", ...consensus.header, question: this.#asked });
+      if (leader === undefined) return;
+      transport.send(leader, { kind: "commitQuestion", ...consensus.header, question: this.#asked });
     });
   }
 
@@ -156,12 +156,12 @@ export class CurrentReads {
   #expire(nowMs: number): void {
     const expired = takeWhere(this.#waiting, ({ untilMs }) => untilMs <= nowMs);
     if (expired.length === 0) return;
-    const unanswered = Math.max(...expired.map(({ question }) => question));
-    const isGivenUp = unanswered > this.#answered;
-    if (isGivenUp) this.#answered = Math.min(unanswered, this.#asked);
-    const { visibleIndex, answer } = this.#options;
+    const pending = Math.max(...expired.map(({ question }) => question));
+    const isGivenUp = pending > this.#replied;
+    if (isGivenUp) this.#replied = Math.min(pending, this.#asked);
+    const { visibleIndex, serve } = this.#options;
     for (const { read } of expired) {
-      if (read.request.afterIndex <= visibleIndex()) answer(read);
+      if (read.request.afterIndex <= visibleIndex()) serve(read);
       else read.settle({ kind: "elsewhere", hint: undefined });
     }
     if (isGivenUp) this.#askForOthers();

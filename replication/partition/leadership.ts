@@ -21,7 +21,7 @@ export type Lead =
   /** Try another replica, namely `hint` if it is known. */
   | { readonly hint: NodeId | undefined };
 
-type LeadershipContext = Pick<NodeContext, "self" | "transport" | "settings" | "yields" | "elections">;
+type LeadershipContext = Pick<NodeContext, "self" | "transport" | "settings" | "shouldYield" | "elections">;
 
 export class Leadership {
   readonly #context: LeadershipContext;
@@ -53,23 +53,23 @@ export class Leadership {
   }
 
   /** Whether this replica has no vote, is still recovering its log, or should leave the work to others. */
-  get isUnfit(): boolean {
+  get isIneligible(): boolean {
     const { canVote, isRecoveringTail, configuration } = this.#consensus;
-    return !canVote || isRecoveringTail || this.#context.yields(configuration);
+    return !canVote || isRecoveringTail || this.#context.shouldYield(configuration);
   }
 
   get mayLead(): boolean {
-    return isVoter(this.#consensus.configuration, this.#context.self) && !this.isUnfit;
+    return isVoter(this.#consensus.configuration, this.#context.self) && !this.isIneligible;
   }
 
   /** Campaigns for a newly arrived request, unless the request should go to another replica. */
   lead(nowMs: number): Lead {
     if (this.#consensus.isLeading || this.#consensus.isCampaigning) return "here";
     const { self, transport } = this.#context;
-    const proposer = this.#otherProposer;
-    if (!this.mayLead || proposer !== undefined) {
+    const leader = this.#otherLeader;
+    if (!this.mayLead || leader !== undefined) {
       const isThere = (nodeId: NodeId): boolean => nodeId !== self && transport.isLinked(nodeId);
-      return { hint: proposer ?? votersOf(this.#consensus.configuration).find(isThere) };
+      return { hint: leader ?? votersOf(this.#consensus.configuration).find(isThere) };
     }
     this.#consensus.campaign(nowMs);
     return "here";
@@ -79,9 +79,9 @@ export class Leadership {
   seek(nowMs: number): Lead {
     if (this.#consensus.isLeading || this.#consensus.isCampaigning) return "here";
     const { self, transport } = this.#context;
-    const { proposer } = this.#consensus;
-    if (!this.mayLead) return { hint: proposer === self ? undefined : proposer };
-    const other = this.#otherProposer ?? this.#consensus.loyalVoter;
+    const { leader } = this.#consensus;
+    if (!this.mayLead) return { hint: leader === self ? undefined : leader };
+    const other = this.#otherLeader ?? this.#consensus.loyalVoter;
     if (other !== undefined && transport.isLinked(other)) return { hint: other };
     this.#consensus.campaign(nowMs);
     return "here";
@@ -92,11 +92,11 @@ export class Leadership {
    * because it lost its data and its vote. This replica then stops deferring to that ballot.
    */
   declined(peer: NodeId): void {
-    if (peer === this.#consensus.proposer) this.#declined = this.#consensus.promised;
+    if (peer === this.#consensus.leader) this.#declined = this.#consensus.promised;
   }
 
   linkBroke(peer: NodeId): void {
-    if (peer === this.#consensus.proposer) this.#interrupted = this.#consensus.promised;
+    if (peer === this.#consensus.leader) this.#interrupted = this.#consensus.promised;
   }
 
   /**
@@ -116,7 +116,7 @@ export class Leadership {
    */
   giveWay(nowMs: number): void {
     const { self, transport } = this.#context;
-    if (this.#consensus.proposer !== self) return;
+    if (this.#consensus.leader !== self) return;
     const others = votersOf(this.#consensus.configuration).filter((id) => transport.isLinked(id));
     if (others.length > 0) this.#consensus.abdicate(others[this.#abdications++ % others.length]!, nowMs);
   }
@@ -135,11 +135,11 @@ export class Leadership {
   }
 
   /** The other node that may be the leader, or undefined if no such node is reachable. */
-  get #otherProposer(): NodeId | undefined {
+  get #otherLeader(): NodeId | undefined {
     const { self, transport } = this.#context;
-    const { proposer, promised } = this.#consensus;
-    if (proposer === undefined || proposer === self || !transport.isLinked(proposer)) return undefined;
-    return sameBallot(promised, this.#declined) ? undefined : proposer;
+    const { leader, promised } = this.#consensus;
+    if (leader === undefined || leader === self || !transport.isLinked(leader)) return undefined;
+    return sameBallot(promised, this.#declined) ? undefined : leader;
   }
 
   /**
@@ -157,10 +157,10 @@ export class Leadership {
     // No quorum is reachable, as happens just after startup. A campaign would only time out and delay the next one.
     if (!isQuorum(configuration, (id) => here.includes(id))) return false;
     const mayBeOrphaned =
-      this.#otherProposer === undefined || sameBallot(this.#consensus.promised, this.#interrupted);
+      this.#otherLeader === undefined || sameBallot(this.#consensus.promised, this.#interrupted);
     const turnMs = mayBeOrphaned ? FINISH_ORPHANED_MS : FINISH_MS;
     const inTurn = lastIndex > commitIndex && nowMs - sinceMs >= turnMs * (1 + here.indexOf(self));
-    if (this.#otherProposer !== undefined) return inTurn;
-    return here[0] === self || this.#consensus.proposer === self || inTurn;
+    if (this.#otherLeader !== undefined) return inTurn;
+    return here[0] === self || this.#consensus.leader === self || inTurn;
   }
 }

@@ -5,14 +5,14 @@
 import type { Family } from "../../storage/store.js";
 import type { LogWrite, Outgoing, Output } from "../consensus/replica-output.js";
 import type { Turn } from "../context/turn.js";
-import type { LogKeeper } from "../log/log-keeper.js";
+import type { LogRetention } from "../log/log-retention.js";
 import type { OperationTable } from "../log/operation-table.js";
 import { encodeBallot, encodeLogEntry, LOG_END, logKey, PROMISE_KEY } from "../log/records.js";
 import type { Transport } from "../transport.js";
 
 export interface LogWriterOptions {
   readonly family: Family;
-  readonly log: Pick<LogKeeper, "appended">;
+  readonly log: Pick<LogRetention, "appended">;
   readonly operations: Pick<OperationTable, "addLogged" | "removeFrom">;
   readonly transport: Pick<Transport, "send">;
   /** Called when all writes up to this mark are durable. */

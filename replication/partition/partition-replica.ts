@@ -11,7 +11,7 @@ import { CatchUp } from "../catch-up/catch-up.js";
 import { CurrentReads } from "./current-reads.js";
 import { Leadership } from "./leadership.js";
 import { LogWriter } from "./log-writer.js";
-import { LogKeeper } from "../log/log-keeper.js";
+import { LogRetention } from "../log/log-retention.js";
 import type { CachedView, PartitionMachine, PartitionView } from "../machine.js";
 import type { ReplicaMessage } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
@@ -37,7 +37,7 @@ export class PartitionReplica {
   readonly consensus: Replica;
   readonly operations: OperationTable;
   readonly catchUp: CatchUp;
-  readonly log: LogKeeper;
+  readonly log: LogRetention;
   readonly scrub: ScrubSource;
   readonly #context: NodeContext;
   readonly #positions: Positions;
@@ -102,7 +102,12 @@ export class PartitionReplica {
       },
     });
     this.#positions = new Positions(this.consensus);
-    this.log = new LogKeeper({ context, family, firstIndex: restored.firstIndex, bytes: restored.logBytes });
+    this.log = new LogRetention({
+      context,
+      family,
+      firstIndex: restored.firstIndex,
+      bytes: restored.logBytes,
+    });
     this.#writer = new LogWriter({
       family,
       log: this.log,
@@ -114,14 +119,14 @@ export class PartitionReplica {
       },
     });
     this.#leadership = new Leadership(context, this.consensus);
-    const answer = ({ request, settle }: PendingRequest): void =>
-      this.#applied.answer(request.command, settle, request.readHere);
-    this.#reads = new StrongReads({ replica: this.consensus, visibleIndex: this.visibleIndex, answer });
+    const serve = ({ request, settle }: PendingRequest): void =>
+      this.#applied.serve(request.command, settle, request.readHere);
+    this.#reads = new StrongReads({ replica: this.consensus, visibleIndex: this.visibleIndex, serve });
     this.#currentReads = new CurrentReads({
       ...context,
       consensus: this.consensus,
       visibleIndex: () => this.visibleIndex,
-      answer,
+      serve,
     });
     this.#pipeline = new WritePipeline(
       {
@@ -216,7 +221,7 @@ export class PartitionReplica {
   serve(request: Request, settle: Settle): void {
     const isRead = request.operation === "read";
     if (isRead && request.consistency === "eventual") {
-      if (this.#leadership.isUnfit) settle({ kind: "elsewhere", hint: this.consensus.proposer });
+      if (this.#leadership.isIneligible) settle({ kind: "elsewhere", hint: this.consensus.leader });
       else this.#currentReads.read({ request, settle });
       return;
     }
@@ -231,8 +236,8 @@ export class PartitionReplica {
    * Returns the cached rows if an eventual read that must reflect `afterIndex` could be served here without waiting.
    */
   cachedView(afterIndex: LogIndex): CachedView | undefined {
-    const mayAnswer = this.#leadership.mayLead && this.#currentReads.isCurrent(afterIndex);
-    return mayAnswer ? this.#applied.cachedView : undefined;
+    const mayServe = this.#leadership.mayLead && this.#currentReads.isCurrent(afterIndex);
+    return mayServe ? this.#applied.cachedView : undefined;
   }
 
   /**
@@ -243,7 +248,7 @@ export class PartitionReplica {
     if (!this.#leadership.mayLead || this.#closed) return settle(undefined);
     // Capture both indexes before the read. Its result may also reflect entries applied later.
     const [appliedIndex, { lastIndex }] = [this.visibleIndex, this.consensus];
-    this.#applied.answer(command, (attempt) =>
+    this.#applied.serve(command, (attempt) =>
       settle(attempt.kind === "done" ? { appliedIndex, lastIndex, result: attempt.result } : undefined),
     );
   }
@@ -283,9 +288,9 @@ export class PartitionReplica {
         this.catchUp.receive(from, message);
         this.consensus.receive(from, message, now);
         break;
-      case "commitAnswer":
+      case "commitReply":
         this.consensus.receive(from, message, now);
-        this.#currentReads.told(message);
+        this.#currentReads.onCommitReply(message);
         break;
       default:
         this.consensus.receive(from, message, now);
@@ -350,7 +355,7 @@ export class PartitionReplica {
     this.catchUp.maintain(nowMs);
     this.scrub.maintain(nowMs);
     this.operations.expire(nowMs);
-    if (this.#leadership.isUnfit) {
+    if (this.#leadership.isIneligible) {
       // Reads that wait for entries to be applied are better served elsewhere.
       this.#reads.dropUnapplied();
       this.#leadership.giveWay(nowMs);
@@ -393,7 +398,7 @@ export class PartitionReplica {
     const { clock, transport } = this.#context;
     if (this.#reads.isWaitingForBallot && this.consensus.isOpen) this.#reads.ballotOpened();
     this.#pipeline.evaluate(clock.monotonicMs(), clock.wallMs());
-    if (this.consensus.hasUntoldCommit) this.consensus.tellCommit();
+    if (this.consensus.hasUnsentCommit) this.consensus.sendCommitNotice();
     const output = this.consensus.takeOutput();
     this.#leadership.count(output.lost);
     if (output.lost) this.#lost();
@@ -407,7 +412,7 @@ export class PartitionReplica {
       this.#applied.apply(due, this.consensus.commitIndex, turn);
     }
     for (const { id, index } of output.readsReady) this.#reads.ready(id, index);
-    for (const request of output.diskRequests) this.#answerFromDisk(request);
+    for (const request of output.diskRequests) this.#serveFromDisk(request);
   }
 
   #lost(): void {
@@ -424,10 +429,10 @@ export class PartitionReplica {
     if (this.isWaitingForBallot) this.#context.wake(this);
   }
 
-  #answerFromDisk(request: DiskRequest): void {
+  #serveFromDisk(request: DiskRequest): void {
     this.log.read(request.fromIndex).then(({ entries, trimmed }) => {
-      const answer = this.consensus.fetchedFrom(request, entries, trimmed);
-      if (answer !== undefined) this.#context.transport.sendBulk(answer.to, answer.message);
+      const reply = this.consensus.fetchedFrom(request, entries, trimmed);
+      if (reply !== undefined) this.#context.transport.sendBulk(reply.to, reply.message);
     }, this.readFailed.bind(this));
   }
 

@@ -12,7 +12,7 @@ import type { PartitionReplica } from "./partition-replica.js";
 
 const ROUND_MS = 50;
 /** Number of initial rounds that try only a graceful handover. */
-const PEACEFUL_ROUNDS = 6;
+const GRACEFUL_ROUNDS = 6;
 /** Rounds to wait before asking the next voter to take over. */
 const ROUNDS_PER_CANDIDATE = 6;
 
@@ -37,12 +37,12 @@ export async function resign({
   for (let round = 0; ; round++) {
     let left = 0;
     for (const replica of replicas()) {
-      if (replica.consensus.proposer !== self) continue;
+      if (replica.consensus.leader !== self) continue;
       const candidates = votersOf(replica.consensus.configuration).filter(isCandidate);
       if (candidates.length === 0) continue;
       left++;
       const candidate = candidates[Math.floor(round / ROUNDS_PER_CANDIDATE) % candidates.length]!;
-      if (round < PEACEFUL_ROUNDS) replica.handOver(candidate);
+      if (round < GRACEFUL_ROUNDS) replica.handOver(candidate);
       else if (round % ROUNDS_PER_CANDIDATE === 0) replica.abdicate(candidate);
     }
     if (left === 0) return true;

@@ -19,8 +19,8 @@ interface Unapplied {
 }
 
 export class StrongReads {
-  readonly #replica: Pick<Replica, "requestRead" | "proposer">;
-  readonly #answer: (read: PendingRequest) => void;
+  readonly #replica: Pick<Replica, "requestRead" | "leader">;
+  readonly #serve: (read: PendingRequest) => void;
   #lastId = 0;
   readonly #waiting: StrongRead[] = [];
   /** Reads waiting for their read round, keyed by id. */
@@ -29,15 +29,15 @@ export class StrongReads {
   /** Invariant: all effects up to this index are readable from the store. */
   #visibleIndex: LogIndex;
 
-  /** `answer` serves a read from the current applied state. */
+  /** `serve` serves a read from the current applied state. */
   constructor(options: {
-    readonly replica: Pick<Replica, "requestRead" | "proposer">;
+    readonly replica: Pick<Replica, "requestRead" | "leader">;
     readonly visibleIndex: LogIndex;
-    readonly answer: (read: PendingRequest) => void;
+    readonly serve: (read: PendingRequest) => void;
   }) {
     this.#replica = options.replica;
     this.#visibleIndex = options.visibleIndex;
-    this.#answer = options.answer;
+    this.#serve = options.serve;
   }
 
   get isWaitingForBallot(): boolean {
@@ -57,7 +57,7 @@ export class StrongReads {
    * Settles a write with a negative result once the ballot is confirmed and `dependsOn` is committed. Returns false if
    * this replica may not serve it.
    */
-  addAnswer({ request, settle }: PendingRequest, result: Uint8Array, dependsOn: LogIndex): boolean {
+  addResult({ request, settle }: PendingRequest, result: Uint8Array, dependsOn: LogIndex): boolean {
     return this.#confirm({ request, settle, result }, dependsOn);
   }
 
@@ -71,7 +71,7 @@ export class StrongReads {
     const read = this.#confirming.take(id);
     if (read === undefined) return;
     if (read.result !== undefined) read.settle({ kind: "done", result: read.result, index });
-    else if (index <= this.#visibleIndex) this.#answer(read);
+    else if (index <= this.#visibleIndex) this.#serve(read);
     else this.#unapplied.push({ index, read });
   }
 
@@ -79,13 +79,13 @@ export class StrongReads {
   visible(index: LogIndex): void {
     this.#visibleIndex = index;
     if (this.#unapplied.length === 0) return;
-    for (const { read } of takeWhere(this.#unapplied, (waiter) => waiter.index <= index)) this.#answer(read);
+    for (const { read } of takeWhere(this.#unapplied, (waiter) => waiter.index <= index)) this.#serve(read);
   }
 
   /** Redirects all unconfirmed reads after the ballot is lost. */
   lost(): void {
     const reads = [...this.#confirming.takeAll(), ...this.#waiting.splice(0)];
-    for (const { settle } of reads) settle({ kind: "elsewhere", hint: this.#replica.proposer });
+    for (const { settle } of reads) settle({ kind: "elsewhere", hint: this.#replica.leader });
   }
 
   /** Redirects the reads that are waiting for the ballot. */

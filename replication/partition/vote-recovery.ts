@@ -1,6 +1,6 @@
 /**
  * Restores a replica's vote after its disk has lost, or may have lost, promises and entries. In both cases it asks all
- * other voters for their promise and log end (lost-memory.ts).
+ * other voters for their promise and log end (voter-state-query.ts).
  *
  * - If the store is known to have lost writes, a transfer replaces its data (R16).
  * - If the last journal record is damaged, the replica keeps its data and follows the leader. It stays out of elections
@@ -14,7 +14,7 @@ import type { CatchUp } from "../catch-up/catch-up.js";
 import type { Replica } from "../consensus/replica.js";
 import type { NodeContext } from "../context/node-context.js";
 import type { Prepare, Promised } from "../messages.js";
-import { LostMemory } from "./lost-memory.js";
+import { VoterStateQuery } from "./voter-state-query.js";
 
 interface VoteRecoveryOptions {
   readonly context: Pick<NodeContext, "self" | "boot" | "transport">;
@@ -27,13 +27,13 @@ interface VoteRecoveryOptions {
 export class VoteRecovery {
   readonly #options: VoteRecoveryOptions;
   /** The query to the other voters, or undefined if none is needed. */
-  #inquiry: LostMemory | undefined;
+  #inquiry: VoterStateQuery | undefined;
 
   constructor(options: VoteRecoveryOptions) {
     const { context, consensus, forgotten } = options;
     this.#options = options;
     if (forgotten || consensus.isRecoveringTail)
-      this.#inquiry = new LostMemory(context, consensus, { forgotten });
+      this.#inquiry = new VoterStateQuery(context, consensus, { forgotten });
   }
 
   /** True until a replica that is known to have lost writes has heard from all other voters. */

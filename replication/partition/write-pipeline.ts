@@ -19,7 +19,7 @@ import { OperationTable, type FoundOperation } from "../log/operation-table.js";
 import { lockKey, type Locks } from "../log/locks.js";
 import { Overlay } from "./overlay.js";
 import { Pending, takeWhere } from "./pending.js";
-import { eraOf } from "./positions.js";
+import { recoveryEpochOf } from "./positions.js";
 import { EntryTraces } from "./entry-traces.js";
 import type { KnownOperation } from "../log/recent-operations.js";
 import { withoutVersion } from "../log/records.js";
@@ -29,7 +29,7 @@ import type { ReplicationSettings } from "../settings.js";
 import { TIME_SLICE_MS } from "../time-slice.js";
 import type { StrongReads } from "./strong-reads.js";
 
-const LOST = "the proposer lost its ballot";
+const LOST = "the leader lost its ballot";
 const FORGOTTEN = "it may be a retry of an operation that the partition no longer remembers";
 const REFUSED_FOR_NOW = "an earlier attempt may still arrive, and the partition refuses the write for now";
 
@@ -71,7 +71,7 @@ export interface WritePipelineOptions {
   /** The locks in the applied state. */
   readonly locks: Locks;
   /** Confirms negative results (R7). */
-  readonly reads: Pick<StrongReads, "addAnswer">;
+  readonly reads: Pick<StrongReads, "addResult">;
   readonly continueTrace?: ContinueTrace | undefined;
   /** Schedules an evaluation at the end of this turn. */
   readonly wake: () => void;
@@ -222,7 +222,7 @@ export class WritePipeline {
     try {
       command = this.#options.machine.decodeWrite(write.request.command);
     } catch (error) {
-      this.#failAlone(write, error);
+      this.#failWrite(write, error);
       return;
     }
     const mapKeys = command.keys.map(bytesToMapKey);
@@ -267,8 +267,8 @@ export class WritePipeline {
     const { operationId, retry, beganMs, deadlineMs } = write.request;
     if (operationId !== "") {
       const before = operations.find(operationId);
-      if (before !== undefined) return this.#answerAgain(write, before);
-      if (operations.mayHaveForgotten(beganMs)) return this.#settle(write, this.#leftUnknown(FORGOTTEN));
+      if (before !== undefined) return this.#replayResult(write, before);
+      if (operations.mayHaveLostWrites(beganMs)) return this.#settle(write, this.#unknownOutcome(FORGOTTEN));
     }
     // The request has timed out, so no one is waiting for the result.
     if (deadlineMs <= nowMs) return this.#settle(write, { kind: "elsewhere", hint: undefined });
@@ -280,7 +280,7 @@ export class WritePipeline {
       return pending.value;
     });
     const index = consensus.lastIndex + 1;
-    const position = { era: eraOf(consensus.configuration), index };
+    const position = { recoveryEpoch: recoveryEpochOf(consensus.configuration), index };
     const { agreedMs, locks } = this.#options;
     const isFree = locks.size === 0 && !this.#overlay.hasLocks;
     const lockOf = (itemKey: Uint8Array): Uint8Array | undefined => {
@@ -293,7 +293,7 @@ export class WritePipeline {
     try {
       evaluation = command.evaluate({ values, position, agreedMs, lockOf: isFree ? noLock : lockOf });
     } catch (error) {
-      return this.#failAlone(write, error);
+      return this.#failWrite(write, error);
     }
     if (evaluation.kind === "tooEarly") {
       this.#early.push(write);
@@ -304,10 +304,10 @@ export class WritePipeline {
     const mayComeAgain = retry && operationId !== "";
     // Logging a transient refusal would make it permanent. Returning it unlogged is wrong too, because an earlier
     // attempt could still arrive and execute.
-    if (evaluation.kind === "answer" && evaluation.isFleeting === true && mayComeAgain)
-      return this.#settle(write, this.#leftUnknown(REFUSED_FOR_NOW));
-    if (evaluation.kind === "answer" && (!mayComeAgain || evaluation.isPermanent === true)) {
-      if (reads.addAnswer(write, result, dependsOn)) return true;
+    if (evaluation.kind === "result" && evaluation.isTransient === true && mayComeAgain)
+      return this.#settle(write, this.#unknownOutcome(REFUSED_FOR_NOW));
+    if (evaluation.kind === "result" && (!mayComeAgain || evaluation.isPermanent === true)) {
+      if (reads.addResult(write, result, dependsOn)) return true;
       return this.#settle(write, { kind: "elsewhere", hint: undefined });
     }
     const effects = evaluation.kind === "write" ? evaluation.effects : [];
@@ -332,9 +332,9 @@ export class WritePipeline {
   }
 
   /** Handles a retry of an operation that is already in the log (R11). */
-  #answerAgain(write: PendingRequest, { index, known }: FoundOperation): boolean {
+  #replayResult(write: PendingRequest, { index, known }: FoundOperation): boolean {
     if (known !== undefined) {
-      this.#answerFrom(write, known);
+      this.#replyFrom(write, known);
       return true;
     }
     const { loadOperation, fail } = this.#options;
@@ -344,12 +344,12 @@ export class WritePipeline {
       if (generation !== this.#generation) write.settle({ kind: "unknown", why: LOST });
       else if (found === undefined)
         write.settle({ kind: "unknown", why: "the result of its first attempt cannot be read" });
-      else this.#answerFrom(write, found);
+      else this.#replyFrom(write, found);
     }, fail);
     return true;
   }
 
-  #answerFrom(write: PendingRequest, { index, commandHash, result }: KnownOperation): void {
+  #replyFrom(write: PendingRequest, { index, commandHash, result }: KnownOperation): void {
     if (commandHash !== crc32(write.request.command)) {
       const error = new CoveyError(
         "IdempotentParameterMismatchException",
@@ -368,9 +368,9 @@ export class WritePipeline {
    * stopping the node would let retries crash each new leader in turn. The failure is not in the log, so another
    * attempt may still take effect (R11).
    */
-  #failAlone(write: PendingRequest, error: unknown): true {
+  #failWrite(write: PendingRequest, error: unknown): true {
     this.#options.onBug(error);
-    return this.#settle(write, this.#leftUnknown("an internal error occurred at the proposer"));
+    return this.#settle(write, this.#unknownOutcome("an internal error occurred at the leader"));
   }
 
   /** The refusal is not in the log, so it says nothing about an earlier attempt (R11). */
@@ -379,12 +379,12 @@ export class WritePipeline {
     this.#options.onBug(error);
     return this.#settle(
       write,
-      write.request.retry ? this.#leftUnknown(error.message) : { kind: "refused", error },
+      write.request.retry ? this.#unknownOutcome(error.message) : { kind: "refused", error },
     );
   }
 
   /** Reports an unknown outcome to the client immediately, since retrying here would only delay the response. */
-  #leftUnknown(why: string): AttemptResult {
+  #unknownOutcome(why: string): AttemptResult {
     return { kind: "refused", error: unknownOutcome(this.#options.partition, why) };
   }
 

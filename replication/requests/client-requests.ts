@@ -6,7 +6,7 @@
 import {
   expired,
   quorumUnavailable,
-  refusalOfRetry,
+  errorForRetriedWrite,
   throttled,
   unknownOutcome,
   type CoveyError,
@@ -23,7 +23,7 @@ import type { ReadOptions, Session, WriteOptions } from "../partitions.js";
 import type { Arrivals } from "./arrivals.js";
 import type { Forwarding } from "./forwarding.js";
 import type { QuorumReads, WatchedRead } from "./quorum-reads.js";
-import { anyReplicaOf, proposerOf } from "./routing.js";
+import { anyReplicaOf, leaderOf } from "./routing.js";
 
 export interface ClientRequestsOptions
   extends Omit<NodeParts, "store">, Pick<NodeContext, "boot" | "onCommandBug"> {
@@ -119,7 +119,7 @@ export class ClientRequests {
     }
     if (this.options.forwarding.isFull) {
       const error = throttled("forwarded requests on this node");
-      return Promise.reject(request.retry ? refusalOfRetry(error) : error);
+      return Promise.reject(request.retry ? errorForRetriedWrite(error) : error);
     }
     return new Promise((resolve, reject) => new ClientRequest(this, request, resolve, reject).attempt());
   }
@@ -192,7 +192,7 @@ class ClientRequest implements WatchedRead {
     forwarding.tryAt(target, this.request, (result) => this.#ended(target, result));
   }
 
-  answer(result: Uint8Array): void {
+  complete(result: Uint8Array): void {
     this.isDone = true;
     this.#resolve(result);
   }
@@ -203,7 +203,7 @@ class ClientRequest implements WatchedRead {
         if (this.#isWatched) this.#node.options.quorumReads.heard(target);
         if (attempt.index !== undefined && attempt.index > 0)
           this.#node.acknowledged(this.request, attempt.index);
-        return this.answer(attempt.result);
+        return this.complete(attempt.result);
       case "refused":
         return this.#fail(attempt.error);
       case "unknown":
@@ -239,7 +239,7 @@ class ClientRequest implements WatchedRead {
     const { partition, retry } = this.request;
     const why = this.#mayHaveHappened;
     if (why !== undefined) this.#reject(unknownOutcome(partition, why));
-    else this.#reject(retry ? refusalOfRetry(error) : error);
+    else this.#reject(retry ? errorForRetriedWrite(error) : error);
   }
 
   #chooseTarget(): NodeId | undefined {
@@ -257,7 +257,7 @@ class ClientRequest implements WatchedRead {
       this.request = { ...this.request, consistency: "strong" };
       this.#isWatched = this.#watch();
     }
-    return proposerOf(configuration, this.#hint ?? options.forwarding.proposerOf(partition), options);
+    return leaderOf(configuration, this.#hint ?? options.forwarding.leaderOf(partition), options);
   }
 
   /** Arranges a fallback to a quorum read in case the leader is slow to serve a strong read (R8). */

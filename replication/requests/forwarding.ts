@@ -53,7 +53,7 @@ export class Forwarding {
   readonly #forwarded = new Pending<Forwarded>();
   #lastId: number;
   /** The last known leader of each partition that this node does not hold. */
-  readonly #proposerHints = new Map<PartitionId, NodeId>();
+  readonly #leaderHints = new Map<PartitionId, NodeId>();
   #failed = false;
 
   constructor(options: ForwardingOptions) {
@@ -73,9 +73,9 @@ export class Forwarding {
   }
 
   /** Returns the node believed to lead the partition, or undefined if none is known. */
-  proposerOf(partition: PartitionId): NodeId | undefined {
+  leaderOf(partition: PartitionId): NodeId | undefined {
     const replica = this.#options.replicaOf(partition);
-    return replica === undefined ? this.#proposerHints.get(partition) : replica.consensus.proposer;
+    return replica === undefined ? this.#leaderHints.get(partition) : replica.consensus.leader;
   }
 
   /**
@@ -88,7 +88,7 @@ export class Forwarding {
     const nowMs = clock.monotonicMs();
     const requestId = ++this.#lastId;
     const part = request.trace?.begin("forward", { to: target });
-    this.#forwarded.add(requestId, { to: target, request, settle: ending(part, settle) });
+    this.#forwarded.add(requestId, { to: target, request, settle: withSpanEnd(part, settle) });
     transport.send(target, {
       kind: "forward",
       requestId,
@@ -126,34 +126,37 @@ export class Forwarding {
     };
     const isCrowded = (): boolean =>
       forward.operation === "read" && transport.waitingBytes(from) > READ_WAITING_BYTES_MAX;
-    const answer: Settle = (result) => {
+    const reply: Settle = (result) => {
       const sent: AttemptResult = isCrowded()
         ? { kind: "refused", error: throttled("queued replies on this node") }
         : result;
-      transport.send(from, replyOf(forward, sent, replicaOf(partition)?.consensus.proposer));
+      transport.send(from, replyOf(forward, sent, replicaOf(partition)?.consensus.leader));
     };
     if (forward.consistency === "strong") replicaOf(partition)?.declined(from);
     this.#tryHere(request, (result) => {
       const hint = result.kind === "elsewhere" ? result.hint : undefined;
       const passOn = hint !== undefined && hint !== from && forward.hopsLeft > 0 && transport.isLinked(hint);
-      if (passOn && !this.isFull) this.tryAt(hint, request, answer, forward.hopsLeft);
-      else answer(result);
+      if (passOn && !this.isFull) this.tryAt(hint, request, reply, forward.hopsLeft);
+      else reply(result);
     });
   }
 
   /** Handles the reply to a forwarded request. */
-  answered(from: NodeId, reply: ForwardReply): void {
+  onReply(from: NodeId, reply: ForwardReply): void {
     if (this.#forwarded.find(reply.requestId)?.to !== from) return;
     this.#ended(this.#forwarded.take(reply.requestId)!, resultOf(reply));
   }
 
   linkBroke(peer: NodeId): void {
-    this.#giveUp(({ to }) => to === peer, `the connection to node ${peer} was lost`);
+    this.#settleOtherAttempt(({ to }) => to === peer, `the connection to node ${peer} was lost`);
   }
 
   /** Settles the forwarded requests that are past their deadline at `nowMs`. */
   expire(nowMs: number): void {
-    this.#giveUp(({ request }) => request.deadlineMs <= nowMs, "the proposer did not reply in time");
+    this.#settleOtherAttempt(
+      ({ request }) => request.deadlineMs <= nowMs,
+      "the leader did not reply in time",
+    );
   }
 
   /** Stops serving requests locally, because the node has failed. */
@@ -167,7 +170,7 @@ export class Forwarding {
     try {
       if (request.trace === undefined) return replica.serve(request, settle);
       const part = request.trace.begin(request.operation, { partition: request.partition });
-      replica.serve({ ...request, trace: part }, ending(part, settle));
+      replica.serve({ ...request, trace: part }, withSpanEnd(part, settle));
     } catch (error) {
       // The caller would turn it into an error response and carry on.
       if (error instanceof FailedAssertion) this.#options.fail(error);
@@ -175,7 +178,7 @@ export class Forwarding {
     }
   }
 
-  #giveUp(which: (forwarded: Forwarded) => boolean, why: string): void {
+  #settleOtherAttempt(which: (forwarded: Forwarded) => boolean, why: string): void {
     for (const forwarded of this.#forwarded.takeAll(which)) {
       const isWrite = forwarded.request.operation === "write";
       this.#ended(forwarded, isWrite ? { kind: "unknown", why } : { kind: "elsewhere", hint: undefined });
@@ -186,18 +189,18 @@ export class Forwarding {
   #ended({ to, request, settle }: Forwarded, result: AttemptResult): void {
     const { partition, consistency } = request;
     if (consistency === "strong" && result.kind === "elsewhere") {
-      if (result.hint === undefined) this.#proposerHints.delete(partition);
-      else this.#proposerHints.set(partition, result.hint);
+      if (result.hint === undefined) this.#leaderHints.delete(partition);
+      else this.#leaderHints.set(partition, result.hint);
       this.#options.replicaOf(partition)?.declined(to);
     } else if (consistency === "strong" && result.kind === "done") {
-      this.#proposerHints.set(partition, to);
+      this.#leaderHints.set(partition, to);
     }
     settle(result);
   }
 }
 
 /** Wraps `settle` so that it also ends the attempt's trace span. */
-function ending(part: TracePart | undefined, settle: Settle): Settle {
+function withSpanEnd(part: TracePart | undefined, settle: Settle): Settle {
   if (part === undefined) return settle;
   return (result) => {
     part.end(
@@ -207,25 +210,25 @@ function ending(part: TracePart | undefined, settle: Settle): Settle {
   };
 }
 
-function resultOf({ error, result, index, proposer }: ForwardReply): AttemptResult {
+function resultOf({ error, result, index, leader }: ForwardReply): AttemptResult {
   if (error === undefined) return { kind: "done", result: result ?? new Uint8Array(), index };
   const { code, message, outcome, retryable } = error;
   if (!retryable) return { kind: "refused", error: new CoveyError(code, message, { outcome }) };
   if (outcome === "unknown") return { kind: "unknown", why: message };
-  return { kind: "elsewhere", hint: proposer === "" ? undefined : proposer };
+  return { kind: "elsewhere", hint: leader === "" ? undefined : leader };
 }
 
 /** Converts an attempt's result to a reply message. The inverse of `resultOf`. */
 export function replyOf(
   { requestId, partition }: Forward,
   attempt: AttemptResult,
-  proposer: NodeId = "",
+  leader: NodeId = "",
 ): ForwardReply {
   if (attempt.kind === "done") {
     const { result, index = 0 } = attempt;
-    return { kind: "forwardReply", requestId, partition, proposer, index, result };
+    return { kind: "forwardReply", requestId, partition, leader, index, result };
   }
-  const reply = { kind: "forwardReply", requestId, partition, proposer, index: 0 } as const;
+  const reply = { kind: "forwardReply", requestId, partition, leader, index: 0 } as const;
   switch (attempt.kind) {
     case "refused": {
       const { code, message, outcome } = attempt.error;
@@ -239,10 +242,10 @@ export function replyOf(
     case "elsewhere":
       return {
         ...reply,
-        proposer: attempt.hint ?? proposer,
+        leader: attempt.hint ?? leader,
         error: {
           code: "ServiceUnavailable",
-          message: "this node is not the proposer",
+          message: "this node is not the leader",
           outcome: "none",
           retryable: true,
         },

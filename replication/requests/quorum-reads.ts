@@ -30,7 +30,7 @@ export interface WatchedRead {
   readonly isDone: boolean;
   /** The node that was tried last, or undefined if none was reachable. */
   readonly target: NodeId | undefined;
-  answer(result: Uint8Array): void;
+  complete(result: Uint8Array): void;
 }
 
 interface Watched {
@@ -45,7 +45,7 @@ interface Watched {
 /** Counts since the node started. */
 export class QuorumReadCounters {
   begun = 0;
-  answered = 0;
+  replied = 0;
   /** Quorum reads abandoned because of entries with an undecided outcome. */
   pending = 0;
 }
@@ -60,7 +60,7 @@ export class QuorumReads {
   /** Reads that have been due at least once. */
   #overdue: Watched[] = [];
   /** When each node last served a strong read, on the monotonic clock. */
-  readonly #answeredMs = new Map<NodeId, number>();
+  readonly #repliedMs = new Map<NodeId, number>();
   readonly #asked = new Map<number, { readonly read: WatchedRead; readonly tally: QuorumRead }>();
   /** Derived from the boot id, so that replies from before a restart are not mistaken for current ones. */
   #lastId: number;
@@ -93,8 +93,8 @@ export class QuorumReads {
   }
 
   /** Records that a node has served a strong read as the leader. */
-  heard(proposer: NodeId): void {
-    this.#answeredMs.set(proposer, this.#context.clock.monotonicMs());
+  heard(leader: NodeId): void {
+    this.#repliedMs.set(leader, this.#context.clock.monotonicMs());
   }
 
   tick(nowMs: number): void {
@@ -116,9 +116,9 @@ export class QuorumReads {
    * Whether the leader has recently served other reads. If so, it is alive but busy, and querying three nodes would
    * only add load. It may still be cut off from this partition's voters, so a read waits for only one extra period.
    */
-  #isBusy(proposer: NodeId | undefined, nowMs: number): boolean {
-    const answeredMs = proposer === undefined ? undefined : this.#answeredMs.get(proposer);
-    return answeredMs !== undefined && nowMs - answeredMs < this.#context.settings.quorumReadAfterMs;
+  #isBusy(leader: NodeId | undefined, nowMs: number): boolean {
+    const repliedMs = leader === undefined ? undefined : this.#repliedMs.get(leader);
+    return repliedMs !== undefined && nowMs - repliedMs < this.#context.settings.quorumReadAfterMs;
   }
 
   /** Stops watching all reads. */
@@ -129,7 +129,7 @@ export class QuorumReads {
   }
 
   receive(from: NodeId, message: QuorumReadRequest | QuorumReadReply): void {
-    if (message.kind === "quorumRead") this.#answer(from, message);
+    if (message.kind === "quorumRead") this.#complete(from, message);
     else this.#take(message.requestId, from, message.epoch, message);
   }
 
@@ -154,7 +154,7 @@ export class QuorumReads {
     return requestId;
   }
 
-  #answer(to: NodeId, { partition, epoch, requestId, command }: QuorumReadRequest): void {
+  #complete(to: NodeId, { partition, epoch, requestId, command }: QuorumReadRequest): void {
     const about = { kind: "quorumReadReply", partition, epoch, requestId } as const;
     const { transport } = this.#context;
     const replica = this.#replicaOf(partition);
@@ -177,8 +177,8 @@ export class QuorumReads {
     this.#asked.delete(requestId);
     if (outcome.kind === "pending") this.counters.pending++;
     else if (!read.isDone) {
-      this.counters.answered++;
-      read.answer(outcome.result);
+      this.counters.replied++;
+      read.complete(outcome.result);
     }
   }
 }

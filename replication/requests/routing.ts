@@ -16,14 +16,14 @@ export interface RoutingView {
 /**
  * Returns the target for a write or strong read: the leader if it is reachable, otherwise the first reachable voter.
  */
-export function proposerOf(
+export function leaderOf(
   configuration: Configuration,
-  proposer: NodeId | undefined,
+  leader: NodeId | undefined,
   { self, transport }: RoutingView,
 ): NodeId | undefined {
   // The remembered leader may be from an older configuration and no longer hold the partition.
-  const isProposer = proposer !== undefined && isVoter(configuration, proposer);
-  if (isProposer && (proposer === self || transport.isLinked(proposer))) return proposer;
+  const isLeader = leader !== undefined && isVoter(configuration, leader);
+  if (isLeader && (leader === self || transport.isLinked(leader))) return leader;
   return votersOf(configuration).find((nodeId) => nodeId === self || transport.isLinked(nodeId));
 }
 

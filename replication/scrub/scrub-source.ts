@@ -10,7 +10,7 @@ import type { Replica } from "../consensus/replica.js";
 import type { ApplyPause } from "./apply-pause.js";
 import { holdsLeaf, leafOf, MerkleTree } from "./merkle-tree.js";
 import type {
-  ScrubAnswer,
+  AnyScrubReply,
   ScrubHeal,
   ScrubQuestion,
   ScrubRequest,
@@ -19,8 +19,8 @@ import type {
   ScrubReply,
 } from "../messages.js";
 import type { NodeContext } from "../context/node-context.js";
-import type { Pace } from "../context/pace.js";
-import type { LogKeeper } from "../log/log-keeper.js";
+import type { RateLimiter } from "../context/pace.js";
+import type { LogRetention } from "../log/log-retention.js";
 import { keyAfter, pagesOf } from "../log/pages.js";
 import { APPLIED_KEY, decodeApplied, SCRUBBED_RANGES } from "../log/records.js";
 import { sameBytes, type RowPage } from "./row-vote.js";
@@ -34,7 +34,7 @@ const PAGE_ROWS = 64;
 interface ComparedReplica {
   readonly family: Family;
   readonly consensus: Replica;
-  readonly log: LogKeeper;
+  readonly log: LogRetention;
   readonly appliedIndex: LogIndex;
   /** Returns undefined if the replica is past `index` or cannot pause now. */
   pauseAt(index: LogIndex): ApplyPause | undefined;
@@ -69,10 +69,10 @@ export class ScrubSource {
   /** Handles a message from another node's scrub and sends the reply, if any. */
   receive(from: NodeId, message: ScrubQuestion | ScrubHeal): void {
     if (message.kind === "scrubHeal") void this.heal(from, message);
-    else void this.answer(from, message).then((reply) => this.#context.transport.sendBulk(from, reply));
+    else void this.reply(from, message).then((reply) => this.#context.transport.sendBulk(from, reply));
   }
 
-  answer(from: NodeId, request: ScrubQuestion): Promise<ScrubAnswer> {
+  reply(from: NodeId, request: ScrubQuestion): Promise<AnyScrubReply> {
     return request.kind === "scrubRequest" ? this.#tree(from, request) : this.#rows(from, request);
   }
 
@@ -80,7 +80,7 @@ export class ScrubSource {
   async #tree(from: NodeId, request: ScrubRequest): Promise<ScrubReply> {
     const { scrubId, appliedIndex } = request;
     const reply = { kind: "scrubReply", ...this.#replica.consensus.header, scrubId } as const;
-    const tree = await this.#inTurn(() => this.#openView(from, request));
+    const tree = await this.#enqueue(() => this.#openView(from, request));
     return tree === undefined
       ? { ...reply, appliedIndex: this.#replica.appliedIndex, tree: NO_TREE, rowCount: 0 }
       : { ...reply, appliedIndex, tree: tree.leaves(), rowCount: tree.rowCount };
@@ -90,7 +90,7 @@ export class ScrubSource {
   async #rows(from: NodeId, request: ScrubRowsRequest): Promise<ScrubRows> {
     const { scrubId, afterKey } = request;
     const reply = { kind: "scrubRows", ...this.#replica.consensus.header, scrubId, afterKey } as const;
-    const found = await this.#inTurn(async () => {
+    const found = await this.#enqueue(async () => {
       const view = this.#viewOf(from, scrubId);
       return view && this.#nextRows(view, request);
     });
@@ -101,10 +101,10 @@ export class ScrubSource {
 
   /** Applies the repairs in the message, and quarantines the replica or closes the snapshot if requested. */
   async heal(from: NodeId, message: ScrubHeal): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       const view = this.#viewOf(from, message.scrubId);
       if (view === undefined) return;
-      if (message.rows.length > 0) await this.#takeRows(view, message.rows);
+      if (message.rows.length > 0) await this.#repairRows(view, message.rows);
       if (message.quarantine) this.#replica.quarantine(new Error("replicas differ and no majority agrees"));
       if (message.last) await this.#closeView();
     });
@@ -116,7 +116,8 @@ export class ScrubSource {
     if (view === undefined) return;
     const { self, transport, settings } = this.#context;
     const gone = view.from !== self && !transport.isLinked(view.from);
-    if (gone || nowMs - view.usedMs > 2 * settings.scrubAnswerMs) void this.#inTurn(() => this.#closeView());
+    if (gone || nowMs - view.usedMs > 2 * settings.scrubReplyTimeoutMs)
+      void this.#enqueue(() => this.#closeView());
   }
 
   /** Resolves when all reads have finished. */
@@ -127,7 +128,7 @@ export class ScrubSource {
   }
 
   /** Runs `work` after all earlier work. Resolves to undefined if the replica is closed or `work` fails. */
-  #inTurn<T>(work: () => Promise<T | undefined>): Promise<T | undefined> {
+  #enqueue<T>(work: () => Promise<T | undefined>): Promise<T | undefined> {
     const done = this.#work
       .then(() => (this.#closed ? undefined : work()))
       .catch((error: unknown) => {
@@ -153,7 +154,7 @@ export class ScrubSource {
 
   async #openView(from: NodeId, { scrubId, appliedIndex }: ScrubRequest): Promise<MerkleTree | undefined> {
     if (this.#view !== undefined) {
-      if (!this.#givesWay(this.#view, from, scrubId)) return undefined;
+      if (!this.#isSuperseded(this.#view, from, scrubId)) return undefined;
       await this.#closeView();
     }
     const { clock, counters, scrubPace: pace } = this.#context;
@@ -178,9 +179,9 @@ export class ScrubSource {
    * Another node's scrub continues only if that node is the leader, which runs the scrubs whenever there is one.
    * Otherwise its final message may have been lost, or it may never learn that it was deposed.
    */
-  #givesWay(view: View, from: NodeId, scrubId: number): boolean {
+  #isSuperseded(view: View, from: NodeId, scrubId: number): boolean {
     if (view.from === from) return !isRecentId(scrubId, view.scrubId);
-    return this.#replica.consensus.proposer !== view.from;
+    return this.#replica.consensus.leader !== view.from;
   }
 
   /** Returns a snapshot at exactly `index`, or undefined if the replica cannot pause there. */
@@ -219,7 +220,7 @@ export class ScrubSource {
    * Writes the majority's rows, except those overwritten since the snapshot, which are already correct again. Applying
    * is paused meanwhile, so no entry can change a row between the check and the repair.
    */
-  async #takeRows(view: View, rows: readonly Row[]): Promise<void> {
+  async #repairRows(view: View, rows: readonly Row[]): Promise<void> {
     const { counters, store } = this.#context;
     const { family } = this.#replica;
     const pause = this.#replica.pauseAt(this.#replica.appliedIndex);
@@ -279,7 +280,7 @@ export class ScrubSource {
 async function* scrubbedPages(
   reader: Reader,
   family: Family,
-  pace: Pace,
+  pace: RateLimiter,
   afterKey?: Uint8Array,
 ): AsyncGenerator<readonly Row[]> {
   const from = afterKey === undefined ? undefined : keyAfter(afterKey);

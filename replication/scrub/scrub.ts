@@ -20,7 +20,7 @@ import type { Replica } from "../consensus/replica.js";
 import { BATCH_BYTES_MAX } from "../message-limits.js";
 import { differingLeaves, encodeLeafSet, isLeaves, leafOf } from "./merkle-tree.js";
 import type {
-  ScrubAnswer,
+  AnyScrubReply,
   ScrubHeader,
   ScrubHeal,
   ScrubQuestion,
@@ -34,7 +34,7 @@ import type { ScrubSource } from "./scrub-source.js";
 /** Number of indexes to try before giving up, since a replica may already be past the first one. */
 const ATTEMPTS = 3;
 /** Delay before scrubbing a partition again after a scrub failed or found differences. */
-const AGAIN_MS = 60_000;
+const RETRY_MS = 60_000;
 /** Also keeps the number of rows in one message within what the transport accepts. */
 const ROW_OVERHEAD_BYTES = 100;
 
@@ -70,7 +70,7 @@ interface ScrubRun {
 
 interface Waiting {
   readonly request: ScrubQuestion;
-  readonly settle: (answer: ScrubAnswer | undefined) => void;
+  readonly settle: (reply: AnyScrubReply | undefined) => void;
   readonly deadlineMs: number;
 }
 
@@ -97,7 +97,7 @@ export class Scrub {
     const current = this.#current;
     if (current !== undefined) {
       const { replica, epoch, waiting } = current;
-      const isOver = replica.consensus.configuration.epoch !== epoch || !this.#asks(replica);
+      const isOver = replica.consensus.configuration.epoch !== epoch || !this.#runsScrubs(replica);
       for (const [peer, { deadlineMs, settle }] of waiting) {
         if (isOver || nowMs > deadlineMs || !this.#context.transport.isLinked(peer)) settle(undefined);
       }
@@ -109,7 +109,7 @@ export class Scrub {
     let next: { readonly replica: ScrubbedReplica; readonly dueMs: number } | undefined;
     for (const replica of this.#replicas()) {
       const dueMs = this.#dueOf(replica.partition, nowMs);
-      if (dueMs <= (next?.dueMs ?? nowMs) && this.#asks(replica)) next = { replica, dueMs };
+      if (dueMs <= (next?.dueMs ?? nowMs) && this.#runsScrubs(replica)) next = { replica, dueMs };
     }
     if (next !== undefined) void this.scrub(next.replica);
   }
@@ -142,9 +142,9 @@ export class Scrub {
     this.#postpone(partition, this.#context.settings.scrubIntervalMs);
   }
 
-  answered(from: NodeId, answer: ScrubAnswer): void {
+  onReply(from: NodeId, reply: AnyScrubReply): void {
     const waiting = this.#current?.waiting.get(from);
-    if (waiting !== undefined && isAnswerTo(waiting.request, answer)) waiting.settle(answer);
+    if (waiting !== undefined && isReplyTo(waiting.request, reply)) waiting.settle(reply);
   }
 
   /** Starts no more scrubs. Resolves when the current one has finished. */
@@ -175,14 +175,14 @@ export class Scrub {
   }
 
   /** Whether this node runs the partition's scrubs. The leader does or, if there is none, the first reachable voter. */
-  #asks({ consensus }: ScrubbedReplica): boolean {
+  #runsScrubs({ consensus }: ScrubbedReplica): boolean {
     if (!consensus.canVote || consensus.configuration.voters.length > 1) return false;
     if (consensus.isLeading) return true;
     const { self, transport } = this.#context;
-    const { proposer } = consensus;
+    const { leader } = consensus;
     // The others defer to the last leader, even if it has restarted and no longer leads.
-    if (proposer === self) return true;
-    if (proposer !== undefined && transport.isLinked(proposer)) return false;
+    if (leader === self) return true;
+    if (leader !== undefined && transport.isLinked(leader)) return false;
     const first = votersOf(consensus.configuration).find((id) => id === self || transport.isLinked(id));
     return first === self;
   }
@@ -203,7 +203,7 @@ export class Scrub {
     const again = report === undefined || report.differences > 0;
     this.#postpone(
       replica.partition,
-      again ? Math.min(AGAIN_MS, settings.scrubIntervalMs) : settings.scrubIntervalMs,
+      again ? Math.min(RETRY_MS, settings.scrubIntervalMs) : settings.scrubIntervalMs,
     );
     return report;
   }
@@ -218,10 +218,10 @@ export class Scrub {
       const appliedIndex = Math.max(last, atLeast);
       scrub.id = ++this.#lastId;
       const request = { kind: "scrubRequest", ...headerOf(scrub), appliedIndex } as const;
-      const answers = await this.#ask<ScrubReply>(scrub, this.#replicasOf(scrub.replica), request);
-      const trees = [...answers].filter(([, { tree }]) => isLeaves(tree));
-      atLeast = Math.max(atLeast, ...[...answers.values()].map((answer) => answer.appliedIndex));
-      const own = answers.get(this.#context.self);
+      const replies = await this.#ask<ScrubReply>(scrub, this.#replicasOf(scrub.replica), request);
+      const trees = [...replies].filter(([, { tree }]) => isLeaves(tree));
+      atLeast = Math.max(atLeast, ...[...replies.values()].map((reply) => reply.appliedIndex));
+      const own = replies.get(this.#context.self);
       if (atLeast > appliedIndex) continue;
       if (own === undefined || trees.length < 2) return undefined;
       const [, first] = trees[0]!;
@@ -254,7 +254,7 @@ export class Scrub {
       const found = differencesOf(pages, voters, upTo);
       differences += found.length;
       undecided += found.filter(({ decided }) => !decided).length;
-      this.#tell(scrub, appliedIndex, found);
+      this.#reportDifferences(scrub, appliedIndex, found);
       for (const nodeId of replicas) await this.#heal(scrub, nodeId, found);
       afterKey = upTo;
     } while (afterKey !== undefined);
@@ -302,7 +302,7 @@ export class Scrub {
     await this.#send(scrub, [loser], { rows: [], last: false, quarantine: true });
   }
 
-  #tell(scrub: ScrubRun, appliedIndex: LogIndex, differences: readonly RowDifference[]): void {
+  #reportDifferences(scrub: ScrubRun, appliedIndex: LogIndex, differences: readonly RowDifference[]): void {
     const { partition } = scrub.replica;
     for (const { key, wrong } of differences)
       this.#context.onCorruption({ kind: "rowDiffers", partition, appliedIndex, leaf: leafOf(key), wrong });
@@ -318,34 +318,34 @@ export class Scrub {
   }
 
   /** Sends a request to the replicas, including the local one, and returns the replies by node. Some may be missing. */
-  async #ask<Answer extends ScrubAnswer>(
+  async #ask<Reply extends AnyScrubReply>(
     scrub: ScrubRun,
     replicas: readonly NodeId[],
     request: ScrubQuestion,
-  ): Promise<Map<NodeId, Answer>> {
-    const answers = new Map<NodeId, Answer>();
-    if (this.#stopped) return answers;
+  ): Promise<Map<NodeId, Reply>> {
+    const replies = new Map<NodeId, Reply>();
+    if (this.#stopped) return replies;
     await Promise.all(
       replicas.map(async (nodeId) => {
-        const answer = await (nodeId === this.#context.self
-          ? scrub.replica.scrub.answer(nodeId, request)
+        const reply = await (nodeId === this.#context.self
+          ? scrub.replica.scrub.reply(nodeId, request)
           : this.#askOther(scrub, nodeId, request));
-        if (answer !== undefined) answers.set(nodeId, answer as Answer);
+        if (reply !== undefined) replies.set(nodeId, reply as Reply);
       }),
     );
-    return answers;
+    return replies;
   }
 
-  #askOther(scrub: ScrubRun, nodeId: NodeId, request: ScrubQuestion): Promise<ScrubAnswer | undefined> {
+  #askOther(scrub: ScrubRun, nodeId: NodeId, request: ScrubQuestion): Promise<AnyScrubReply | undefined> {
     const { clock, settings, transport } = this.#context;
     return new Promise((resolve) => {
       scrub.waiting.set(nodeId, {
         request,
-        settle: (answer) => {
+        settle: (reply) => {
           scrub.waiting.delete(nodeId);
-          resolve(answer);
+          resolve(reply);
         },
-        deadlineMs: clock.monotonicMs() + settings.scrubAnswerMs,
+        deadlineMs: clock.monotonicMs() + settings.scrubReplyTimeoutMs,
       });
       transport.send(nodeId, request);
     });
@@ -370,8 +370,8 @@ function headerOf({ replica, epoch, id }: ScrubRun): ScrubHeader {
 }
 
 /** Whether the reply belongs to this request, since a reply to an earlier one may still arrive. */
-function isAnswerTo(request: ScrubQuestion, answer: ScrubAnswer): boolean {
-  if (answer.scrubId !== request.scrubId) return false;
-  if (request.kind === "scrubRequest") return answer.kind === "scrubReply";
-  return answer.kind === "scrubRows" && sameBytes(answer.afterKey, request.afterKey);
+function isReplyTo(request: ScrubQuestion, reply: AnyScrubReply): boolean {
+  if (reply.scrubId !== request.scrubId) return false;
+  if (request.kind === "scrubRequest") return reply.kind === "scrubReply";
+  return reply.kind === "scrubRows" && sameBytes(reply.afterKey, request.afterKey);
 }

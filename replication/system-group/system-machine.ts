@@ -23,7 +23,7 @@ export class SystemMachine implements PartitionMachine {
       keys: [...changes.map(({ key }) => key), ...counters].map(recordKey),
       evaluate: ({ values, position: { index } }) => {
         const agree = changes.every(({ expectedVersion }, i) => versionOf(values[i]) === expectedVersion);
-        if (!agree) return { kind: "answer", result: encodeOutcome(undefined) };
+        if (!agree) return { kind: "result", result: encodeOutcome(undefined) };
         const counts = new Map(
           counters.map((key, i) => [key, countOf(values[changes.length + i]?.subarray(VERSION_BYTES))]),
         );

@@ -47,7 +47,7 @@ function hashOf(space: number, key: Uint8Array, length: number): number {
 }
 
 /** The key of an entry, consisting of a key space and the first `length` bytes of `bytes`. */
-export class Name {
+export class EntryKey {
   readonly space: number;
   readonly bytes: Uint8Array;
   readonly length: number;
@@ -96,7 +96,7 @@ export class Arena {
   }
 
   /** Returns the entry's address, or `NO_ENTRY` if it is absent. Does not count as a use. */
-  find(name: Name): EntryAddress {
+  find(name: EntryKey): EntryAddress {
     const index = this.#index;
     const bucket = this.#bucketOf(name);
     for (let slot = bucket; slot < bucket + BUCKET_WORDS; slot += 2) {
@@ -132,7 +132,7 @@ export class Arena {
    * Stores a copy of the name and value, which must not point into this arena. `stamp` can be any number. An entry
    * larger than the small queue is not stored, but still removes any existing entry with that name.
    */
-  set(name: Name, value: Uint8Array | undefined, stamp: number): void {
+  set(name: EntryKey, value: Uint8Array | undefined, stamp: number): void {
     const size = HEADER + wordsFor(name.length + (value?.length ?? 0));
     let entry = this.find(name);
     if (size > this.#sizeMax) return this.remove(entry);
@@ -158,11 +158,11 @@ export class Arena {
     this.usedBytes -= 4 * this.#words[entry + SIZE]!;
   }
 
-  #bucketOf({ hash }: Name): number {
+  #bucketOf({ hash }: EntryKey): number {
     return (hash % this.#bucketCount) * BUCKET_WORDS;
   }
 
-  #isNamed(entry: EntryAddress, { space, bytes, length }: Name): boolean {
+  #isNamed(entry: EntryAddress, { space, bytes, length }: EntryKey): boolean {
     if (this.#words[entry + SPACE] !== space || this.#words[entry + KEY_BYTES] !== length) return false;
     const memory = this.#bytes;
     const at = (entry + HEADER) * 4;
@@ -170,7 +170,7 @@ export class Arena {
     return true;
   }
 
-  #resize(old: EntryAddress, name: Name, size: number): EntryAddress {
+  #resize(old: EntryAddress, name: EntryKey, size: number): EntryAddress {
     const uses = this.#words[old + USES]!;
     this.remove(old);
     const entry = this.#add(name, size, this.#main.contains(old) ? this.#main : this.#small);
@@ -178,7 +178,7 @@ export class Arena {
     return entry;
   }
 
-  #add(name: Name, size: number, queue: Ring): EntryAddress {
+  #add(name: EntryKey, size: number, queue: Ring): EntryAddress {
     this.#requeuedWords = 0;
     this.#makeRoom(queue, size);
     const entry = queue.push(size);

@@ -8,7 +8,7 @@
  */
 import { compareBytes } from "../../core/bytes.js";
 import type { Family, Mutation, Range, Row } from "../store.js";
-import { Arena, Name, NO_ENTRY, type EntryAddress } from "./arena.js";
+import { Arena, EntryKey, NO_ENTRY, type EntryAddress } from "./arena.js";
 import { isInOneCollection, sharedLength, type KeyLayout } from "../../core/items/key-layout.js";
 import { KeyList, type Span } from "./key-list.js";
 
@@ -21,7 +21,7 @@ export interface RowCacheOptions {
   readonly layout: KeyLayout;
 }
 
-export interface CacheFigures {
+export interface CacheStats {
   /** Hits and misses count only cacheable keys and ranges. */
   readonly hits: number;
   readonly misses: number;
@@ -62,7 +62,7 @@ export class RowCache {
   #hits = 0;
   #misses = 0;
   /** Notes to store when the current `lend` call returns. Undefined outside `lend`. */
-  #lateNotes: Row[] | undefined;
+  #deferredNotes: Row[] | undefined;
 
   constructor(partitionCount: number, { budgetBytes, layout }: RowCacheOptions) {
     this.#arena = new Arena(budgetBytes);
@@ -74,7 +74,7 @@ export class RowCache {
     );
   }
 
-  get figures(): CacheFigures {
+  get stats(): CacheStats {
     const { evictions, usedBytes } = this.#arena;
     return { hits: this.#hits, misses: this.#misses, evictions, bytes: usedBytes };
   }
@@ -101,7 +101,7 @@ export class RowCache {
     const entries: EntryAddress[] = [];
     for (const key of keys) {
       if (!this.#isWanted(family, key)) return MISS;
-      const entry = this.#current(family, new Name(rowSpace(family), key));
+      const entry = this.#current(family, new EntryKey(rowSpace(family), key));
       if (entry === NO_ENTRY) return MISS;
       entries.push(entry);
     }
@@ -111,7 +111,7 @@ export class RowCache {
 
   /** Like `Reader.scan`, but returns `MISS` if any part of the result is not cached. */
   scan(family: Family, range: Range): Row[] | typeof MISS {
-    const place = this.#placeOf(family, range);
+    const place = this.#associatedData(family, range);
     if (place === undefined) return MISS;
     const { collection, span } = place;
     const listed = this.#current(family, collection);
@@ -123,7 +123,7 @@ export class RowCache {
     const rows: Row[] = [];
     for (const mark of marks) {
       const length = list.copyKey(mark, rowKey, collection.length);
-      const entry = this.#current(family, new Name(rowSpace(family), rowKey, length));
+      const entry = this.#current(family, new EntryKey(rowSpace(family), rowKey, length));
       const value = entry === NO_ENTRY ? undefined : this.#valueOf(entry);
       if (value === undefined) return MISS;
       rows.push({ key: this.#handOut(this.#arena.keyOf(entry)), value });
@@ -137,11 +137,11 @@ export class RowCache {
    * return those bytes, write to the store, or call `lend`.
    */
   lend<T>(read: () => T): T {
-    const notes: Row[] = (this.#lateNotes = []);
+    const notes: Row[] = (this.#deferredNotes = []);
     try {
       return read();
     } finally {
-      this.#lateNotes = undefined;
+      this.#deferredNotes = undefined;
       for (const { key, value } of notes) this.setNote(key, value);
     }
   }
@@ -150,7 +150,7 @@ export class RowCache {
   // invalidate them, so the reader must check that a note matches its version of the row.
 
   noteOf(key: Uint8Array): Uint8Array | undefined {
-    const entry = this.#arena.find(new Name(NOTES_SPACE, key));
+    const entry = this.#arena.find(new EntryKey(NOTES_SPACE, key));
     if (entry === NO_ENTRY) return undefined;
     this.#arena.use(entry);
     return this.#valueOf(entry);
@@ -159,8 +159,8 @@ export class RowCache {
   /** Caches a note. `note` must not be a view obtained inside `lend`. */
   setNote(key: Uint8Array, note: Uint8Array): void {
     if (!this.#isOn || !this.admits(key)) return;
-    if (this.#lateNotes === undefined) this.#arena.set(new Name(NOTES_SPACE, key), note, 0);
-    else this.#lateNotes.push({ key: copyOf(key), value: note });
+    if (this.#deferredNotes === undefined) this.#arena.set(new EntryKey(NOTES_SPACE, key), note, 0);
+    else this.#deferredNotes.push({ key: copyOf(key), value: note });
   }
 
   // Keeping in sync with the store
@@ -188,38 +188,38 @@ export class RowCache {
   keep(family: Family, key: Uint8Array, value: Uint8Array | undefined, asOf: number): void {
     if (!this.#isWanted(family, key)) return;
     this.#misses++;
-    const name = new Name(rowSpace(family), key);
-    if (!this.#isOvertaken(family, name, asOf)) this.#arena.set(name, value, asOf);
+    const name = new EntryKey(rowSpace(family), key);
+    if (!this.#isStaleRead(family, name, asOf)) this.#arena.set(name, value, asOf);
   }
 
   /** Like `keep`, but for the result of a scan. */
   keepRange(family: Family, range: Range, rows: readonly Row[], asOf: number): void {
-    const place = this.#placeOf(family, range);
+    const place = this.#associatedData(family, range);
     if (place === undefined) return;
     this.#misses++;
     const { collection } = place;
-    if (this.#isOvertaken(family, collection, asOf)) return;
+    if (this.#isStaleRead(family, collection, asOf)) return;
     const keys = rows.map(({ key }) => key.subarray(collection.length));
     if (range.reverse === true) keys.reverse();
     const span = rows.length < range.limit ? place.span : cutShort(place.span, keys, range.reverse === true);
     let list = this.#listOf(family, collection)?.withSpan(span, keys);
     if (list === undefined || list.length > LIST_BYTES_MAX) list = new KeyList().withSpan(span, keys);
     if (list.length > LIST_BYTES_MAX) return;
-    for (const { key, value } of rows) this.#arena.set(new Name(rowSpace(family), key), value, asOf);
+    for (const { key, value } of rows) this.#arena.set(new EntryKey(rowSpace(family), key), value, asOf);
     this.#arena.set(collection, list, asOf);
   }
 
   #change(family: Family, key: Uint8Array, value: Uint8Array | undefined): void {
     const arena = this.#arena;
     const number = ++this.#lastMutation;
-    const row = new Name(rowSpace(family), key);
+    const row = new EntryKey(rowSpace(family), key);
     this.#writtenAt[row.hash % WRITTEN_SLOTS] = number;
     if (!this.admits(key)) arena.remove(arena.find(row));
     else if (value !== undefined || arena.find(row) !== NO_ENTRY) arena.set(row, value, number);
 
     const length = this.#layout.collectionLength(key);
     if (length === 0) return;
-    const collection = new Name(listSpace(family), key, length);
+    const collection = new EntryKey(listSpace(family), key, length);
     this.#writtenAt[collection.hash % WRITTEN_SLOTS] = number;
     const list = this.#listOf(family, collection)?.withWrite(key.subarray(length), value !== undefined);
     if (list === undefined) return;
@@ -247,16 +247,16 @@ export class RowCache {
   }
 
   /** Whether a read that began at `asOf` may have missed a mutation (M2). */
-  #isOvertaken(family: Family, name: Name, asOf: number): boolean {
+  #isStaleRead(family: Family, name: EntryKey, asOf: number): boolean {
     return this.#writtenAt[name.hash % WRITTEN_SLOTS]! > asOf || this.#isClearedAfter(family, name, asOf);
   }
 
-  #isClearedAfter(family: Family, { bytes }: Name, number: number): boolean {
+  #isClearedAfter(family: Family, { bytes }: EntryKey, number: number): boolean {
     return this.#clearedAt[bytes[0]!]![family]! > number;
   }
 
   /** Finds an entry, even if it reflects a write that is still in flight. */
-  #latest(family: Family, name: Name): EntryAddress {
+  #latest(family: Family, name: EntryKey): EntryAddress {
     const entry = this.#arena.find(name);
     if (entry === NO_ENTRY) return NO_ENTRY;
     return this.#isClearedAfter(family, name, this.#arena.stampOf(entry)) ? NO_ENTRY : entry;
@@ -266,26 +266,26 @@ export class RowCache {
    * Finds an entry to serve a read. An entry whose write is in flight is a miss, because the write may or may not be
    * visible in the store yet (M1).
    */
-  #current(family: Family, name: Name): EntryAddress {
+  #current(family: Family, name: EntryKey): EntryAddress {
     const entry = this.#latest(family, name);
     if (entry === NO_ENTRY) return NO_ENTRY;
     this.#arena.use(entry);
     return this.#arena.stampOf(entry) > this.#visible ? NO_ENTRY : entry;
   }
 
-  #listOf(family: Family, collection: Name): KeyList | undefined {
+  #listOf(family: Family, collection: EntryKey): KeyList | undefined {
     const entry = this.#latest(family, collection);
     return entry === NO_ENTRY ? undefined : new KeyList(this.#arena.valueOf(entry));
   }
 
   /** Splits a range into its collection and span. Returns undefined if the range is not cacheable. */
-  #placeOf(family: Family, range: Range): { collection: Name; span: Span } | undefined {
+  #associatedData(family: Family, range: Range): { collection: EntryKey; span: Span } | undefined {
     const { gte, lt, limit } = range;
     if (limit < 1 || !this.#isWanted(family, gte) || compareBytes(gte, lt) >= 0) return undefined;
     const length = this.#layout.collectionLength(gte);
     if (length > LIST_BYTES_MAX || !isInOneCollection(this.#layout, range)) return undefined;
     return {
-      collection: new Name(listSpace(family), gte, length),
+      collection: new EntryKey(listSpace(family), gte, length),
       span: {
         gte: gte.subarray(length),
         lt: sharedLength(gte, lt) < length ? undefined : lt.subarray(length),
@@ -299,7 +299,7 @@ export class RowCache {
   }
 
   #handOut(bytes: Uint8Array): Uint8Array {
-    return this.#lateNotes === undefined ? copyOf(bytes) : bytes;
+    return this.#deferredNotes === undefined ? copyOf(bytes) : bytes;
   }
 }
 

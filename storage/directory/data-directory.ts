@@ -6,7 +6,7 @@
  *
  * A store that may have lost acknowledged writes is *distrusted*. Its node must not promise, accept or serve quorum
  * reads until it has been rebuilt. The identity file records this across restarts. This module detects one cause, a
- * machine crash while running with `os` durability (R14). `store-keeper.ts` detects another, by comparing the store
+ * machine crash while running with `os` durability (R14). `store-admission.ts` detects another, by comparing the store
  * generation with the one recorded here.
  */
 import { chmod, readdir, readFile, rm, type FileHandle } from "node:fs/promises";
@@ -25,7 +25,7 @@ import {
 } from "../errors.js";
 import { replaceFile, syncDirectory, systemFileSync, type FileSync } from "./file-sync.js";
 import { unlessMissing } from "./missing-file.js";
-import type { StoreKeeper } from "./store-keeper.js";
+import type { GenerationRecord } from "./store-admission.js";
 import type { Durability } from "../store.js";
 
 export const DATA_FORMAT = 7;
@@ -61,7 +61,7 @@ const identitySchema = z.object({
   /** Fingerprints of the node's most recent cluster secrets (K3). */
   secretFingerprints: z.array(z.string()).readonly().optional(),
   /** The last recorded store generation, or 0 if the store has never been opened. */
-  storeEdition: z.int().min(0),
+  storeGeneration: z.int().min(0),
   /** The reason that the store may have lost writes. Absent if the store is trusted. */
   distrusted: z.string().optional(),
   /**
@@ -102,7 +102,7 @@ export interface DataDirectoryOptions {
   readonly machineBoot?: () => Promise<string | undefined>;
 }
 
-export class DataDirectory implements StoreKeeper {
+export class DataDirectory implements GenerationRecord {
   readonly path: string;
   /** Unique to this start of the node. */
   readonly startId: string;
@@ -111,8 +111,8 @@ export class DataDirectory implements StoreKeeper {
   readonly #lock: FileHandle;
   #identity: Identity;
   /** May be ahead of the identity file, which is safe because the store records it too. */
-  #storeEdition: number;
-  #startEdition = 0;
+  #storeGeneration: number;
+  #startGeneration = 0;
   /** Serializes writes to the identity file. */
   #work: Promise<void> = Promise.resolve();
 
@@ -126,7 +126,7 @@ export class DataDirectory implements StoreKeeper {
     this.startId = newId();
     this.isLossAccepted = identity.lossAccepted === true;
     this.#identity = identity;
-    this.#storeEdition = identity.storeEdition;
+    this.#storeGeneration = identity.storeGeneration;
     this.#lock = lock;
     this.#sync = sync;
   }
@@ -153,12 +153,12 @@ export class DataDirectory implements StoreKeeper {
               nodeId: options.newId(),
               storeId: options.newId(),
               bootCount: 1,
-              storeEdition: 0,
+              storeGeneration: 0,
               run,
             }
           : { ...before, bootCount: before.bootCount + 1, run };
       if (before === undefined && options.newKey !== undefined) setKey(identity, options.newKey());
-      if (before !== undefined && mayHaveForgotten(before, run.machineBoot)) {
+      if (before !== undefined && mayHaveLostWrites(before, run.machineBoot)) {
         identity.distrusted ??= "the machine stopped while the store ran with durability os";
       }
       const directory = new DataDirectory(options, identity, lock, fileSync);
@@ -208,13 +208,13 @@ export class DataDirectory implements StoreKeeper {
     return this.#identity.secretFingerprints ?? [];
   }
 
-  get storeEdition(): number {
-    return this.#storeEdition;
+  get storeGeneration(): number {
+    return this.#storeGeneration;
   }
 
   /** The store generation found at startup, or 0 until the store is open. */
-  get startEdition(): number {
-    return this.#startEdition;
+  get startGeneration(): number {
+    return this.#startGeneration;
   }
 
   get storePath(): string {
@@ -277,20 +277,20 @@ export class DataDirectory implements StoreKeeper {
   }
 
   /**
-   * Durably records that the store was opened at generation `startEdition` and is now at the next one. Also clears an
+   * Durably records that the store was opened at generation `startGeneration` and is now at the next one. Also clears an
    * accepted loss, which applies to only one start.
    */
-  async recordStart(startEdition: number): Promise<void> {
-    this.#storeEdition = startEdition + 1;
+  async recordStart(startGeneration: number): Promise<void> {
+    this.#storeGeneration = startGeneration + 1;
     await this.#change({ lossAccepted: undefined });
-    this.#startEdition = startEdition;
+    this.#startGeneration = startGeneration;
   }
 
   /**
    * Notes a generation that is already durable in the store. It is written to the identity file with the next change.
    */
-  noteEdition(edition: number): void {
-    this.#storeEdition = edition;
+  noteGeneration(generation: number): void {
+    this.#storeGeneration = generation;
   }
 
   /** Durably raises this start's boot count above `bootCount`, if it is not already higher. */
@@ -319,7 +319,7 @@ export class DataDirectory implements StoreKeeper {
   }
 
   async #replace(change: Partial<Identity>): Promise<void> {
-    const identity = { ...this.#identity, ...change, storeEdition: this.#storeEdition };
+    const identity = { ...this.#identity, ...change, storeGeneration: this.#storeGeneration };
     const text = `${JSON.stringify(identity, undefined, 2)}\n`;
     try {
       await replaceFile(join(this.path, FILE_NAME), text, this.#sync);
@@ -392,7 +392,7 @@ function setKey(identity: Identity, key: NodeKey): void {
  * Whether the machine may have crashed and lost acknowledged writes that were still in the operating system's cache
  * (R14).
  */
-function mayHaveForgotten({ run }: Identity, machineBoot: string | undefined): boolean {
+function mayHaveLostWrites({ run }: Identity, machineBoot: string | undefined): boolean {
   if (run.stopped || run.durability === "fsync") return false;
   return machineBoot === undefined || machineBoot !== run.machineBoot;
 }

@@ -1,11 +1,11 @@
 /** Runs a task one round at a time. All requests made during a round share the next round. */
-import { Completion } from "./completion.js";
+import { Deferred } from "./deferred.js";
 
 export class Rounds {
   readonly #work: () => Promise<void>;
   readonly #onFailure: (cause: unknown) => void;
-  #current: Completion | undefined;
-  #next: Completion | undefined;
+  #current: Deferred | undefined;
+  #next: Deferred | undefined;
   #running: Promise<void> | undefined;
 
   /** `onFailure` receives the error if `work` rejects, and must call `abort`. */
@@ -20,7 +20,7 @@ export class Rounds {
 
   /** Requests a round. Resolves when a round that started after this call has finished. */
   next(): Promise<void> {
-    this.#next ??= new Completion();
+    this.#next ??= new Deferred();
     this.#running ??= Promise.resolve().then(() => this.#run());
     return this.#next.promise;
   }

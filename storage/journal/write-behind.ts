@@ -4,7 +4,7 @@
  * a flush is requested, which checkpoints do about once a second.
  */
 import type { Family, Mutation, Range, Reader, Row } from "../store.js";
-import { Completion } from "./completion.js";
+import { Deferred } from "./deferred.js";
 import { WriteBatch } from "./write-batch.js";
 
 /** Passing a batch to the database blocks the main thread for about a microsecond per mutation. */
@@ -31,7 +31,7 @@ class QueuedBatch extends WriteBatch {
   /** A closed batch accepts no more writes. */
   isClosed = false;
   isDue = false;
-  readonly applied = new Completion();
+  readonly applied = new Deferred();
   readonly beforeNext: (() => void)[] = [];
 }
 
@@ -76,7 +76,7 @@ export class WriteBehind implements Reader {
   }
 
   /** Calls `take` at the moment when the database has all writes queued so far and no later ones. */
-  async atThisPoint<T>(take: () => T): Promise<T> {
+  async atBarrier<T>(take: () => T): Promise<T> {
     const batch = this.#queue.at(-1);
     if (batch === undefined) return take();
     let taken!: T;

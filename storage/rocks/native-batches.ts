@@ -69,17 +69,17 @@ export class NativeReader {
   /** Settles each request, and resolves when all have settled. */
   async read(requests: readonly ReadRequest[]): Promise<void> {
     const batch = this.#idle.pop() ?? this.#session.read({ capacity: BATCH_CAPACITY });
-    const answers: Promise<void>[] = [];
+    const results: Promise<void>[] = [];
     for (const request of requests) {
       this.#session._columnFamily = this.#families[request.family]!;
-      answers.push(
+      results.push(
         batch
           .get(request.key)
           .then((value) => request.resolve(value ?? undefined), request.reject.bind(request)),
       );
     }
     batch.tryFlush();
-    await Promise.all(answers);
+    await Promise.all(results);
     this.#idle.push(batch);
   }
 

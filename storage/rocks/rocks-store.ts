@@ -23,7 +23,7 @@ import { SALT_BYTES } from "../journal/journal-record.js";
 import { backgroundErrorIn, trimInfoLog } from "./info-log.js";
 import { NativeWriter } from "./native-batches.js";
 import { RocksView } from "./rocks-view.js";
-import { readStoreFigures, type StoreFigures } from "./store-figures.js";
+import { readStoreStats, type StoreStats } from "./store-stats.js";
 import { positionRecord, recover, type JournalRecovery, type StorePosition } from "./store-position.js";
 import type { SyncWatermark } from "./sync-watermark.js";
 import {
@@ -102,7 +102,7 @@ export class RocksStore implements Store {
   #synced = 0;
   #bytesSinceUpkeep = 0;
   /** The written and synced sequence numbers at the last upkeep, and the number of idle upkeeps since then. */
-  #upkept: readonly [written: number, synced: number] = [-1, -1];
+  #lastUpkeep: readonly [written: number, synced: number] = [-1, -1];
   #idleUpkeeps = 0;
   /** Stats reads in flight, which `close` waits for. */
   readonly #readings = new Set<Promise<unknown>>();
@@ -199,7 +199,7 @@ export class RocksStore implements Store {
     const refusal = this.#commit.refusal;
     if (refusal !== undefined) throw refusal;
     const { db, families, clock } = this.#parts;
-    const taken = this.#commit.behind.atThisPoint(() => {
+    const taken = this.#commit.behind.atBarrier(() => {
       const view = new RocksView(db, families, { frozen: true, atTurnEnd: clock.atTurnEnd.bind(clock) });
       this.#snapshots.add(view);
       return view;
@@ -233,11 +233,11 @@ export class RocksStore implements Store {
   }
 
   /** Returns RocksDB's stats, or undefined if the store has failed or is closed. */
-  figures(): Promise<StoreFigures | undefined> {
+  stats(): Promise<StoreStats | undefined> {
     if (this.#commit.refusal !== undefined) return Promise.resolve(undefined);
-    const figures = readStoreFigures(this.#parts.db, this.#parts.families);
-    this.#readings.add(figures);
-    return figures.finally(() => this.#readings.delete(figures));
+    const stats = readStoreStats(this.#parts.db, this.#parts.families);
+    this.#readings.add(stats);
+    return stats.finally(() => this.#readings.delete(stats));
   }
 
   close(): Promise<void> {
@@ -289,11 +289,11 @@ export class RocksStore implements Store {
   }
 
   async #maintain(): Promise<void> {
-    const [written, synced] = this.#upkept;
+    const [written, synced] = this.#lastUpkeep;
     const isIdle = written === this.#commit.sequence && synced === this.#synced;
     this.#idleUpkeeps = isIdle ? (this.#idleUpkeeps + 1) % IDLE_UPKEEPS : 0;
     if (this.#idleUpkeeps > 0) return;
-    this.#upkept = [this.#commit.sequence, this.#synced];
+    this.#lastUpkeep = [this.#commit.sequence, this.#synced];
     this.#bytesSinceUpkeep = 0;
     this.#commit.checkpointSoon();
     await this.#parts.watermark.record(this.#synced);

@@ -3,10 +3,10 @@ import type RocksDB from "rocksdb-native";
 import { compareBytes } from "../../core/bytes.js";
 import { NativeReader } from "./native-batches.js";
 import { scanRange } from "./native-scan.js";
-import { ReadGather, type ReadGatherOptions } from "./read-gather.js";
+import { ReadBatcher, type ReadBatcherOptions } from "./read-batcher.js";
 import type { Family, Range, Row, Snapshot } from "../store.js";
 
-export interface RocksViewOptions extends ReadGatherOptions {
+export interface RocksViewOptions extends ReadBatcherOptions {
   readonly frozen: boolean;
 }
 
@@ -14,7 +14,7 @@ export class RocksView implements Snapshot {
   readonly #session: RocksDB;
   readonly #families: readonly RocksDB.ColumnFamily[];
   readonly #reader: NativeReader;
-  readonly #gather: ReadGather;
+  readonly #gather: ReadBatcher;
   #openScans = 0;
   #onScansClosed: (() => void) | undefined;
   #closing: Promise<void> | undefined;
@@ -24,7 +24,7 @@ export class RocksView implements Snapshot {
     this.#session = db.session({ snapshot: options.frozen });
     this.#families = families;
     this.#reader = new NativeReader(this.#session, families);
-    this.#gather = new ReadGather((requests) => this.#reader.read(requests), options);
+    this.#gather = new ReadBatcher((requests) => this.#reader.read(requests), options);
   }
 
   get(family: Family, key: Uint8Array): Promise<Uint8Array | undefined> {

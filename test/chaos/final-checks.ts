@@ -12,13 +12,13 @@ export async function checkAtRest(
   partitions: number,
 ): Promise<string[]> {
   const total = async (name: string): Promise<number> => {
-    const figures = await Promise.all(members.map((member) => metricOf(cluster.admin(member), name)));
-    return figures.reduce((sum, figure) => sum + figure, 0);
+    const stats = await Promise.all(members.map((member) => metricOf(cluster.admin(member), name)));
+    return stats.reduce((sum, stat) => sum + stat, 0);
   };
   const untilNone = async (name: string): Promise<void> => {
     let left = 0;
     await until(`${name} is 0`, async () => (left = await total(name)) === 0).catch(() => {
-      if (name.includes("hints")) checkHintsDrained([{ keeper: "a node", target: "another", entries: left }]);
+      if (name.includes("hints")) checkHintsDrained([{ holder: "a node", target: "another", entries: left }]);
       throw new InvariantViolation("I6", `${name} is still ${left}`);
     });
   };

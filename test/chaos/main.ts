@@ -8,7 +8,7 @@ import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { findMissing } from "../harness/requirements.js";
 import { freshSeed } from "../simulator/seeds/seed-arguments.js";
-import { breakBuild } from "./cluster/broken-build.js";
+import { buildMutant } from "./cluster/broken-build.js";
 import { NEMESES, nemesisNamed } from "./nemeses/all.js";
 import { kindsOf, recoveriesOf } from "./report/recovery.js";
 import { report } from "./report/report.js";
@@ -34,7 +34,7 @@ if (missing !== undefined) {
 const seed = Number(values.seed);
 const names = values.only?.split(",").map((name) => nemesisNamed(name.trim()).name);
 const startMs = Date.now();
-const broken = values.mutant === undefined ? undefined : await breakBuild(values.mutant);
+const broken = values.mutant === undefined ? undefined : await buildMutant(values.mutant);
 const result = await run({
   seed,
   nodes: Number(values.nodes),

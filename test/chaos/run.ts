@@ -31,7 +31,7 @@ export interface RunOptions {
 }
 
 /** A fault that was injected. Times are wall-clock milliseconds. */
-export interface StruckFault {
+export interface InjectedFault {
   readonly nemesis: string;
   readonly isSurvivable: boolean;
   readonly proof: string;
@@ -54,7 +54,7 @@ export interface RunResult {
   readonly nodes: number;
   readonly fromMs: number;
   readonly toMs: number;
-  readonly faults: readonly StruckFault[];
+  readonly faults: readonly InjectedFault[];
   readonly topologySteps: readonly TopologyStep[];
   readonly load: LoadReport;
   /** One line for each check that passed. */
@@ -80,7 +80,7 @@ const TOPOLOGY_PAUSE_MS = 10_000;
 export async function run(options: RunOptions): Promise<RunResult> {
   const { seed, nodes, changesTopology = false, build, say } = options;
   const cluster = await Cluster.start({
-    founders: nodes,
+    initialMembers: nodes,
     spares: changesTopology ? SPARES : 0,
     partitions: PARTITIONS,
     settings: SETTINGS,
@@ -95,7 +95,7 @@ export async function run(options: RunOptions): Promise<RunResult> {
     const admin = cluster.names.map((name) => cluster.admin(name));
     const watching = (watch = new TopologyWatch(() => ({ admin }), SWEEP_MS));
     const topology = changesTopology ? new TopologyTrack(cluster, members, say) : undefined;
-    const faults: StruckFault[] = [];
+    const faults: InjectedFault[] = [];
     let violation: string | undefined;
     const check = async (task: () => Promise<readonly string[]>): Promise<readonly string[]> => {
       if (violation !== undefined) return [];
@@ -133,7 +133,7 @@ async function strikeAll(
   cluster: Cluster,
   load: Load,
   members: readonly string[],
-  struck: StruckFault[],
+  struck: InjectedFault[],
 ): Promise<void> {
   const endMs = Date.now() + durationMs;
   for (const { nemesis, holdMs, seed } of faults) {

@@ -112,17 +112,17 @@ describe("the states of replicas (I6, I8)", () => {
 });
 
 test("hints must drain (I7)", () => {
-  checkHintsDrained([{ keeper: "n1", target: "n2", entries: 0 }]);
-  expect(() => checkHintsDrained([{ keeper: "n1", target: "n2", entries: 3 }])).toThrow(
+  checkHintsDrained([{ holder: "n1", target: "n2", entries: 0 }]);
+  expect(() => checkHintsDrained([{ holder: "n1", target: "n2", entries: 3 }])).toThrow(
     /^I7: n1 still keeps 3/,
   );
 });
 
 test("requests must be served within the deadline after healing (I14)", () => {
   const probe = { what: "a write", sentMs: 100 };
-  checkProgress([{ ...probe, answeredMs: 200 }], 100);
-  expect(() => checkProgress([{ ...probe, answeredMs: 201 }], 100)).toThrow(/^I14: .* took 101 ms/);
-  expect(() => checkProgress([{ ...probe, answeredMs: undefined }], 100)).toThrow(/was not answered/);
+  checkProgress([{ ...probe, repliedMs: 200 }], 100);
+  expect(() => checkProgress([{ ...probe, repliedMs: 201 }], 100)).toThrow(/^I14: .* took 101 ms/);
+  expect(() => checkProgress([{ ...probe, repliedMs: undefined }], 100)).toThrow(/was not answered/);
 });
 
 test("one replica's eventual reads must not go back; another replica or another life may be behind", () => {

@@ -2,7 +2,7 @@
 import { InvariantViolation } from "./violation.js";
 
 export interface KeptHints {
-  readonly keeper: string;
+  readonly holder: string;
   readonly target: string;
   readonly entries: number;
 }
@@ -12,6 +12,6 @@ export function checkHintsDrained(hints: readonly KeptHints[]): void {
   if (left !== undefined)
     throw new InvariantViolation(
       "I7",
-      `${left.keeper} still keeps ${left.entries} entries for ${left.target}`,
+      `${left.holder} still keeps ${left.entries} entries for ${left.target}`,
     );
 }

@@ -20,8 +20,8 @@ const items: readonly Item[] = [
 
 describe("the projection of a table (I9)", () => {
   test("has a row for each item that has the index's keys, with the attributes that it projects", () => {
-    const figures = { count: 1, bytes: itemSize(rowOfRed) };
-    checkIndexProjection(byColor, items, { rows: [rowOfRed], figures });
+    const stats = { count: 1, bytes: itemSize(rowOfRed) };
+    checkIndexProjection(byColor, items, { rows: [rowOfRed], stats });
     checkIndexProjection({ ...byColor, projects: "ALL" }, items, { rows: [red] });
     checkIndexProjection(byColor, [], { rows: [] });
   });
@@ -37,11 +37,11 @@ describe("the projection of a table (I9)", () => {
 
   test("counts its rows and their bytes", () => {
     const bytes = itemSize(rowOfRed);
-    for (const figures of [
+    for (const stats of [
       { count: 2, bytes },
       { count: 1, bytes: bytes + 1 },
     ])
-      expect(() => checkIndexProjection(byColor, items, { rows: [rowOfRed], figures })).toThrow(
+      expect(() => checkIndexProjection(byColor, items, { rows: [rowOfRed], stats })).toThrow(
         /^I9: .*counts/,
       );
   });

@@ -19,7 +19,7 @@ export interface ProjectedIndex {
 export interface IndexContent {
   readonly rows: readonly Item[];
   /** Stats reported by the index. Omit to skip checking them. */
-  readonly figures?: { readonly count: number; readonly bytes: number };
+  readonly stats?: { readonly count: number; readonly bytes: number };
 }
 
 /**
@@ -29,7 +29,7 @@ export interface IndexContent {
 export function checkIndexProjection(
   index: ProjectedIndex,
   items: readonly Item[],
-  { rows, figures }: IndexContent,
+  { rows, stats }: IndexContent,
 ): void {
   const { name, tableKeys } = index;
   const violation = (what: string): InvariantViolation => new InvariantViolation("I9", `${name} ${what}`);
@@ -48,11 +48,11 @@ export function checkIndexProjection(
     found.delete(key);
   }
   for (const row of found.values()) throw violation(`has the row ${row}, which no item gives`);
-  if (figures === undefined) return;
+  if (stats === undefined) return;
   const bytes = projected.reduce((sum, row) => sum + itemSize(row), 0);
-  if (figures.count !== projected.length || figures.bytes !== bytes)
+  if (stats.count !== projected.length || stats.bytes !== bytes)
     throw violation(
-      `counts ${figures.count} rows of ${figures.bytes} bytes, and has ${projected.length} of ${bytes}`,
+      `counts ${stats.count} rows of ${stats.bytes} bytes, and has ${projected.length} of ${bytes}`,
     );
 }
 

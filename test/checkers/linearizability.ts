@@ -50,13 +50,14 @@ function step(state: State, { operation, result }: HistoryEntry): { readonly nex
     return result === undefined || (result as { value: State }).value === state ? { next: state } : undefined;
   }
   const { command } = operation;
-  const answer = result as RegisterResult | undefined;
+  const response = result as RegisterResult | undefined;
   if (command.kind === "compareAndSet") {
     const applies = state === command.expected;
-    if (answer !== undefined && (answer.applied !== applies || answer.before !== state)) return undefined;
+    if (response !== undefined && (response.applied !== applies || response.before !== state))
+      return undefined;
     return { next: applies ? command.value : state };
   }
-  if (answer !== undefined && answer.before !== state) return undefined;
+  if (response !== undefined && response.before !== state) return undefined;
   switch (command.kind) {
     case "put":
       return { next: command.value };
@@ -151,7 +152,7 @@ class WindowSearch {
       this.endStates.add(state);
       return this.#isLast;
     }
-    const key = `${first}:${state}:${rest(this.#done, first)}`;
+    const key = `${first}:${state}:${doneSuffixKey(this.#done, first)}`;
     if (this.#seen.has(key)) return false;
     this.#seen.add(key);
     if (--this.configurationsLeft <= 0) return true;
@@ -198,7 +199,7 @@ class WindowSearch {
   }
 }
 
-function rest(done: Uint8Array, first: number): string {
+function doneSuffixKey(done: Uint8Array, first: number): string {
   let last = done.length;
   while (last > first && done[last - 1] === 0) last--;
   return Buffer.from(done.buffer, first, last - first).toString("latin1");

@@ -5,14 +5,14 @@ export interface Probe {
   readonly what: string;
   readonly sentMs: number;
   /** Undefined if there was no response. */
-  readonly answeredMs: number | undefined;
+  readonly repliedMs: number | undefined;
 }
 
 export function checkProgress(probes: readonly Probe[], deadlineMs: number): void {
-  for (const { what, sentMs, answeredMs } of probes) {
-    const tookMs = (answeredMs ?? Infinity) - sentMs;
+  for (const { what, sentMs, repliedMs } of probes) {
+    const tookMs = (repliedMs ?? Infinity) - sentMs;
     if (tookMs <= deadlineMs) continue;
-    const how = answeredMs === undefined ? "was not answered" : `took ${tookMs.toFixed(0)} ms`;
+    const how = repliedMs === undefined ? "was not answered" : `took ${tookMs.toFixed(0)} ms`;
     throw new InvariantViolation("I14", `after healing ${what} ${how}; the deadline is ${deadlineMs} ms`);
   }
 }

@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { StreamChain, type SeenRecord } from "./stream-chain.js";
 
-const number = (index: number, era = 0): string =>
-  `1${String(era).padStart(10, "0")}${String(index).padStart(15, "0")}000`;
-const record = (index: number, before?: string, after?: string, era = 0): SeenRecord => ({
-  sequenceNumber: number(index, era),
+const number = (index: number, recoveryEpoch = 0): string =>
+  `1${String(recoveryEpoch).padStart(10, "0")}${String(index).padStart(15, "0")}000`;
+const record = (index: number, before?: string, after?: string, recoveryEpoch = 0): SeenRecord => ({
+  sequenceNumber: number(index, recoveryEpoch),
   key: "k",
   before,
   after,

@@ -25,7 +25,7 @@ export interface WrittenValue {
  * Length of the sequence number prefix that holds the recovery epoch. Records are not chained across an unsafe
  * recovery.
  */
-const ERA_DIGITS = 11;
+const RECOVERY_EPOCH_DIGITS = 11;
 
 interface Shard {
   /** Number of records seen before the last unsafe recovery. These records may have been lost. */
@@ -152,13 +152,15 @@ export class StreamChain {
 function checkLink(shardId: string, previous: SeenRecord | undefined, record: SeenRecord): void {
   const { sequenceNumber, key, before, after } = record;
   if (before === after) throw violation(shardId, `shows ${sequenceNumber}, which changes nothing in ${key}`);
-  const isOtherEra = eraOf(previous?.sequenceNumber ?? "") !== eraOf(sequenceNumber);
-  if (previous === undefined ? before === undefined : before === previous.after || isOtherEra) return;
+  const isOtherRecoveryEpoch =
+    recoveryEpochOf(previous?.sequenceNumber ?? "") !== recoveryEpochOf(sequenceNumber);
+  if (previous === undefined ? before === undefined : before === previous.after || isOtherRecoveryEpoch)
+    return;
   const expected = previous === undefined ? "no item" : `${previous.after} of ${previous.sequenceNumber}`;
   throw violation(shardId, `shows ${sequenceNumber} with the old image ${before} after ${expected}`);
 }
 
-const eraOf = (sequenceNumber: string): string => sequenceNumber.slice(0, ERA_DIGITS);
+const recoveryEpochOf = (sequenceNumber: string): string => sequenceNumber.slice(0, RECOVERY_EPOCH_DIGITS);
 
 const textOf = ({ key, before, after }: SeenRecord): string => `${key}: ${before} -> ${after}`;
 

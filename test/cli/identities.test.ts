@@ -42,7 +42,7 @@ afterAll(async () => {
 async function covey(line: string): Promise<string> {
   let output = "";
   const program = new Command().exitOverride();
-  const surroundings = {
+  const context = {
     clock: node.clock,
     adminAddress: "",
     httpAddress: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
@@ -50,7 +50,7 @@ async function covey(line: string): Promise<string> {
     createLog: () => () => undefined,
     confirm: () => Promise.resolve(false),
   };
-  addIdentityCommands(program, surroundings, (done) => done);
+  addIdentityCommands(program, context, (done) => done);
   const words = line.split(" ").map((word) => (word.endsWith(".json") ? join(directory, word) : word));
   await program.parseAsync(words, { from: "user" });
   return output;

@@ -4,7 +4,7 @@
  */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { changeMembers } from "../../cli/member-change.js";
-import type { Surroundings } from "../../cli/surroundings.js";
+import type { CommandContext } from "../../cli/command-context.js";
 import { SystemClock } from "../../core/system.js";
 import { AdminStandIn, type StandInTopology } from "./admin-stand-in.js";
 
@@ -30,7 +30,7 @@ function decommission(): Promise<void> {
     const timer = setTimeout(callback, POLL_MS);
     return () => clearTimeout(timer);
   };
-  const surroundings: Surroundings = {
+  const context: CommandContext = {
     clock,
     adminAddress: "",
     httpAddress: "",
@@ -39,7 +39,7 @@ function decommission(): Promise<void> {
     confirm: () => Promise.resolve(true),
   };
   const options = { admin: node.address("node-1"), timeout: 60_000 };
-  return changeMembers({ change: "decommission", node: "node-4" }, options, surroundings);
+  return changeMembers({ change: "decommission", node: "node-4" }, options, context);
 }
 
 it("ends when the node has left, whatever else moves", async () => {

@@ -35,17 +35,17 @@ describe("the log of a sink", () => {
 
   it("has a line for each minute in which something was delivered", () => {
     const { clock, lines, report } = start();
-    const figures = { delivered: 0, refused: 0, behindMs: 0 };
-    const end = report.logProgress(() => figures);
+    const stats = { delivered: 0, refused: 0, behindMs: 0 };
+    const end = report.logProgress(() => stats);
     clock.pass();
     expect(lines).toEqual([]);
-    Object.assign(figures, { delivered: 7, behindMs: 2_400 });
+    Object.assign(stats, { delivered: 7, behindMs: 2_400 });
     clock.pass();
     clock.pass();
-    Object.assign(figures, { delivered: 10, behindMs: 0 });
+    Object.assign(stats, { delivered: 10, behindMs: 0 });
     clock.pass();
     end();
-    figures.delivered = 20;
+    stats.delivered = 20;
     clock.pass();
     expect(lines).toMatchObject([
       { msg: "delivered changes", records: 7, behindSeconds: 2 },
@@ -73,8 +73,8 @@ it("serves the figures of a sink", async () => {
   const address = { host: "127.0.0.1", port: 0 };
   const metrics = await serveSinkMetrics(address, () => ({ delivered: 5, refused: 2, behindMs: 1_500 }));
   try {
-    const answer = await fetch(`http://127.0.0.1:${metrics.port}/metrics`);
-    const lines = (await answer.text()).split("\n");
+    const response = await fetch(`http://127.0.0.1:${metrics.port}/metrics`);
+    const lines = (await response.text()).split("\n");
     expect(lines).toContain("covey_sink_delivered_total 5");
     expect(lines).toContain("covey_sink_refused_total 2");
     expect(lines).toContain("covey_sink_behind_seconds 1.5");

@@ -43,7 +43,7 @@ describe("CoveyClient", () => {
     clients = [];
     nodes = await Promise.all(["a", "b", "c"].map((nodeId) => startFixture({ nodeId, shutdownGraceMs: 50 })));
     tell(1, (partition) => partition % 3);
-    answerAll(() => ({}));
+    respondToAll(() => ({}));
   });
 
   afterEach(async () => {
@@ -54,7 +54,7 @@ describe("CoveyClient", () => {
   /**
    * Gives every node the same topology. All nodes hold all partitions, and `proposer` picks each partition's leader.
    */
-  function tell(epoch: number, proposer: (partition: number) => number, dead: readonly number[] = []): void {
+  function tell(epoch: number, leader: (partition: number) => number, dead: readonly number[] = []): void {
     const topologyView = {
       clusterId: "c1",
       epoch,
@@ -63,8 +63,8 @@ describe("CoveyClient", () => {
         state: dead.includes(i) ? ("dead" as const) : ("alive" as const),
       })),
       partitions: Array.from({ length: PARTITIONS }, (_, partition) => ({
-        replicas: nodes.map((_node, i) => nodes[(proposer(partition) + i) % 3]!.cluster.nodeId),
-        proposer: nodes[proposer(partition)]!.cluster.nodeId,
+        replicas: nodes.map((_node, i) => nodes[(leader(partition) + i) % 3]!.cluster.nodeId),
+        leader: nodes[leader(partition)]!.cluster.nodeId,
       })),
     };
     for (const { cluster } of nodes) {
@@ -73,10 +73,10 @@ describe("CoveyClient", () => {
     }
   }
 
-  function answerAll(answer: (execution: Execution, node: number) => unknown): void {
+  function respondToAll(respond: (execution: Execution, node: number) => unknown): void {
     nodes.forEach(({ database }, i) => {
-      database.answer = (execution) =>
-        execution.operation === "DescribeTable" ? DESCRIPTION : answer(execution, i);
+      database.respond = (execution) =>
+        execution.operation === "DescribeTable" ? DESCRIPTION : respond(execution, i);
     });
   }
 
@@ -91,7 +91,7 @@ describe("CoveyClient", () => {
 
   const chat = (chatId: string) => ({ tableName: "chat", item: { chat_id: chatId, message_id: 1 } });
 
-  it("sends each write straight to the proposer of its partition", async () => {
+  it("sends each write straight to the leader of its partition", async () => {
     const client = connect();
     const chatIds = Array.from({ length: 60 }, (_, i) => `chat-${i}`);
     await Promise.all(chatIds.map((chatId) => client.putItem(chat(chatId))));
@@ -103,10 +103,10 @@ describe("CoveyClient", () => {
     expect(executions("DescribeTable").flat().length).toBe(1);
   });
 
-  it("sends strong reads and queries to the proposer, and spreads eventual reads over the replicas", async () => {
+  it("sends strong reads and queries to the leader, and spreads eventual reads over the replicas", async () => {
     const client = connect();
     const key = { chat_id: "x", message_id: 1 };
-    const proposer = partitionOf("x") % 3;
+    const leader = partitionOf("x") % 3;
     for (let i = 0; i < 6; i++) {
       await client.getItem({ tableName: "chat", key, consistentRead: true });
       await client.query({
@@ -117,10 +117,8 @@ describe("CoveyClient", () => {
         consistentRead: true,
       });
     }
-    expect(executions("GetItem").map((e) => e.length)).toEqual(
-      [0, 1, 2].map((i) => (i === proposer ? 6 : 0)),
-    );
-    expect(executions("Query").map((e) => e.length)).toEqual([0, 1, 2].map((i) => (i === proposer ? 6 : 0)));
+    expect(executions("GetItem").map((e) => e.length)).toEqual([0, 1, 2].map((i) => (i === leader ? 6 : 0)));
+    expect(executions("Query").map((e) => e.length)).toEqual([0, 1, 2].map((i) => (i === leader ? 6 : 0)));
     for (const { database } of nodes) database.executions.length = 0;
     for (let i = 0; i < 6; i++) await client.getItem({ tableName: "chat", key });
     expect(executions("GetItem").map((e) => e.length)).toEqual([2, 2, 2]);
@@ -129,7 +127,7 @@ describe("CoveyClient", () => {
   it("converts items to attribute values and back", async () => {
     const client = connect();
     let stored: unknown;
-    answerAll(({ operation, input }) => {
+    respondToAll(({ operation, input }) => {
       if (operation === "PutItem") stored = input["Item"];
       return operation === "GetItem" ? { Item: stored } : {};
     });
@@ -148,13 +146,13 @@ describe("CoveyClient", () => {
       tags: { SS: ["a", "b"] },
       nested: { M: { list: { L: [{ N: "1" }, { S: "two" }, { NULL: true }, { BOOL: true }] } } },
     });
-    const answer = await client.getItem({ tableName: "chat", key: { chat_id: "x", message_id: 1 } });
-    expect(answer.item).toEqual(item);
+    const response = await client.getItem({ tableName: "chat", key: { chat_id: "x", message_id: 1 } });
+    expect(response.item).toEqual(item);
   });
 
   it("passes the values of a statement as parameters, and reads all its pages", async () => {
     const client = connect();
-    answerAll(({ input }) =>
+    respondToAll(({ input }) =>
       input["NextToken"] === undefined
         ? { Items: [{ id: { N: "1" } }], NextToken: "more" }
         : { Items: [{ id: { N: "2" } }] },
@@ -172,14 +170,14 @@ describe("CoveyClient", () => {
 
   it("takes and gives DynamoDB JSON as it is through raw", async () => {
     const client = connect();
-    answerAll(({ input }) => ({ Attributes: input["Item"] }));
+    respondToAll(({ input }) => ({ Attributes: input["Item"] }));
     const item = { chat_id: { S: "x" }, message_id: { N: "1.50" } };
     expect(await client.raw("PutItem", { TableName: "chat", Item: item })).toEqual({ Attributes: item });
   });
 
   it("gives a refused condition its own class, with the item", async () => {
     const client = connect();
-    answerAll(() => {
+    respondToAll(() => {
       throw new CoveyError("ConditionalCheckFailedException", "The conditional request failed", {
         details: { Item: { chat_id: { S: "x" }, n: { N: "5" } } },
       });
@@ -194,7 +192,7 @@ describe("CoveyClient", () => {
   it("repeats a write of unknown outcome with the same operation id", async () => {
     const client = connect();
     let failures = 2;
-    answerAll(() => {
+    respondToAll(() => {
       if (failures-- > 0) throw new CoveyError("InternalServerError", "lost", { outcome: "unknown" });
       return {};
     });
@@ -210,7 +208,7 @@ describe("CoveyClient", () => {
   it("says that the outcome is unknown when attempts end after one that may have taken effect", async () => {
     const client = connect({ retryPolicy: { attemptsMax: 2, delayMsMin: 1, delayMsMax: 1 } });
     let attempt = 0;
-    answerAll(() => {
+    respondToAll(() => {
       throw attempt++ === 0
         ? new CoveyError("InternalServerError", "lost", { outcome: "unknown" })
         : new CoveyError("ServiceUnavailable", "no quorum");
@@ -228,7 +226,7 @@ describe("CoveyClient", () => {
       new CoveyError("ThrottlingException", "an index is behind"),
     ];
     const retries: unknown[] = [];
-    answerAll(({ context }) => {
+    respondToAll(({ context }) => {
       retries.push(context.retry);
       const failure = failures.shift();
       if (failure !== undefined) throw failure;
@@ -248,7 +246,7 @@ describe("CoveyClient", () => {
 
   it("does not repeat the making of a table that may have been made", async () => {
     const client = connect();
-    answerAll(() => {
+    respondToAll(() => {
       throw new CoveyError("InternalServerError", "lost", { outcome: "unknown" });
     });
     const made = client.createTable({
@@ -271,7 +269,7 @@ describe("CoveyClient", () => {
     await Promise.all(chatIds.map((chatId) => client.putItem(chat(chatId))));
   });
 
-  it("learns of a new proposer from the reply, and of a new topology from its epoch", async () => {
+  it("learns of a new leader from the reply, and of a new topology from its epoch", async () => {
     const client = connect();
     await client.putItem(chat("x"));
     const partition = partitionOf("x");
@@ -306,11 +304,11 @@ describe("CoveyClient", () => {
 
   it("asks another node when one does not answer", async () => {
     const client = connect({ attemptTimeoutMs: 100 });
-    const proposer = partitionOf("x") % 3;
-    answerAll((_execution, node) => (node === proposer ? new Promise(() => {}) : {}));
+    const leader = partitionOf("x") % 3;
+    respondToAll((_execution, node) => (node === leader ? new Promise(() => {}) : {}));
     await client.putItem(chat("x"));
     const asked = executions("PutItem").map((executed) => executed.length > 0);
-    expect(asked[proposer]).toBe(true);
+    expect(asked[leader]).toBe(true);
     expect(asked.filter(Boolean).length).toBeGreaterThan(1);
   });
 
@@ -328,7 +326,7 @@ describe("CoveyClient", () => {
     const client = connect({ callsInFlightMax: 4 });
     let running = 0;
     let most = 0;
-    answerAll(async ({ operation }) => {
+    respondToAll(async ({ operation }) => {
       if (operation !== "PutItem") return {};
       most = Math.max(most, ++running);
       await new Promise((resolve) => setImmediate(resolve));
@@ -341,7 +339,7 @@ describe("CoveyClient", () => {
 
   it("gives page after page", async () => {
     const client = connect();
-    answerAll(({ input }) => {
+    respondToAll(({ input }) => {
       const start = input["ExclusiveStartKey"] as { message_id: { N: string } } | undefined;
       const first = start ? Number(start.message_id.N) + 1 : 0;
       const page = [first, first + 1].map((n) => ({ chat_id: { S: "x" }, message_id: { N: `${n}` } }));
@@ -357,7 +355,7 @@ describe("CoveyClient", () => {
   it("fails what is not answered when it is closed, and takes no more", async () => {
     const client = connect();
     await client.getItem({ tableName: "chat", key: { chat_id: "x", message_id: 1 } });
-    answerAll(() => new Promise(() => {}));
+    respondToAll(() => new Promise(() => {}));
     const pending = client.putItem(chat("x")).catch((thrown: unknown) => thrown);
     await expect.poll(() => executions("PutItem").flat().length).toBe(1);
     client.close();

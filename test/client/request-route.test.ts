@@ -58,11 +58,11 @@ describe("the token of a request", () => {
 });
 
 describe("the purpose of a request", () => {
-  it("is any replica for eventual reads and the proposer for everything else", () => {
+  it("is any replica for eventual reads and the leader for everything else", () => {
     expect(purposeOf("GetItem", {})).toBe("replica");
     expect(purposeOf("Query", { ConsistentRead: false })).toBe("replica");
-    expect(purposeOf("GetItem", { ConsistentRead: true })).toBe("proposer");
-    expect(purposeOf("PutItem", {})).toBe("proposer");
+    expect(purposeOf("GetItem", { ConsistentRead: true })).toBe("leader");
+    expect(purposeOf("PutItem", {})).toBe("leader");
   });
 
   it("takes an operation that it does not know for one that must not be repeated", () => {

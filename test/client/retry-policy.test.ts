@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { DEFAULT_RETRY_POLICY, retryDelayMs, type FailedAttempt } from "../../client/retry-policy.js";
 import { SeededRandom } from "../../core/random.js";
 
-const passing: FailedAttempt = {
+const transient: FailedAttempt = {
   error: { code: "ServiceUnavailable", outcome: "none" },
   attempt: 1,
   repeatable: false,
@@ -11,7 +11,7 @@ const passing: FailedAttempt = {
 };
 
 const delay = (failed: Partial<FailedAttempt>) =>
-  retryDelayMs(DEFAULT_RETRY_POLICY, { ...passing, ...failed }, new SeededRandom(1));
+  retryDelayMs(DEFAULT_RETRY_POLICY, { ...transient, ...failed }, new SeededRandom(1));
 
 describe("the retry policy", () => {
   it.each(["ThrottlingException", "ServiceUnavailable", "InternalServerError"] as const)(
@@ -43,7 +43,7 @@ describe("the retry policy", () => {
   it("waits at most twice as long each time, up to its bound, and never past the deadline", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 11 }), fc.nat(2_000), fc.nat(), (attempt, remainingMs, seed) => {
-        const failed = { ...passing, attempt, remainingMs };
+        const failed = { ...transient, attempt, remainingMs };
         const delayMs = retryDelayMs(DEFAULT_RETRY_POLICY, failed, new SeededRandom(seed));
         if (delayMs === undefined) return;
         expect(delayMs).toBeLessThan(remainingMs);

@@ -14,8 +14,8 @@ function topology(change: Partial<Topology> = {}, dead: readonly string[] = []):
       alive: !dead.includes(nodeId),
     })),
     partitions: [
-      { replicas: ["a", "b", "c"], proposer: "b" },
-      { replicas: ["b", "c", "d"], proposer: undefined },
+      { replicas: ["a", "b", "c"], leader: "b" },
+      { replicas: ["b", "c", "d"], leader: undefined },
     ],
     ...change,
   };
@@ -27,7 +27,7 @@ function tableOf(first: Topology): RouteTable {
   return table;
 }
 
-const proposer = (partition: number) => ({ partition, purpose: "proposer" }) as const;
+const leader = (partition: number) => ({ partition, purpose: "leader" }) as const;
 const replica = (partition: number) => ({ partition, purpose: "replica" }) as const;
 const anyNode = { purpose: "replica" } as const;
 
@@ -46,10 +46,10 @@ describe("the route table", () => {
     ]);
   });
 
-  it("chooses the proposer, and the first replica where none is known", () => {
+  it("chooses the leader, and the first replica where none is known", () => {
     const table = tableOf(topology());
-    expect(table.choose(proposer(0), idle, NONE)!.nodeId).toBe("b");
-    expect(table.choose(proposer(1), idle, NONE)!.nodeId).toBe("b");
+    expect(table.choose(leader(0), idle, NONE)!.nodeId).toBe("b");
+    expect(table.choose(leader(1), idle, NONE)!.nodeId).toBe("b");
   });
 
   it("never chooses a node whose address nobody knows yet, even when no other is left", () => {
@@ -58,19 +58,19 @@ describe("the route table", () => {
     );
     const table = tableOf(topology({ nodes }));
     for (let i = 0; i < nodes.length; i++)
-      expect(table.choose(proposer(0), idle, new Set(["a"]))!.nodeId).toBe("a");
+      expect(table.choose(leader(0), idle, new Set(["a"]))!.nodeId).toBe("a");
   });
 
-  it("passes over a proposer that failed, is dead, or cannot be reached", () => {
-    expect(tableOf(topology()).choose(proposer(0), idle, new Set(["b"]))!.nodeId).toBe("a");
-    expect(tableOf(topology({}, ["b"])).choose(proposer(0), idle, NONE)!.nodeId).toBe("a");
+  it("passes over a leader that failed, is dead, or cannot be reached", () => {
+    expect(tableOf(topology()).choose(leader(0), idle, new Set(["b"]))!.nodeId).toBe("a");
+    expect(tableOf(topology({}, ["b"])).choose(leader(0), idle, NONE)!.nodeId).toBe("a");
     const load = (nodeId: string) => (nodeId === "b" ? undefined : 0);
-    expect(tableOf(topology()).choose(proposer(0), load, NONE)!.nodeId).toBe("a");
+    expect(tableOf(topology()).choose(leader(0), load, NONE)!.nodeId).toBe("a");
   });
 
   it("leaves the partition's replicas when none of them is usable", () => {
     const table = tableOf(topology({}, ["a", "b", "c"]));
-    expect(table.choose(proposer(0), idle, NONE)!.nodeId).toBe("d");
+    expect(table.choose(leader(0), idle, NONE)!.nodeId).toBe("d");
   });
 
   it("still names a node when all are said to be dead, another one each time", () => {
@@ -89,13 +89,13 @@ describe("the route table", () => {
     expect(table.choose(replica(0), load, NONE)!.nodeId).toBe("c");
   });
 
-  it("learns proposers, but none that it does not know", () => {
+  it("learns leaders, but none that it does not know", () => {
     const table = tableOf(topology());
-    table.learnProposer(0, "c");
-    expect(table.choose(proposer(0), idle, NONE)!.nodeId).toBe("c");
-    table.learnProposer(0, "nobody");
-    table.learnProposer(99, "a");
-    expect(table.choose(proposer(0), idle, NONE)!.nodeId).toBe("c");
+    table.learnLeader(0, "c");
+    expect(table.choose(leader(0), idle, NONE)!.nodeId).toBe("c");
+    table.learnLeader(0, "nobody");
+    table.learnLeader(99, "a");
+    expect(table.choose(leader(0), idle, NONE)!.nodeId).toBe("c");
   });
 
   it("takes a topology of the same or a newer epoch, no older one, and none of another cluster", () => {

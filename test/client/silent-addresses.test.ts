@@ -15,7 +15,7 @@ let resolvedHost: string;
 beforeEach(async () => {
   node = await startFixture({ shutdownGraceMs: 50 });
   seed = await startFixture({ shutdownGraceMs: 50 });
-  for (const { database } of [node, seed]) database.answer = () => ({});
+  for (const { database } of [node, seed]) database.respond = () => ({});
   const retryPolicy = { attemptsMax: 1_000, delayMsMin: 20, delayMsMax: 50 };
   client = new CoveyClient({ endpoints: [seed.address], attemptTimeoutMs: 300, retryPolicy });
   vi.spyOn(dns, "lookup").mockImplementation((() =>
@@ -30,7 +30,7 @@ afterEach(async () => {
 
 /** Publishes a topology with a single node at this address. */
 function advertise(address: string): void {
-  const partitions = [{ replicas: ["a"], proposer: "a" }];
+  const partitions = [{ replicas: ["a"], leader: "a" }];
   for (const { cluster } of [node, seed])
     cluster.topologyView = { clusterId: "c1", epoch: 1, nodes: [nodeView("a", address)], partitions };
 }

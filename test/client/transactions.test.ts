@@ -45,7 +45,7 @@ describe("the client's transactions", () => {
 
   /** Makes the next requests fail, one per fault. */
   function inject(...faults: CoveyError[]): void {
-    node.database.answer = async (execution) => {
+    node.database.respond = async (execution) => {
       const fault = faults.shift();
       if (fault === undefined) return await node.execute(execution);
       if (fault === LOST) await node.execute(execution);

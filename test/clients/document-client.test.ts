@@ -67,8 +67,8 @@ describe("the SDK's document client", () => {
     };
     await client.send(new PutCommand({ TableName, Item }));
     const Key = { shop: "types", number: 1 };
-    const answer = await client.send(new GetCommand({ TableName, Key, ConsistentRead: true }));
-    expect(answer.Item).toEqual(Item);
+    const response = await client.send(new GetCommand({ TableName, Key, ConsistentRead: true }));
+    expect(response.Item).toEqual(Item);
   });
 
   it("keeps all digits of numbers that JavaScript has no room for", async () => {
@@ -76,9 +76,9 @@ describe("the SDK's document client", () => {
     await client.send(new PutCommand({ TableName, Item: { shop: "types", number: 2, precise } }));
     const exact = documentClient(nodes().http[2]!, { wrapNumbers: true });
     const Key = { shop: "types", number: 2 };
-    const answer = await exact.send(new GetCommand({ TableName, Key, ConsistentRead: true }));
+    const response = await exact.send(new GetCommand({ TableName, Key, ConsistentRead: true }));
     await client.send(new DeleteCommand({ TableName, Key }));
-    expect(String(answer.Item!["precise"].value)).toBe("-1234567890123456789012345678.9012345678");
+    expect(String(response.Item!["precise"].value)).toBe("-1234567890123456789012345678.9012345678");
     exact.destroy();
   });
 

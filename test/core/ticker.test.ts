@@ -35,7 +35,7 @@ describe("looking after what is under way", () => {
 
   it("is frequent from when something began until a while after it ended", async () => {
     isBusy = true;
-    ticker.hurry();
+    ticker.speedUp();
     expect(await ticksIn(50)).toBe(1);
     expect(await ticksIn(10_000)).toBeGreaterThanOrEqual(200);
     isBusy = false;
@@ -51,9 +51,9 @@ describe("looking after what is under way", () => {
   });
 
   it("ends", async () => {
-    ticker.hurry();
+    ticker.speedUp();
     ticker.stop();
-    ticker.hurry();
+    ticker.speedUp();
     expect(await ticksIn(10_000)).toBe(0);
   });
 });

@@ -20,7 +20,7 @@ import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { CoveyError } from "../../core/errors.js";
 import { cacheBytesOf } from "../support/cache-budgets.js";
-import { currentWording, DynaliteOracle, type OracleAnswer } from "../support/dynalite.js";
+import { currentWording, DynaliteOracle, type OracleResponse } from "../support/dynalite.js";
 import { SingleNode } from "../support/single-node.js";
 import { createTable, tableRequest } from "../support/tables.js";
 
@@ -269,7 +269,11 @@ describe("Covey and dynalite", () => {
           );
           if (input["IndexName"] === "by-group") await node.feed();
           const actual = comparable(request, await covey(node, operation, request));
-          expect({ operation, request, answer: actual }).toEqual({ operation, request, answer: expected });
+          expect({ operation, request, response: actual }).toEqual({
+            operation,
+            request,
+            response: expected,
+          });
         }
       }),
       { numRuns: RUNS, interruptAfterTimeLimit: 20_000 },
@@ -277,7 +281,7 @@ describe("Covey and dynalite", () => {
   });
 });
 
-async function covey(node: SingleNode, operation: string, input: unknown): Promise<OracleAnswer> {
+async function covey(node: SingleNode, operation: string, input: unknown): Promise<OracleResponse> {
   try {
     return { ok: true, body: await node.run(operation, input) };
   } catch (error) {
@@ -287,9 +291,9 @@ async function covey(node: SingleNode, operation: string, input: unknown): Promi
 }
 
 /** Normalizes a response by sorting sets and scan results and removing the parts that dynalite gets wrong. */
-function comparable(request: Readonly<Record<string, unknown>>, answer: OracleAnswer): unknown {
-  if (!answer.ok) return answer;
-  const body = sorted(answer.body) as Record<string, unknown>;
+function comparable(request: Readonly<Record<string, unknown>>, response: OracleResponse): unknown {
+  if (!response.ok) return response;
+  const body = sorted(response.body) as Record<string, unknown>;
   const isScan = request["Key"] === undefined && request["Item"] === undefined && !isQuery(request);
   if (isScan || request["IndexName"] !== undefined) {
     body["Items"] = (body["Items"] as unknown[]).map((one) => canonical(one)).sort();

@@ -8,7 +8,7 @@ import { RecordKind } from "../../core/record-kind.js";
 import { Backfill } from "../../database/jobs/indexes/backfill.js";
 import { IndexCheck } from "../../database/jobs/indexes/index-check.js";
 import { itemKey } from "../../database/records/record-key.js";
-import { attachmentsOf, withAttachments } from "../../database/tables/attachments.js";
+import { derivedDataOf, withDerivedData } from "../../database/tables/derived-data.js";
 import { addressOfKey } from "../../database/tables/table-key.js";
 import { SingleNode } from "../support/single-node.js";
 import { createTable } from "../support/tables.js";
@@ -52,7 +52,7 @@ async function expectIndexCounts(node: SingleNode, counts: readonly number[]): P
 /** Adds active indexes that project everything, and a stream, without a backfill. */
 async function attach(node: SingleNode, indexCount: number): Promise<void> {
   await node.tables.change(TableName, ({ table }) => {
-    const old = attachmentsOf(table);
+    const old = derivedDataOf(table);
     const globalIndexes = range(indexCount).map((i) => ({
       id: old.lastId + 1 + i,
       name: `index${i}`,
@@ -65,9 +65,9 @@ async function attach(node: SingleNode, indexCount: number): Promise<void> {
     }));
     const lastId = old.lastId + indexCount + 1;
     const streams = [{ id: lastId, view: "NEW_AND_OLD_IMAGES" as const, createdAtMs: 0 }];
-    return withAttachments(table, { ...old, lastId, globalIndexes, streams });
+    return withDerivedData(table, { ...old, lastId, globalIndexes, streams });
   });
-  await node.adoptAttachments(TableName);
+  await node.adoptDerivedData(TableName);
 }
 
 describe("a write to one item", () => {
@@ -171,7 +171,7 @@ describe("a read of many items", () => {
     await putAll(node, 14, controls());
     await attach(node, 1);
     const table = node.tables.usable(TableName);
-    const index = attachmentsOf(table).globalIndexes[0]!;
+    const index = derivedDataOf(table).globalIndexes[0]!;
     const { partitions } = node;
     const keys = range(14).map((sk) => itemKey(addressOfKey(table, keyOf(sk))));
     const check = new IndexCheck(partitions, table, index);
@@ -180,7 +180,7 @@ describe("a read of many items", () => {
     await new Backfill({
       partitions,
       tableId: table.id,
-      attachmentId: index.id,
+      derivedId: index.id,
       isWanted: () => true,
       pause,
     }).run(0);

@@ -57,7 +57,7 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
   CoveyMajorityAtRisk: one(`covey_topology_groups_at_risk{${node}}`, always(3), always(0)),
   CoveyNodeDown: one(`up{${node}}`, always(0), always(1)),
   CoveyNodeNotReady: one(`covey_ready{${node}}`, always(0), always(1)),
-  CoveyRequestsWaitForProposer: one(`covey_partitions_waiting_for_proposer{${node}}`, always(1), always(0)),
+  CoveyRequestsWaitForLeader: one(`covey_partitions_waiting_for_leader{${node}}`, always(1), always(0)),
   CoveyRequestsFail: errors("ServiceUnavailable"),
   CoveyRequestsThrottled: errors("ThrottlingException"),
   CoveyRequestsSlow: slow(

@@ -8,7 +8,7 @@ import { parse } from "yaml";
 import { ClusterSecret, parseSecrets } from "../../access/secret/cluster-secret.js";
 import { ApiClient } from "../../cli/autoscale/kubernetes/api-client.js";
 import { provisionClusterSecret } from "../../cli/provision/cluster-secret.js";
-import { Objects } from "../../cli/provision/objects.js";
+import { KubernetesObjects } from "../../cli/provision/objects.js";
 import { KubernetesApi } from "../support/kubernetes-api.js";
 
 const SECRET = "secrets/covey-cluster-secret";
@@ -26,7 +26,7 @@ afterEach(async () => {
 });
 
 function provision(options: { protect?: true } = {}): Promise<string> {
-  const objects = new Objects(new ApiClient({ url: api.url }), "covey");
+  const objects = new KubernetesObjects(new ApiClient({ url: api.url }), "covey");
   return provisionClusterSecret(objects, { mounted: join(directory, "mounted"), ...options });
 }
 

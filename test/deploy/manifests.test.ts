@@ -11,7 +11,7 @@ import { needs } from "../harness/requirements.js";
 import { DEPLOY, kustomize, overlayWith, type KubernetesObject } from "../support/kubernetes/kubectl.js";
 import { environmentOf } from "../support/kubernetes/pod-environment.js";
 import { statefulSetOf, type StatefulSet } from "../support/kubernetes/stateful-set.js";
-import { mistakesIn } from "../support/kubernetes/validate.js";
+import { validationErrors } from "../support/kubernetes/validate.js";
 
 const overlays = readdirSync(join(DEPLOY, "overlays"));
 
@@ -31,7 +31,7 @@ describe("the Kubernetes manifests", needs("kubectl"), () => {
       ...kustomize(join(DEPLOY, "overlays", overlay)),
       ...withComponents(overlay),
     ]);
-    expect(await mistakesIn(objects)).toEqual([]);
+    expect(await validationErrors(objects)).toEqual([]);
   });
 
   const WITHOUT_NAMESPACE = new Set(["Namespace", "ClusterRole", "ClusterRoleBinding", "PriorityClass"]);
@@ -155,7 +155,7 @@ describe("the Kubernetes manifests", needs("kubectl"), () => {
 
   it("mistakes are found", async () => {
     const [service] = kustomize(join(DEPLOY, "base")).filter(({ kind }) => kind === "Service");
-    const mistakes = await mistakesIn([
+    const mistakes = await validationErrors([
       { ...service!, spec: { ports: [{ port: "x" }] } } as KubernetesObject,
       { ...service!, spec: { selectorr: {} } } as KubernetesObject,
     ]);

@@ -4,9 +4,9 @@ import { walk } from "./walk.js";
 import { explore, type ExplorerOptions } from "./explorer.js";
 
 const once = { campaigns: 1, writes: 1 };
-const twoProposers: ExplorerOptions = {
+const twoLeaders: ExplorerOptions = {
   voters: ["n1", "n2", "n3"],
-  proposers: { n1: once, n2: once },
+  leaders: { n1: once, n2: once },
   crashesMax: 0,
   depthMax: 40,
   worldsMax: 60_000,
@@ -14,7 +14,7 @@ const twoProposers: ExplorerOptions = {
 
 describe("every order of messages between three replicas", () => {
   test("keeps what was committed, when two replicas propose at once", () => {
-    const { violation, worlds, worldsWithTwoBallots } = explore(twoProposers);
+    const { violation, worlds, worldsWithTwoBallots } = explore(twoLeaders);
     expect(violation).toBeUndefined();
     expect(worlds).toBeGreaterThan(10_000);
     expect(worldsWithTwoBallots).toBeGreaterThan(0);
@@ -22,17 +22,17 @@ describe("every order of messages between three replicas", () => {
   });
 
   test("keeps what was committed, when a replica may also crash at any moment", () => {
-    const { violation } = explore({ ...twoProposers, crashesMax: 1 });
+    const { violation } = explore({ ...twoLeaders, crashesMax: 1 });
     expect(violation).toBeUndefined();
   });
 
   test("would find a replica that forgets its promise in a crash", () => {
-    const { violation } = explore({ ...twoProposers, crashesMax: 1, loss: "promise", worldsMax: 400_000 });
+    const { violation } = explore({ ...twoLeaders, crashesMax: 1, loss: "promise", worldsMax: 400_000 });
     expect(violation?.message).toMatch(/committed/);
   });
 
   test("would find a replica that forgets its log in a crash", () => {
-    const { violation } = explore({ ...twoProposers, crashesMax: 1, loss: "log", worldsMax: 400_000 });
+    const { violation } = explore({ ...twoLeaders, crashesMax: 1, loss: "log", worldsMax: 400_000 });
     expect(violation?.message).toMatch(/committed/);
   });
 });

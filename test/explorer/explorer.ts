@@ -9,7 +9,7 @@ import { NodeStates, type Input, type Loss, type NodeState } from "./node-states
 export interface ExplorerOptions {
   readonly voters: readonly string[];
   /** Maximum number of campaigns and writes for each node. */
-  readonly proposers: Readonly<Record<string, { readonly campaigns: number; readonly writes: number }>>;
+  readonly leaders: Readonly<Record<string, { readonly campaigns: number; readonly writes: number }>>;
   /** Maximum number of crashes in one world, across all replicas. */
   readonly crashesMax: number;
   readonly loss?: Loss;
@@ -30,7 +30,7 @@ export interface Exploration {
 interface World {
   readonly nodes: readonly NodeState[];
   /** Ids of the messages in flight, in ascending order. */
-  readonly flying: readonly number[];
+  readonly inFlight: readonly number[];
   readonly budgets: Readonly<Record<string, number>>;
   /** Entries committed so far on any replica. */
   readonly chosen: readonly string[];
@@ -38,7 +38,7 @@ interface World {
   readonly cameFrom: { readonly world: World; readonly step: string } | undefined;
 }
 
-interface Flying {
+interface InFlightMessage {
   readonly to: number;
   readonly name: string;
   readonly input: Input;
@@ -50,14 +50,14 @@ export function explore(options: ExplorerOptions): Exploration {
 }
 
 /** Takes `count` random walks of up to `depthMax` steps, to sample deep worlds. */
-export function wander(options: ExplorerOptions, random: Random, count: number): Exploration {
-  return new Explorer(options).wander(random, count);
+export function randomWalks(options: ExplorerOptions, random: Random, count: number): Exploration {
+  return new Explorer(options).randomWalks(random, count);
 }
 
 class Explorer {
   readonly #options: ExplorerOptions;
   readonly #states: readonly NodeStates[];
-  readonly #messages: Flying[] = [];
+  readonly #messages: InFlightMessage[] = [];
   readonly #numbers = new Map<string, number>();
   readonly #seen = new Set<string>();
   #worldsWithTwoBallots = 0;
@@ -91,7 +91,7 @@ class Explorer {
     return this.#result(complete, undefined);
   }
 
-  wander(random: Random, count: number): Exploration {
+  randomWalks(random: Random, count: number): Exploration {
     for (let i = 0; i < count; i++) {
       let world = this.#firstWorld;
       try {
@@ -109,14 +109,14 @@ class Explorer {
   }
 
   get #firstWorld(): World {
-    const { proposers, crashesMax } = this.#options;
+    const { leaders, crashesMax } = this.#options;
     const budgets: Record<string, number> = { crash: crashesMax };
-    for (const [node, { campaigns, writes }] of Object.entries(proposers)) {
+    for (const [node, { campaigns, writes }] of Object.entries(leaders)) {
       budgets[`campaign ${node}`] = campaigns;
       budgets[`write ${node}`] = writes;
     }
     const nodes = this.#states.map(({ first }) => first);
-    return { nodes, flying: [], budgets, chosen: [], depth: 0, cameFrom: undefined };
+    return { nodes, inFlight: [], budgets, chosen: [], depth: 0, cameFrom: undefined };
   }
 
   #result(complete: boolean, violation: Exploration["violation"]): Exploration {
@@ -130,7 +130,7 @@ class Explorer {
 
   #isNew(world: World): boolean {
     const budgets = Object.values(world.budgets).join();
-    const key = `${world.nodes.map(({ id }) => id).join()}|${world.flying.join()}|${budgets}|${world.chosen.join()}`;
+    const key = `${world.nodes.map(({ id }) => id).join()}|${world.inFlight.join()}|${budgets}|${world.chosen.join()}`;
     if (this.#seen.has(key)) return false;
     this.#seen.add(key);
     if (new Set(world.chosen.map((entry) => entry.split(":")[0])).size > 1) this.#worldsWithTwoBallots++;
@@ -140,12 +140,12 @@ class Explorer {
   /** Yields a function for each possible next step. Calling the function takes the step. */
   *#moves(world: World): Generator<() => World> {
     let last: number | undefined;
-    for (const [place, number] of world.flying.entries()) {
+    for (const [place, number] of world.inFlight.entries()) {
       if (number === last) continue; // duplicate message
       last = number;
       const { to, name, input } = this.#messages[number]!;
-      const flying = [...world.flying.slice(0, place), ...world.flying.slice(place + 1)];
-      yield () => this.#step({ ...world, flying }, world, to, name, input);
+      const inFlight = [...world.inFlight.slice(0, place), ...world.inFlight.slice(place + 1)];
+      yield () => this.#step({ ...world, inFlight }, world, to, name, input);
     }
     for (const [index, voter] of this.#options.voters.entries()) {
       const { canCampaign, isOpen } = world.nodes[index]!;
@@ -170,13 +170,13 @@ class Explorer {
   #step(world: World, cameFrom: World, node: number, name: string, input: Input): World {
     const { state, sent } = this.#states[node]!.step(world.nodes[node]!, name, input);
     const from = this.#options.voters[node]!;
-    const flying = [...world.flying];
+    const inFlight = [...world.inFlight];
     for (const { to, message } of sent)
-      flying.push(this.#numberOf(this.#options.voters.indexOf(to), { kind: "message", from, message }));
+      inFlight.push(this.#numberOf(this.#options.voters.indexOf(to), { kind: "message", from, message }));
     return {
       ...world,
       nodes: world.nodes.with(node, state),
-      flying: flying.sort((a, b) => a - b),
+      inFlight: inFlight.sort((a, b) => a - b),
       chosen: agreed(world.chosen, state.committed),
       depth: world.depth + 1,
       cameFrom: { world: cameFrom, step: name },

@@ -128,15 +128,15 @@ test("nodes of one keyring join, one with another key does not and is reported",
 
 test("nodes of two clusters refuse each other, and both say whom", async () => {
   const events: GossipEvent[] = [];
-  const strangerEvents: GossipEvent[] = [];
+  const outsiderEvents: GossipEvent[] = [];
   const first = await startNode(1, { self: recordOf(1, { status: { clusterId: "red" } }), events });
-  const stranger = await startNode(2, {
+  const outsider = await startNode(2, {
     self: recordOf(2, { status: { clusterId: "blue" } }),
     seeds: seedsOf(first),
-    events: strangerEvents,
+    events: outsiderEvents,
   });
   await until(() => {
-    expect(strangerEvents).toContainEqual(
+    expect(outsiderEvents).toContainEqual(
       expect.objectContaining({ kind: "foreignCluster", clusterId: "red", name: "node-1" }),
     );
     expect(events).toContainEqual(
@@ -144,8 +144,8 @@ test("nodes of two clusters refuse each other, and both say whom", async () => {
     );
   });
   expect(first.members()).toHaveLength(1);
-  expect(stranger.members()).toHaveLength(1);
-  expect(stranger.hasJoined).toBe(false);
+  expect(outsider.members()).toHaveLength(1);
+  expect(outsider.hasJoined).toBe(false);
 });
 
 test("a node without a cluster learns of one from a member, and joins it by its id", async () => {

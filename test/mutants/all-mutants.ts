@@ -1,4 +1,4 @@
-import { ATTACHMENT_MUTANTS } from "./attachment-mutants.js";
+import { DERIVED_DATA_MUTANTS } from "./derived-data-mutants.js";
 import { CACHE_MUTANTS } from "./cache-mutants.js";
 import { CATALOG_MUTANTS } from "./catalog-mutants.js";
 import { LOG_MUTANTS } from "./log-mutants.js";
@@ -16,7 +16,7 @@ export const ALL_MUTANTS: readonly Mutant[] = [
   ...TRANSFER_MUTANTS,
   ...CACHE_MUTANTS,
   ...TOPOLOGY_MUTANTS,
-  ...ATTACHMENT_MUTANTS,
+  ...DERIVED_DATA_MUTANTS,
   ...TRANSACTION_MUTANTS,
   ...CATALOG_MUTANTS,
 ];

@@ -52,7 +52,7 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   mutant("M1", "callers get its own memory", [CACHE, "? copyOf(bytes) : bytes", "? bytes : bytes"]),
   mutant("M1", "memory changes while it is lent", [
     CACHE,
-    "if (this.#lateNotes === undefined) this",
+    "if (this.#deferredNotes === undefined) this",
     "if (true) this",
   ]),
   mutant("M2", "a read that a write has overtaken is kept", [
@@ -107,7 +107,7 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
     "M6",
     "an opened row is taken for its next version",
     ["database/sealing/opened-rows.ts", " && belongsTo(note, sealed)", ""],
-    "attachments",
+    "derived",
   ),
   mutant(
     "M7",

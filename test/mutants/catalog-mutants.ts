@@ -57,7 +57,7 @@ export const CATALOG_MUTANTS: readonly Mutant[] = [
   mutant(
     "F4",
     "a transaction claims its token for a closed table",
-    "database/replica/transaction-write.ts",
+    "database/replica/transaction-participant.ts",
     "if (tables.some(isClosedTable))",
     "if (false)",
   ),

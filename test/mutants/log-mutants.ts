@@ -33,7 +33,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
-    name: "a proposer counts its own entries before they are durable",
+    name: "a leader counts its own entries before they are durable",
     rule: "R14",
     patches: [
       {
@@ -56,7 +56,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     patches: [{ file: RESTORE, from: "complete: installing === undefined,", to: "complete: true," }],
   },
   {
-    name: "a restarted proposer continues its ballot",
+    name: "a restarted leader continues its ballot",
     rule: "R1",
     patches: [
       {
@@ -73,7 +73,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
-    name: "a new proposer keeps its own log instead of the most advanced one",
+    name: "a new leader keeps its own log instead of the most advanced one",
     rule: "R2",
     patches: [
       {
@@ -96,7 +96,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
-    name: "a union of logs: a new proposer adds what it lacks to what it has",
+    name: "a union of logs: a new leader adds what it lacks to what it has",
     rule: "R2",
     patches: [
       {

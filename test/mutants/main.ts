@@ -9,7 +9,7 @@ import { wholeNumber } from "../simulator/seeds/seed-arguments.js";
 import { orUsage } from "../simulator/seeds/usage.js";
 import { ALL_MUTANTS } from "./all-mutants.js";
 import type { Mutant } from "./mutant.js";
-import { Workshop } from "./workshop.js";
+import { MutantRunner } from "./mutant-runner.js";
 
 const USAGE =
   "npm run test:long mutants -- [--seeds 1000] [--from 1] [--jobs N] [--only part-of-a-name] [--by simulation,...]";
@@ -34,7 +34,7 @@ const { range, jobs, mutants } = orUsage(USAGE, () => {
     mutants: chosen,
   };
 });
-const workshop = await Workshop.open(process.cwd());
+const workshop = await MutantRunner.open(process.cwd());
 /** The unmodified code must pass this many seeds. Otherwise, catching a mutant proves nothing. */
 const CONTROL_SEEDS = 30;
 let survivors = 0;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { ALL_MUTANTS as all } from "./all-mutants.js";
 import { patched } from "./mutant.js";
-import { patchedSources, readSources } from "./workshop.js";
+import { patchedSources, readSources } from "./mutant-runner.js";
 
 const sources = await readSources(process.cwd());
 

@@ -3,7 +3,7 @@ import type { Mutant } from "./mutant.js";
 
 const CATCH_UP = "replication/catch-up/catch-up.ts";
 const FORWARDING = "replication/requests/forwarding.ts";
-const KEEPER = "replication/log/log-keeper.ts";
+const RETENTION = "replication/log/log-retention.ts";
 const PARTITION = "replication/partition/partition-replica.ts";
 const PIPELINE = "replication/partition/write-pipeline.ts";
 const TABLE = "replication/log/operation-table.ts";
@@ -16,8 +16,8 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: "core/errors.ts",
-        from: "if (!isPassing(error)) return error;",
-        to: "if (isPassing(error) || error !== undefined) return error;",
+        from: "if (!isTransient(error)) return error;",
+        to: "if (isTransient(error) || error !== undefined) return error;",
       },
     ],
   },
@@ -60,8 +60,8 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: "replication/partition/strong-reads.ts",
-        from: "if (index <= this.#visibleIndex) this.#answer(read);",
-        to: "if (index >= 0) this.#answer(read);",
+        from: "if (index <= this.#visibleIndex) this.#serve(read);",
+        to: "if (index >= 0) this.#serve(read);",
       },
     ],
   },
@@ -71,7 +71,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: PIPELINE,
-        from: "if (reads.addAnswer(write, result, dependsOn)) return true;",
+        from: "if (reads.addResult(write, result, dependsOn)) return true;",
         to: `if (reads !== undefined) return this.#settle(write, { kind: "done", result });`,
       },
     ],
@@ -120,7 +120,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
-    name: "only the proposer of an entry recognises its operation",
+    name: "only the leader of an entry recognises its operation",
     rule: "R11",
     patches: [
       {
@@ -135,7 +135,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     rule: "R11, R17",
     patches: [
       {
-        file: KEEPER,
+        file: RETENTION,
         from: "batchesOf(remembered,",
         to: "batchesOf([],",
       },
@@ -222,7 +222,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: CATCH_UP,
-        from: "if (nowMs - this.#behindSinceMs >= PATIENCE_MS) this.#askEntries(source, nowMs);",
+        from: "if (nowMs - this.#behindSinceMs >= PULL_DELAY_MS) this.#askEntries(source, nowMs);",
         to: "",
       },
     ],
@@ -232,7 +232,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     rule: "R17",
     patches: [
       {
-        file: KEEPER,
+        file: RETENTION,
         from: "const last = Math.min(upTo, this.#firstIndex + Math.min(wanted, TRIM_COUNT_MAX) - 1);",
         to: "const last = Math.max(upTo, replica.consensus.lastIndex);",
       },

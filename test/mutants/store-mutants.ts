@@ -1,12 +1,12 @@
 /** Mutants of the checks that detect a missing, outdated or damaged store. */
 import type { Mutant } from "./mutant.js";
 
-const EDITION = "storage/directory/store-edition.ts";
+const GENERATION = "storage/directory/store-generation.ts";
 
 /** Disables the check by peers, which would also detect most outdated stores. */
 const NOBODY_REMEMBERS = {
-  file: EDITION,
-  from: "return remembered.edition > start.startEdition;",
+  file: GENERATION,
+  from: "return remembered.generation > start.startGeneration;",
   to: "return false;",
 };
 
@@ -16,8 +16,8 @@ export const STORE_MUTANTS: readonly Mutant[] = [
     rule: "R16",
     patches: [
       {
-        file: EDITION,
-        from: `return remembered.edition === 0 ? "sound" : "missing";`,
+        file: GENERATION,
+        from: `return remembered.generation === 0 ? "sound" : "missing";`,
         to: `return "sound";`,
       },
     ],
@@ -27,8 +27,8 @@ export const STORE_MUTANTS: readonly Mutant[] = [
     rule: "R16",
     patches: [
       {
-        file: EDITION,
-        from: `return found.edition < remembered.edition ? "older" : "sound";`,
+        file: GENERATION,
+        from: `return found.generation < remembered.generation ? "older" : "sound";`,
         to: `return "sound";`,
       },
       NOBODY_REMEMBERS,
@@ -55,9 +55,9 @@ export const STORE_MUTANTS: readonly Mutant[] = [
     rule: "R39",
     patches: [
       {
-        file: "replication/partition/lost-memory.ts",
-        from: "if (answer === undefined) {",
-        to: "if (answer === undefined) { if (!this.#hasForgotten) continue;",
+        file: "replication/partition/voter-state-query.ts",
+        from: "if (reply === undefined) {",
+        to: "if (reply === undefined) { if (!this.#hasForgotten) continue;",
       },
     ],
   },

@@ -3,10 +3,10 @@ import type { Mutant } from "./mutant.js";
 
 const CHANGE = "cluster/changes/partition-change.ts";
 const CONFIGURATION = "ring/configuration.ts";
-const FOUNDING = "cluster/founding/readiness.ts";
+const READINESS = "cluster/bootstrap/readiness.ts";
 const NODE = "replication/replication-driver.ts";
 const SCHEDULE = "cluster/changes/move-schedule.ts";
-const KEEPER = "cluster/topology/topology-keeper.ts";
+const APPLIER = "cluster/topology/topology-applier.ts";
 const TOPOLOGY = "cluster/topology/topology-driver.ts";
 
 export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
@@ -16,7 +16,7 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     foundBy: "topology",
     patches: [
       {
-        file: KEEPER,
+        file: APPLIER,
         from: "return [...topology.partitions.map(configurationOf), systemConfigurationOf(topology)];",
         to: "return [...topology.partitions.map((partition) => ({ ...configurationOf(partition), epoch: topology.epoch })), systemConfigurationOf(topology)];",
       },
@@ -113,7 +113,7 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
   {
     name: "a node founds a cluster with whoever is there",
     rule: "R34",
-    foundBy: "founding",
-    patches: [{ file: FOUNDING, from: "if (missing > 0) {", to: "if (missing > self.expect) {" }],
+    foundBy: "bootstrap",
+    patches: [{ file: READINESS, from: "if (missing > 0) {", to: "if (missing > self.expect) {" }],
   },
 ];

@@ -2,9 +2,9 @@
 import type { Mutant } from "./mutant.js";
 
 const MACHINE = "database/machine.ts";
-const REPLICA = "database/replica/transaction-write.ts";
+const REPLICA = "database/replica/transaction-participant.ts";
 const ITEM_READ = "database/replica/item-read.ts";
-const WRITER = "database/transactions/write-transaction.ts";
+const WRITER = "database/transactions/transaction-coordinator.ts";
 const READER = "database/transactions/held-items.ts";
 const RECOVERY = "database/jobs/transaction-recovery.ts";
 const SWEEPER = "database/jobs/transaction-sweeper.ts";
@@ -35,7 +35,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
         from: "request.actions[0]!.partition",
         to: "request.actions.at(context.retry ? -1 : 0)!.partition",
       },
-      { file: REPLICA, from: 'if (isOther) return answered({ kind: "mismatch" });', to: "" },
+      { file: REPLICA, from: 'if (isOther) return resultOnly({ kind: "mismatch" });', to: "" },
     ],
   },
   {
@@ -109,7 +109,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     patches: [{ file: RECOVERY, from: "if (count >= limit)", to: "if (false)" }],
   },
   {
-    name: "only proposers look for abandoned prepares",
+    name: "only leaders look for abandoned prepares",
     rule: "T8",
     foundBy,
     patches: [{ file: RECOVERY, from: "isOverdue: count > limit", to: "isOverdue: false" }],
@@ -118,7 +118,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     name: "a canceled attempt is prepared again",
     rule: "T9",
     foundBy,
-    patches: [{ file: REPLICA, from: 'return answered({ kind: "fenced", fence });', to: ";" }],
+    patches: [{ file: REPLICA, from: 'return resultOnly({ kind: "fenced", fence });', to: ";" }],
   },
   {
     name: "a decision is forgotten before all parts have finished",
@@ -133,7 +133,7 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     patches: [
       {
         file: REPLICA,
-        from: 'if (record?.kind === "committed") return answered(committedAnswer(record, hash));\n      const refusal',
+        from: 'if (record?.kind === "committed") return resultOnly(committedResult(record, hash));\n      const refusal',
         to: "const refusal",
       },
       { file: REPLICA, from: "if (isOther)", to: "if (false)" },
@@ -164,8 +164,8 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
     rule: "T15",
     foundBy,
     patches: [
-      { file: READER, from: "this.#look(read, options, false)", to: "this.#look(read, options, true)" },
-      { file: READER, from: "reads.map((read) => this.#look(read, options, fits))", to: "first" },
+      { file: READER, from: "this.#inspect(read, options, false)", to: "this.#inspect(read, options, true)" },
+      { file: READER, from: "reads.map((read) => this.#inspect(read, options, fits))", to: "first" },
     ],
   },
   {

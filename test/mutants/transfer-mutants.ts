@@ -72,7 +72,7 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
     to: "0",
   }),
   mutant("R38", "every start that has lost its memory asks the same question", {
-    file: "replication/partition/lost-memory.ts",
+    file: "replication/partition/voter-state-query.ts",
     from: "boot: context.boot",
     to: "boot: 0",
   }),

@@ -70,8 +70,8 @@ describe("when the memory for responses is full", () => {
   async function fullEndpoint(): Promise<Endpoint> {
     const endpoint = await new Endpoint().start();
     onTestFinished(() => endpoint.stop());
-    endpoint.memory.answers.add(endpoint.memory.answers.bytesMax);
-    endpoint.database.answer = () => ({ Item });
+    endpoint.memory.responses.add(endpoint.memory.responses.bytesMax);
+    endpoint.database.respond = () => ({ Item });
     return endpoint;
   }
 
@@ -82,17 +82,17 @@ describe("when the memory for responses is full", () => {
   ])("%s is refused if it reads, but not after it has written", async (operation, inputOf) => {
     const endpoint = await fullEndpoint();
     expect((await endpoint.call(operation, inputOf(SELECT))).text.slice(0, 200)).toMatch(
-      /memory for answers/,
+      /memory for responses/,
     );
     expect((await endpoint.call(operation, inputOf(UPDATE))).status).toBe(200);
   });
 
   it("an error that returns an item is sent, and counts", async () => {
     const endpoint = await fullEndpoint();
-    endpoint.database.answer = () => {
+    endpoint.database.respond = () => {
       throw new CoveyError("ConditionalCheckFailedException", "failed", { details: { Item } });
     };
-    const add = vi.spyOn(endpoint.memory.answers, "add");
+    const add = vi.spyOn(endpoint.memory.responses, "add");
     const { body } = await endpoint.call("PutItem", {});
     expect(body.length).toBeGreaterThan(100_000);
     expect(add).toHaveBeenCalledWith(body.length);

@@ -45,13 +45,13 @@ describe("a partition on three nodes", () => {
     expect(befores).toEqual(Array.from({ length: 100 }, (_, i) => i));
   });
 
-  test("when the proposer dies another replica takes over, and the dead one catches up when it is back", async () => {
+  test("when the leader dies another replica takes over, and the dead one catches up when it is back", async () => {
     const { world, cluster } = await threeNodes(3);
     const [a, b, c] = cluster.nodes as [never, never, never] as unknown as typeof cluster.nodes;
     const put = (value: number): Promise<Uint8Array> =>
       b!.driver.write(0, encodeCommand({ kind: "put", key: "x", value }), {});
     await within(world, 2_000, put(1));
-    expect(b!.driver.proposerOf(0)).toBe("n1");
+    expect(b!.driver.leaderOf(0)).toBe("n1");
     a!.crash({ powerCut: true });
     await within(world, 8_000, put(2));
     for (let i = 3; i < 50; i++) await within(world, 2_000, put(i));
@@ -87,7 +87,7 @@ describe("a partition on three nodes", () => {
     leaving.add(node!.nodeId);
     expect(await within(world, 5_000, driver.resign(3_000))).toBe(true);
     await put(2);
-    for (let look = 0; look < 2_000; look++) {
+    for (let poll = 0; poll < 2_000; poll++) {
       expect(led()).toBe(0);
       await world.run(world.nowMs + 20);
     }

@@ -43,7 +43,7 @@ const MACHINE: PartitionMachine = {
     keys: [],
     evaluate: () => {
       const [value, result] = [Buffer.alloc(numberAt(command, 1)), Buffer.alloc(numberAt(command, 2))];
-      if (value.length === 0) return { kind: "answer", result };
+      if (value.length === 0) return { kind: "result", result };
       return { kind: "write", effects: [{ key: keyOf(numberAt(command, 0)), value }], result };
     },
   }),
@@ -114,7 +114,7 @@ describe("the largest payload fits", () => {
     expect([...large].sort()).toEqual(["accept", "caughtUp", "hints"]);
   });
 
-  test("as an entry that a new proposer fetches", async () => {
+  test("as an entry that a new leader fetches", async () => {
     const { world, cluster, a, b, write, large } = await start();
     b.crash({ powerCut: false });
     await write(a, { valueBytes: VALUE_BYTES_MAX });

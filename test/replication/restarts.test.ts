@@ -58,16 +58,16 @@ test("a replica that lost its memory does not get its vote from answers to an ea
   await put(n1, "x", 1);
   await restart(n3, { distrusted: true });
   await pass(10_000);
-  const answers = sent.filter(({ to, message }) => to === "n3" && message.kind === "promised");
+  const replies = sent.filter(({ to, message }) => to === "n3" && message.kind === "promised");
   // Only n1 and n3 get this write. Then n1 goes down and n3 loses it.
   n2.crash({ powerCut: false });
   const older = n3.disk.copy();
   await put(n1, "x", 2);
   for (const node of [n1, n3]) node.crash({ powerCut: false });
-  n3.disk.putBack(older);
+  n3.disk.restore(older);
   await cluster.startNode(n2);
   await restart(n3, { distrusted: true });
-  for (const { from, message } of answers) n3.driver.onMessage(from, message);
+  for (const { from, message } of replies) n3.driver.onMessage(from, message);
   await pass(10_000);
   await expect(get(n2, "x", "strong")).rejects.toThrow();
   await cluster.startNode(n1);
@@ -76,13 +76,13 @@ test("a replica that lost its memory does not get its vote from answers to an ea
 });
 
 test("an older copy that nobody detects does not write other entries under a ballot that it has used", async () => {
-  const [older, putIdentityBack] = [n1.disk.copy(), n1.identity.copy()];
+  const [older, restoreIdentity] = [n1.disk.copy(), n1.identity.copy()];
   n3.crash({ powerCut: false });
   await put(n1, "x", 1);
   const used = replicaOf(n2).consensus.lastBallot;
   for (const node of [n1, n2]) node.crash({ powerCut: false });
-  n1.disk.putBack(older);
-  putIdentityBack();
+  n1.disk.restore(older);
+  restoreIdentity();
   await cluster.startNode(n3);
   await restart(n1);
   await put(n1, "x", 2);
@@ -128,7 +128,7 @@ test("an eventual read does not take the commit index that an earlier start was 
   };
   await readAfterPut(1);
   await pass(1_000);
-  const late = sent.find(({ message }) => message.kind === "commitAnswer")!;
+  const late = sent.find(({ message }) => message.kind === "commitReply")!;
   await restart(n3);
   let questions = 0;
   cluster.network.tap = (_from, _to, { kind }) => {

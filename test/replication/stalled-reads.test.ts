@@ -24,7 +24,7 @@ const SETTINGS = {
   hintBytesMax: 500,
   logBytesKept: 100,
   chunkBytesMax: 5,
-  scrubAnswerMs: 5_000,
+  scrubReplyTimeoutMs: 5_000,
   consensus: { ...DEFAULT_REPLICA_SETTINGS, tailBytesMax: 100 },
 };
 

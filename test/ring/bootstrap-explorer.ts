@@ -10,10 +10,10 @@ import {
   BOOTSTRAP_RECORD_NONE,
   type BootstrapEffect,
   type BootstrapState,
-} from "../../cluster/founding/bootstrap.js";
-import type { BootstrapMessage, BootstrapRecord } from "../../cluster/founding/bootstrap-codec.js";
+} from "../../cluster/bootstrap/bootstrap.js";
+import type { BootstrapMessage, BootstrapRecord } from "../../cluster/bootstrap/bootstrap-codec.js";
 import { compareBallots, sameBallot, type Ballot } from "../../core/ballot.js";
-import type { Candidate } from "../../cluster/founding/readiness.js";
+import type { Candidate } from "../../cluster/bootstrap/readiness.js";
 
 export interface World {
   readonly expect: number;
@@ -190,8 +190,8 @@ export function explore(
     if (state.round === undefined && state.record.promised.round < world.roundMax) {
       for (const [i, view] of views[node]!.entries()) {
         const step = stepOf(node, number, `propose ${i}`, (core) => core.tick(0), { view });
-        const founders = [nodeId, ...view.map((other) => other.nodeId)].join(", ");
-        yield [`${nodeId} sees ${founders} and proposes`, moved(snapshot, node, step)];
+        const initialMembers = [nodeId, ...view.map((other) => other.nodeId)].join(", ");
+        yield [`${nodeId} sees ${initialMembers} and proposes`, moved(snapshot, node, step)];
       }
     }
     for (const [other, otherState] of snapshot.nodes.entries()) {

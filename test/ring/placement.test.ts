@@ -6,13 +6,13 @@ import { place, type PlacementMember } from "../../ring/placement.js";
 import { zoneBounds, zonesOf } from "../../ring/zones.js";
 import {
   countHolders,
-  figuresTable,
-  figuresOf,
+  statsTable,
+  statsOf,
   idealMoves,
   membersOf,
   replicasMoved,
   type Shape,
-} from "./placement-figures.js";
+} from "./placement-stats.js";
 
 const shapes: fc.Arbitrary<Shape> = fc
   .record({
@@ -161,7 +161,7 @@ describe("a placement", () => {
 describe("the figures of ADR 4", () => {
   test("stand in the document as they are measured", () => {
     const document = readFileSync(new URL("../../docs/adr/0004-placement.md", import.meta.url), "utf8");
-    expect(document).toContain(figuresTable());
+    expect(document).toContain(statsTable());
   });
 
   test("meet the aims where the zones have equal weight", () => {
@@ -169,7 +169,7 @@ describe("the figures of ADR 4", () => {
       { nodes: 99, zones: 3, partitionCount: 1024, replicationFactor: 3 },
       { nodes: 50, zones: 5, partitionCount: 64, replicationFactor: 3 },
     ]) {
-      const { loadOverBound, joinMoves, leaveMoves } = figuresOf(shape);
+      const { loadOverBound, joinMoves, leaveMoves } = statsOf(shape);
       expect(loadOverBound).toBeLessThanOrEqual(1);
       expect(joinMoves).toBeLessThanOrEqual(1.15);
       expect(leaveMoves).toBeLessThanOrEqual(1.15);

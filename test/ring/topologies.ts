@@ -1,7 +1,7 @@
 /** Builds small topologies for tests and checks their invariants. */
 import { expect } from "vitest";
 import type { MembershipChange } from "../../cluster/changes/membership-change.js";
-import { commitmentOf, planMoves } from "../../cluster/changes/move-plan.js";
+import { commitChangesOf, planMoves } from "../../cluster/changes/move-plan.js";
 import { applyChanges, type TopologyChange } from "../../cluster/changes/topology-change.js";
 import { decodeTopology, encodeTopology } from "../../ring/topology-codec.js";
 import { initialTopology, type MemberDescription, type Topology } from "../../ring/topology.js";
@@ -33,7 +33,7 @@ export function changed(topology: Topology, ...changes: readonly TopologyChange[
 export function planned(topology: Topology, ...changes: readonly MembershipChange[]): Topology {
   const plan = planMoves(topology, changes, () => 1);
   if (plan.kind === "refused") throw new Error(`${plan.code}: ${plan.reason}`);
-  return changed(topology, ...commitmentOf(plan));
+  return changed(topology, ...commitChangesOf(plan));
 }
 
 /** Returns the rejection code, or "changed" on success. */

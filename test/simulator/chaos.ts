@@ -69,14 +69,14 @@ export async function runChaos(options: ChaosOptions): Promise<SeedReport> {
   workload.stop();
   await new Recovery(cluster, workload).complete();
   const findings = checkRun(cluster, history, agreement);
-  const bitten = Object.values(nemesis.bitten).reduce((sum, count) => sum + count, 0);
-  if (options.without === undefined && bitten === 0)
+  const faultCount = Object.values(nemesis.faultCounts).reduce((sum, count) => sum + count, 0);
+  if (options.without === undefined && faultCount === 0)
     throw new InvariantViolation("usefulness", "no fault had an effect");
   return {
     seed: options.seed,
     traceHash: world.traceHash(),
     counts: countsOf(cluster, history, { ...findings, transfers: watch.transfers }),
-    faults: { ...nemesis.bitten },
+    faults: { ...nemesis.faultCounts },
   };
 }
 
@@ -102,7 +102,7 @@ export function countsOf(
     transfers,
     "stand-ins asked": delivered("hintRequest"),
     "stand-ins' offers": delivered("hintOffer"),
-    "quorum reads": nodesUp.reduce((sum, { driver }) => sum + driver.quorumReads.answered, 0),
+    "quorum reads": nodesUp.reduce((sum, { driver }) => sum + driver.quorumReads.replied, 0),
     scrubs: integrity.scrubs,
     "scrubs given up": integrity.scrubsGivenUp,
     "rows healed": integrity.rowsHealed,

@@ -26,7 +26,7 @@ export interface ClusterObserver {
   ready(node: SimulatedNode): void;
   written(node: SimulatedNode, disk: SimulatedDisk, mutations: readonly Mutation[]): void;
   /** The node has handled a message. */
-  turned(node: SimulatedNode): void;
+  messageHandled(node: SimulatedNode): void;
   /** The node exited because its store failed. */
   stopped(node: SimulatedNode): void;
   /** The node found corruption in its own replica or in one that it compared with. */

@@ -1,6 +1,6 @@
 /** The state that a node keeps outside its store, simulating `covey.json`. Every change is durable immediately. */
 import type { NodeId } from "../../core/ids.js";
-import type { StoreKeeper } from "../../storage/directory/store-keeper.js";
+import type { GenerationRecord } from "../../storage/directory/store-admission.js";
 
 /**
  * Returns the id of a node's nth start. The ids are unique and short enough to read, but deliberately not monotonic.
@@ -9,11 +9,11 @@ export function startIdOf(start: number): string {
   return (start ^ 0b101).toString(16).padStart(8, "0");
 }
 
-export class SimulatedIdentity implements StoreKeeper {
+export class SimulatedIdentity implements GenerationRecord {
   readonly storeId: string;
-  storeEdition = 0;
+  storeGeneration = 0;
   bootCount = 0;
-  startEdition = 0;
+  startGeneration = 0;
   distrusted: string | undefined;
   hasDamagedTail = false;
   isLossAccepted = false;
@@ -33,7 +33,7 @@ export class SimulatedIdentity implements StoreKeeper {
   begin(): void {
     this.#starts++;
     this.bootCount++;
-    this.startEdition = 0;
+    this.startGeneration = 0;
     this.isLossAccepted = this.#isNextLossAccepted;
     this.#isNextLossAccepted = false;
   }
@@ -49,13 +49,13 @@ export class SimulatedIdentity implements StoreKeeper {
     this.distrusted ??= reason;
   }
 
-  async recordStart(startEdition: number): Promise<void> {
-    this.startEdition = startEdition;
-    this.storeEdition = startEdition + 1;
+  async recordStart(startGeneration: number): Promise<void> {
+    this.startGeneration = startGeneration;
+    this.storeGeneration = startGeneration + 1;
   }
 
-  noteEdition(edition: number): void {
-    this.storeEdition = edition;
+  noteGeneration(generation: number): void {
+    this.storeGeneration = generation;
   }
 
   async startAfter(bootCount: number): Promise<void> {
@@ -64,7 +64,7 @@ export class SimulatedIdentity implements StoreKeeper {
 
   /** Snapshots the persistent fields. Returns a function that restores them. */
   copy(): () => void {
-    const { storeEdition, bootCount, distrusted, hasDamagedTail } = this;
-    return () => void Object.assign(this, { storeEdition, bootCount, distrusted, hasDamagedTail });
+    const { storeGeneration, bootCount, distrusted, hasDamagedTail } = this;
+    return () => void Object.assign(this, { storeGeneration, bootCount, distrusted, hasDamagedTail });
   }
 }

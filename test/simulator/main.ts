@@ -2,12 +2,12 @@
  * `npm run sim [name]`: runs seeds of a simulation on all cores, up to the first failure. It then searches for the few faults
  * that cause the failure, and prints the command that replays them.
  */
-import { faultsOf as attachmentFaults } from "./attachments/attachments-chaos.js";
+import { faultsOf as attachmentFaults } from "./derived-data/derived-data-chaos.js";
 import { faultsOf as logFaults } from "./chaos.js";
 import { describeFault, type Fault } from "./faults/faults.js";
 import { parseSeedArguments, replayCommand } from "./seeds/seed-arguments.js";
 import { SeedPool } from "./seeds/seed-pool.js";
-import { runAloud, runMany } from "./seeds/seed-range.js";
+import { runVerbose, runMany } from "./seeds/seed-range.js";
 import type { Simulation } from "./seeds/seed-run.js";
 import { shrinkFaults } from "./seeds/shrink.js";
 import { orUsage } from "./seeds/usage.js";
@@ -20,12 +20,12 @@ type FaultsOf = (run: { readonly seed: number; readonly without?: ReadonlySet<nu
 const SIMULATIONS: Record<Simulation, { readonly summary: string; readonly faultsOf?: FaultsOf }> = {
   log: { summary: "replication under crashes, network faults and disk faults", faultsOf: logFaults },
   transfers: { summary: "faults aimed at snapshot transfers", faultsOf: transferFaults },
-  attachments: { summary: "global indexes, a stream and expiry", faultsOf: attachmentFaults },
+  derived: { summary: "global indexes, a stream and expiry", faultsOf: attachmentFaults },
   transactions: { summary: "transactions with late and repeated steps", faultsOf: attachmentFaults },
   catalog: { summary: "a table is deleted and recreated while a node is away", faultsOf: attachmentFaults },
   topology: { summary: "membership changes under crashes and network faults" },
   move: { summary: "every fault at every step of a move; its seeds number these cases" },
-  founding: { summary: "bootstrap with nodes that are late, cut off or wiped" },
+  bootstrap: { summary: "bootstrap with nodes that are late, cut off or wiped" },
   cache: { summary: "the row cache under overlapping reads and writes" },
 };
 const NAMES = Object.keys(SIMULATIONS) as Simulation[];
@@ -57,7 +57,7 @@ try {
 }
 
 async function passes(simulation: Simulation): Promise<boolean> {
-  if (range.verbose || range.seeds === 1) return (await runAloud(simulation, range)) === undefined;
+  if (range.verbose || range.seeds === 1) return (await runVerbose(simulation, range)) === undefined;
   const seeds = simulation === "move" ? { ...range, from: 0, seeds: MOVE_FAULTS.length } : range;
   const failed = await runMany(simulation, seeds, pool);
   if (failed === undefined) return true;

@@ -8,7 +8,7 @@ import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import { ReplicationDriver } from "../../replication/replication-driver.js";
 import { DEFAULT_REPLICATION_SETTINGS, type ReplicationSettings } from "../../replication/settings.js";
 import { SystemMachine } from "../../replication/system-group/system-machine.js";
-import type { StoreMemory } from "../../cluster/store-memory.js";
+import type { PeerStoreTracker } from "../../cluster/peer-store-tracker.js";
 import { CachedStore } from "../../storage/cache/cached-store.js";
 import { StorageError, StoreOutdatedError } from "../../storage/errors.js";
 import { cacheBytesOf } from "../support/cache-budgets.js";
@@ -19,7 +19,7 @@ import { SimulatedDisk } from "./world/disk.js";
 import { SimulatedIdentity } from "./identity.js";
 import type { JournalDamage } from "./world/journal-damage.js";
 import { RegisterMachine } from "./world/register-machine.js";
-import { editionOn, openStores, storePeersOf } from "./store-questions.js";
+import { generationOn, openStores, storePeersOf } from "./store-questions.js";
 
 /** Poll interval for checking whether a store without a vote has been rebuilt. */
 const TRUST_MS = 1_000;
@@ -27,9 +27,9 @@ const COPIES_MAX = 3;
 
 /** A snapshot of the data directory, taken when the node started. */
 export interface DirectoryCopy {
-  readonly edition: number;
+  readonly generation: number;
   readonly disk: MemoryStore;
-  readonly putIdentityBack: () => void;
+  readonly restoreIdentity: () => void;
 }
 
 export class SimulatedNode {
@@ -44,7 +44,7 @@ export class SimulatedNode {
   #life = 0;
   #clock: SimulatedClock | undefined;
   #driver: ReplicationDriver | undefined;
-  #stores: StoreMemory | undefined;
+  #stores: PeerStoreTracker | undefined;
 
   constructor(cluster: SimulatedCluster, nodeId: NodeId, skew: Skew) {
     const { world, options } = cluster;
@@ -80,7 +80,7 @@ export class SimulatedNode {
   }
 
   /** The node's record of its peers' stores. Throws if the node is down. */
-  get stores(): StoreMemory {
+  get stores(): PeerStoreTracker {
     if (this.#stores === undefined) throw new Error(`${this.nodeId} is down`);
     return this.#stores;
   }
@@ -130,7 +130,7 @@ export class SimulatedNode {
     this.identity.begin();
     const budgetBytes = options.cacheBytes ?? cacheBytesOf(world.seed);
     const store = new CachedStore(this.disk.open(clock), { budgetBytes, layout: CACHED_KEYS });
-    let stores: StoreMemory;
+    let stores: PeerStoreTracker;
     try {
       stores = await openStores(this.#cluster, this, store, (error) => this.#failed(clock, error));
     } catch (error) {
@@ -144,10 +144,10 @@ export class SimulatedNode {
         if (!stores.isOutdated(this.#cluster.nodeOf(from).identity)) this.#driver?.onMessage(from, message);
       },
       onLink: (peer, up) => {
-        stores.heardNews(peer);
+        stores.markChanged(peer);
         this.#driver?.onLink(peer, up);
       },
-      afterMessage: () => options.observer?.turned(this),
+      afterMessage: () => options.observer?.messageHandled(this),
     });
     const layer = options.layer?.(this, { clock, transport });
     const driver = new ReplicationDriver({
@@ -220,8 +220,8 @@ export class SimulatedNode {
   }
 
   #copy(): void {
-    const edition = editionOn(this.disk);
-    this.copies.push({ edition, disk: this.disk.copy(), putIdentityBack: this.identity.copy() });
+    const generation = generationOn(this.disk);
+    this.copies.push({ generation, disk: this.disk.copy(), restoreIdentity: this.identity.copy() });
     if (this.copies.length > COPIES_MAX) this.copies.shift();
   }
 

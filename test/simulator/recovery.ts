@@ -120,7 +120,7 @@ export class Recovery {
   get #hints(): KeptHints[] {
     return this.#cluster.nodesUp.flatMap((node) =>
       [...node.driver.hints(), ...node.driver.standInHints()].map(([target, { entries }]) => ({
-        keeper: node.nodeId,
+        holder: node.nodeId,
         target,
         entries,
       })),
@@ -147,9 +147,9 @@ export class Recovery {
       const node = this.#cluster.nodes[nextInteger(random, this.#cluster.nodes.length)]!;
       const probe = async (what: string, work: Promise<boolean>): Promise<void> => {
         const sentMs = this.#world.nowMs;
-        const isAnswered = await this.#wait(work);
-        const answeredMs = isAnswered === true ? this.#world.nowMs : undefined;
-        probes.push({ what: `${what} of partition ${partition} at ${node.nodeId}`, sentMs, answeredMs });
+        const hasResponded = await this.#wait(work);
+        const repliedMs = hasResponded === true ? this.#world.nowMs : undefined;
+        probes.push({ what: `${what} of partition ${partition} at ${node.nodeId}`, sentMs, repliedMs });
       };
       await probe("a write", this.#clients.probeWrite(random, node, partition));
       await probe("a strong read", this.#clients.probeRead(node, partition));

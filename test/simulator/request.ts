@@ -10,7 +10,7 @@ import type { World } from "./world/world.js";
 
 const PATIENCE_MS = 500;
 
-export type Ending =
+export type RequestOutcome =
   | { readonly kind: "ok"; readonly result: Uint8Array }
   /** The request had no effect and never will. */
   | { readonly kind: "failed" }
@@ -22,29 +22,29 @@ export function request(
   world: World,
   node: SimulatedNode,
   call: (partitions: Partitions & CachedPartitions) => Promise<Uint8Array>,
-): Promise<Ending> {
+): Promise<RequestOutcome> {
   const { clock, requestTimeoutMs } = node;
-  const answered = new Promise<Ending>((resolve) => {
+  const replied = new Promise<RequestOutcome>((resolve) => {
     clock.deliver(() => {
       call(node.driver).then(
         (result) => resolve({ kind: "ok", result }),
         (error: unknown) => {
-          if (error instanceof CoveyError) resolve(endingOf(error));
+          if (error instanceof CoveyError) resolve(outcomeOf(error));
           else world.fail(error);
         },
       );
     });
   });
-  const unanswered = new Promise<Ending>((resolve) => {
-    const giveUp = (): void => resolve({ kind: "unknown" });
-    const cancel = world.after(requestTimeoutMs + PATIENCE_MS, giveUp);
-    void clock.ended.then(giveUp);
-    void answered.then(cancel);
+  const timedOut = new Promise<RequestOutcome>((resolve) => {
+    const settleOtherAttempt = (): void => resolve({ kind: "unknown" });
+    const cancel = world.after(requestTimeoutMs + PATIENCE_MS, settleOtherAttempt);
+    void clock.ended.then(settleOtherAttempt);
+    void replied.then(cancel);
   });
-  return Promise.race([answered, unanswered]);
+  return Promise.race([replied, timedOut]);
 }
 
-function endingOf(error: CoveyError): Ending {
+function outcomeOf(error: CoveyError): RequestOutcome {
   if (error.code === "IdempotentParameterMismatchException") return { kind: "mismatch" };
   return { kind: error.outcome === "none" ? "failed" : "unknown" };
 }

@@ -26,7 +26,7 @@ const SHORT_WINDOWS = { requestTimeoutMs: 1_000, operationWindowMs: 6_000, arriv
 const FEW_OPERATIONS = 200;
 
 const SCRUB_MS = 1_500;
-const SCRUB_ANSWER_MS = 4_000;
+const SCRUB_REPLY_MS = 4_000;
 
 export function drawShape(random: Random): Shape {
   const chance = (probability: number): boolean => random.next() < probability;
@@ -60,7 +60,7 @@ export function drawShape(random: Random): Shape {
       hintBytesMax: flipsBits ? 64_000_000 : chance(0.6) ? 2_000 : chance(0.5) ? 12_000 : 64_000_000,
       chunkBytesMax: chance(0.5) ? 500 : 512 * 1024,
       scrubIntervalMs: SCRUB_MS,
-      scrubAnswerMs: SCRUB_ANSWER_MS,
+      scrubReplyTimeoutMs: SCRUB_REPLY_MS,
       handOverAfterMs: chance(0.5) ? 1_500 : 15_000,
       requestTimeoutMs: 4_000,
       standInAfterMs: chance(0.7) ? 200 : 60_000,

@@ -1,38 +1,38 @@
 /** Runs a real node's check for a missing or outdated store, with a simplified network. */
-import { StoreMemory, type AskStore, type StorePeer } from "../../cluster/store-memory.js";
-import { admitStore } from "../../storage/directory/store-keeper.js";
-import { decodeEdition, EDITION_KEY } from "../../storage/directory/store-edition.js";
+import { PeerStoreTracker, type AskStore, type StorePeer } from "../../cluster/peer-store-tracker.js";
+import { admitStore } from "../../storage/directory/store-admission.js";
+import { decodeGeneration, GENERATION_KEY } from "../../storage/directory/store-generation.js";
 import type { Store } from "../../storage/store.js";
 import type { SimulatedCluster } from "./cluster.js";
 import type { SimulatedDisk } from "./world/disk.js";
 import type { SimulatedNode } from "./node.js";
 
 const CONSULT_MS = 2_000;
-const ANSWER_MS = 2;
+const REPLY_MS = 2;
 
 /**
- * Opens the node's `StoreMemory` and consults its peers. Resolves once the node knows whether its replicas may vote.
+ * Opens the node's `PeerStoreTracker` and consults its peers. Resolves once the node knows whether its replicas may vote.
  */
 export async function openStores(
   cluster: SimulatedCluster,
   node: SimulatedNode,
   store: Store,
   fail: (error: unknown) => void,
-): Promise<StoreMemory> {
-  const { clock, identity: keeper } = node;
+): Promise<PeerStoreTracker> {
+  const { clock, identity: generationRecord } = node;
   const ask: AskStore = async ({ nodeId }) => {
     const peer = cluster.nodeOf(nodeId);
     if (!peer.isRunning || cluster.network.isCut(node.nodeId, nodeId)) return "unreachable";
-    const report = peer.isUp ? peer.stores.report(keeper.storeId) : "later";
-    await clock.sleep(ANSWER_MS);
+    const report = peer.isUp ? peer.stores.report(generationRecord.storeId) : "later";
+    await clock.sleep(REPLY_MS);
     return report;
   };
   const tell = ({ nodeId }: StorePeer): void => {
     const peer = cluster.nodeOf(nodeId);
-    if (peer.isUp && !cluster.network.isCut(node.nodeId, nodeId)) peer.stores.heardNews(node.nodeId);
+    if (peer.isUp && !cluster.network.isCut(node.nodeId, nodeId)) peer.stores.markChanged(node.nodeId);
   };
-  await admitStore(store, keeper);
-  const stores = await StoreMemory.open({ store, keeper, clock, ask, tell, fail });
+  await admitStore(store, generationRecord);
+  const stores = await PeerStoreTracker.open({ store, generationRecord, clock, ask, tell, fail });
   await stores.consult(storePeersOf(cluster, node), CONSULT_MS);
   return stores;
 }
@@ -43,8 +43,8 @@ export function storePeersOf(cluster: SimulatedCluster, self: SimulatedNode): St
 }
 
 /** Returns the generation of the store on a disk, or 0 if there is no store. */
-export function editionOn(disk: SimulatedDisk): number {
-  const range = { gte: EDITION_KEY, lt: Uint8Array.of(...EDITION_KEY, 0), limit: 1 };
+export function generationOn(disk: SimulatedDisk): number {
+  const range = { gte: GENERATION_KEY, lt: Uint8Array.of(...GENERATION_KEY, 0), limit: 1 };
   const [row] = disk.rowsNow(disk.nodeFamily, range);
-  return row === undefined ? 0 : decodeEdition(row.value).edition;
+  return row === undefined ? 0 : decodeGeneration(row.value).generation;
 }

@@ -86,7 +86,7 @@ export class Watch implements ClusterObserver {
     }
   }
 
-  turned(node: SimulatedNode): void {
+  messageHandled(node: SimulatedNode): void {
     if (!node.isUp) return;
     this.guard(() => {
       for (const { partition, consensus } of node.driver.replicas())

@@ -20,7 +20,7 @@ import {
   readCached,
   type RegisterCommand,
 } from "./world/register-machine.js";
-import { request, type Ending } from "./request.js";
+import { request, type RequestOutcome } from "./request.js";
 import type { Clients } from "./recovery.js";
 import type { World } from "./world/world.js";
 
@@ -33,7 +33,7 @@ const BURST = 16;
  * forwards if it still lacks a write that its node acknowledged. A forwarded read may reach a replica that is behind
  * the one that served the previous read.
  */
-export const PASSED_ON_MS = 10;
+export const READ_FORWARD_MS = 10;
 /** Maximum delay before a client repeats a successful operation. */
 const LATE_MS = 6_000;
 /** Maximum number of retries after an unknown outcome. */
@@ -166,7 +166,7 @@ export class Workload implements Clients {
     const calledMs = this.#world.nowMs;
     const operationId = `op.${++this.#nextOperation}`;
     let attempts = 0;
-    const send = async (to: SimulatedNode, sent: RegisterCommand): Promise<Ending> => {
+    const send = async (to: SimulatedNode, sent: RegisterCommand): Promise<RequestOutcome> => {
       const retry = ++attempts > 1;
       const server = `${to.nodeId}, life ${to.life}`;
       const end = await request(this.#world, to, (partitions) =>
@@ -213,7 +213,7 @@ export class Workload implements Clients {
     operationId: string,
     command: RegisterCommand,
     first: Uint8Array,
-    send: (to: SimulatedNode, sent: RegisterCommand) => Promise<Ending>,
+    send: (to: SimulatedNode, sent: RegisterCommand) => Promise<RequestOutcome>,
   ): Promise<void> {
     const samePayload = random.next() < 0.7;
     const node = this.#anyNode(random);
@@ -264,19 +264,19 @@ export class Workload implements Clients {
   async #readEventual(node: SimulatedNode, partition: number, key: string): Promise<void> {
     // A non-voter, or a replica without its data, forwards each read to a different replica, so its reads need not be
     // monotonic.
-    const answersItself = (): boolean =>
+    const servesLocally = (): boolean =>
       node.isUp &&
       isVoter(node.driver.configurationOf(partition), node.nodeId) &&
       node.driver.replicaOf(partition)?.consensus.canVote === true;
-    const before = answersItself();
+    const before = servesLocally();
     const calledMs = this.#world.nowMs;
     const reader = `${node.nodeId}, life ${node.life}`;
     const floor = this.#monotonic.floor(reader, key);
     const least = this.#ownWrites.least(reader, key);
     const values = await this.#read(node, partition, [key], "eventual");
     if (values !== undefined) this.#ownWrites.shown(reader, key, values[0]!, least);
-    const isQuick = this.#world.nowMs - calledMs < PASSED_ON_MS;
-    if (values !== undefined && before && answersItself() && isQuick)
+    const isQuick = this.#world.nowMs - calledMs < READ_FORWARD_MS;
+    if (values !== undefined && before && servesLocally() && isQuick)
       this.#monotonic.shown(reader, key, values[0]!, floor);
   }
 

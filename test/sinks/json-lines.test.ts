@@ -74,7 +74,7 @@ describe("JSON lines in a bucket", () => {
   });
 
   it("are tried again when the store refuses them", async () => {
-    receiver.answer = () => ({ status: 403, body: "AccessDenied" });
+    receiver.respond = () => ({ status: 403, body: "AccessDenied" });
     await expect(sink().deliver(RECORDS, NEVER)).rejects.toThrow("returned status 403: AccessDenied");
   });
 });

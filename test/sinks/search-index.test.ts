@@ -79,7 +79,7 @@ describe("a search index", () => {
     });
     try {
       for (const body of ["", "<html>Log in</html>", "{}", "null", '{"errors":false,"items":[]}']) {
-        receiver.answer = () => ({ status: 200, body });
+        receiver.respond = () => ({ status: 200, body });
         await expect(astray.deliver([recordOf("a", 1)], NEVER)).rejects.toThrow(
           `${receiver.url} did not respond like a search index: ${body}`,
         );
@@ -98,8 +98,8 @@ describe("what a search index is sent", () => {
   });
 
   it("has greater versions for later changes, also after an unsafe recovery, within 63 bits", () => {
-    const sequence = (era: number, index: number) =>
-      `1${String(era).padStart(10, "0")}${String(index).padStart(15, "0")}000`;
+    const sequence = (recoveryEpoch: number, index: number) =>
+      `1${String(recoveryEpoch).padStart(10, "0")}${String(index).padStart(15, "0")}000`;
     const versions = [sequence(0, 9), sequence(0, 10), sequence(3, 1), sequence(1_000_000, 2 ** 42)].map(
       versionOf,
     );

@@ -73,7 +73,7 @@ describe("a sink's worker", () => {
     const deliver = (records: readonly StreamRecord[]) =>
       Promise.resolve(records.map((record) => ({ record, reason: "no" })));
     const worker = await start(sink({ deliver }), { onRefused: (count) => reasons.push(count) });
-    await expect.poll(() => worker.figures().refused, PATIENT).toBe(3);
+    await expect.poll(() => worker.stats().refused, PATIENT).toBe(3);
     expect(reasons.reduce((sum, count) => sum + count, 0)).toBe(3);
     const { items } = await client.scan({ tableName: "sink-dead-letters" });
     expect(items!.map(({ reason }) => reason)).toEqual(["no", "no", "no"]);
@@ -82,7 +82,7 @@ describe("a sink's worker", () => {
     // Simulate an operator clearing the dead letters.
     await cluster.node.run("DeleteTable", { TableName: "sink-dead-letters" });
     await cluster.write(3, 1, 2);
-    await expect.poll(() => worker.figures().refused, PATIENT).toBe(6);
+    await expect.poll(() => worker.stats().refused, PATIENT).toBe(6);
     expect((await client.scan({ tableName: "sink-dead-letters" })).items).toHaveLength(3);
   }, 60_000);
 
@@ -97,7 +97,7 @@ describe("a sink's worker", () => {
     const ended = worker.ended.then(() => (hasEnded = true));
     const StreamSpecification = { StreamEnabled: false };
     await cluster.node.run("UpdateTable", { TableName: "Things", StreamSpecification });
-    await cluster.node.adoptAttachments("Things");
+    await cluster.node.adoptDerivedData("Things");
     await sleep(1_000);
     expect(hasEnded).toBe(false);
     isDown = false;
@@ -124,7 +124,7 @@ describe("a sink's worker", () => {
     const worker = await start({ ...made, deliver });
     // Other items in the bad record's shard are blocked behind it.
     await expect.poll(() => seen.byItem.size, PATIENT).toBeGreaterThan(5);
-    expect(worker.figures().delivered).toBeLessThan(20);
+    expect(worker.stats().delivered).toBeLessThan(20);
   }, 60_000);
 
   it("does not start without a stream that has what the sink needs", async () => {

@@ -90,7 +90,7 @@ describe("a webhook", () => {
 
   it("refuses one record without holding up the others", async () => {
     const taken = new Set<string>();
-    receiver.answer = (request) => {
+    receiver.respond = (request) => {
       const ids = idsIn(request);
       if (ids.includes("a-3")) return { status: 422, body: "cannot handle 3" };
       for (const id of ids) taken.add(id);
@@ -104,14 +104,14 @@ describe("a webhook", () => {
   });
 
   it("spends a few seconds on a delivery of which all is refused", async () => {
-    receiver.answer = () => ({ status: 400 });
+    receiver.respond = () => ({ status: 400 });
     const records = Array.from({ length: 8 }, (_, i) => recordOf("a", i));
     expect((await webhook().deliver(records, NEVER)).map(({ record }) => record)).toEqual(records);
     expect(clock.pausesMs).toEqual([500, 1_000, 2_000]);
   });
 
   it("does not count a redirect as delivered", async () => {
-    receiver.answer = ({ path }) =>
+    receiver.respond = ({ path }) =>
       path === "/login" ? { status: 200 } : { status: 302, headers: { location: "/login" } };
     const delivery = webhook().deliver([recordOf("a", 1)], NEVER);
     await expect(delivery).rejects.toThrow(`returned status 302, a redirect to ${receiver.url}`);
@@ -120,7 +120,7 @@ describe("a webhook", () => {
 
   it("is tried again by its worker while it is busy, away or locked", async () => {
     for (const status of [401, 429, 500, 503]) {
-      receiver.answer = () => ({ status });
+      receiver.respond = () => ({ status });
       await expect(webhook().deliver([recordOf("a", 1)], NEVER)).rejects.toThrow(`returned status ${status}`);
     }
     const nowhere = webhook({ url: "http://127.0.0.1:1" });
@@ -134,7 +134,7 @@ describe("a webhook", () => {
     beforeEach(() => {
       accepted.length = 0;
       isDown = false;
-      receiver.answer = (request) => {
+      receiver.respond = (request) => {
         const ids = idsIn(request);
         if (isDown || ids.includes("a-3")) return { status: 500, body: "oops" };
         accepted.push(...ids);
@@ -185,7 +185,7 @@ describe("a webhook", () => {
   );
 
   it("is given up when the worker stops", async () => {
-    receiver.answer = () => ({ status: 400 });
+    receiver.respond = () => ({ status: 400 });
     const abort = new AbortController();
     clock = new SystemClock() as ImpatientClock;
     const delivery = webhook().deliver([recordOf("a", 1)], abort.signal);

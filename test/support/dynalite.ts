@@ -14,14 +14,14 @@ const WRITES: readonly string[] = ["PutItem", "UpdateItem", "DeleteItem"];
 const WITH_TABLE =
   /^\d+ validation error|part of the key|does not match the schema|update expression|in the item$|Number \w+flow|Type mismatch/;
 
-export function currentWording(operation: string, answer: OracleAnswer): OracleAnswer {
-  if (answer.ok || answer.code !== "ValidationException" || !WRITES.includes(operation)) return answer;
-  if (WITH_TABLE.test(answer.message)) return answer;
-  return { ...answer, message: `1 validation error detected: ${answer.message}` };
+export function currentWording(operation: string, response: OracleResponse): OracleResponse {
+  if (response.ok || response.code !== "ValidationException" || !WRITES.includes(operation)) return response;
+  if (WITH_TABLE.test(response.message)) return response;
+  return { ...response, message: `1 validation error detected: ${response.message}` };
 }
 
 /** dynalite's response: either a body, or an error code and message. */
-export type OracleAnswer =
+export type OracleResponse =
   | { readonly ok: true; readonly body: unknown }
   | { readonly ok: false; readonly code: string; readonly message: string };
 
@@ -40,7 +40,7 @@ export class DynaliteOracle {
     );
   }
 
-  async run(operation: string, input: unknown): Promise<OracleAnswer> {
+  async run(operation: string, input: unknown): Promise<OracleResponse> {
     const response = await fetch(this.#url, {
       method: "POST",
       headers: {

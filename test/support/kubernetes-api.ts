@@ -60,7 +60,7 @@ export class KubernetesApi {
   private constructor(set: StatefulSetOptions) {
     this.#set = set;
     this.replicas = set.replicas;
-    this.#server = createServer((request, response) => void this.#answer(request, response));
+    this.#server = createServer((request, response) => void this.#respond(request, response));
   }
 
   static async start(set: StatefulSetOptions): Promise<KubernetesApi> {
@@ -85,7 +85,7 @@ export class KubernetesApi {
     this.onScale(replicas);
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     let [status, body]: [number, object] = [200, {}];
     try {
       const written = request.method === "GET" ? undefined : ((await json(request)) as Written);

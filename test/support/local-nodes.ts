@@ -35,7 +35,7 @@ export interface LocalNodesOptions {
   /** Number of nodes. Defaults to 3. */
   readonly count?: number;
   /** Number of bootstrap nodes, which start immediately. The rest join when they are started. Defaults to all. */
-  readonly founders?: number;
+  readonly initialMembers?: number;
   /**
    * By default, nodes have only a cluster secret, as with `npm start`. `none` omits it, and `full` adds TLS and
    * signature verification.
@@ -84,11 +84,11 @@ export class LocalNodes {
   static async prepare(options: LocalNodesOptions): Promise<LocalNodes> {
     const directory = mkdtempSync(join(tmpdir(), "covey-nodes-"));
     try {
-      const { count = 3, founders = count, disk } = options;
+      const { count = 3, initialMembers = count, disk } = options;
       const secretFile = options.security === "none" ? undefined : join(directory, SECRET_FILE_NAME);
       if (secretFile !== undefined) await ensureSecretFile(secretFile);
       const security = { secretFile, isSecure: options.security === "full" };
-      const plans = planNodes(await freePlacement(directory, count), count, founders).map((plan) => ({
+      const plans = planNodes(await freePlacement(directory, count), count, initialMembers).map((plan) => ({
         ...plan,
         ...security,
       }));
@@ -226,9 +226,9 @@ export class LocalNodes {
 
   /** Starts all bootstrap nodes, which must be stopped, and resolves when they are ready. */
   async startAll(): Promise<void> {
-    const founders = this.#plans.flatMap(({ expect }, i) => (expect > 0 ? [i] : []));
-    for (const i of founders) this.launch(i);
-    await Promise.all(founders.map((i) => this.untilReady(i)));
+    const initialMembers = this.#plans.flatMap(({ expect }, i) => (expect > 0 ? [i] : []));
+    for (const i of initialMembers) this.launch(i);
+    await Promise.all(initialMembers.map((i) => this.untilReady(i)));
   }
 
   /** Signals node `i` and waits for it to exit. Resolves to a description such as "exit code 0" or "signal SIGKILL". */

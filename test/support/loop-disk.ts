@@ -74,10 +74,10 @@ export class LoopDisk {
    * exited process's files.
    */
   async restorePower(): Promise<void> {
-    await patiently(() => run("umount", this.path));
+    await retryWhileBusy(() => run("umount", this.path));
     // A process that is starting or exiting may still hold the mount in its own namespace. Until it lets go, mounting
     // would return the old file system, on which every call fails.
-    await patiently(() => {
+    await retryWhileBusy(() => {
       const user = execFileSync("losetup", ["--associated", this.#image], { encoding: "utf8" });
       if (user !== "") throw new Error(`${this.path} is still busy: ${user}`);
     });
@@ -127,7 +127,7 @@ export class LoopDisk {
 }
 
 /** Retries `task` while it fails with a "busy" error. */
-async function patiently(task: () => void): Promise<void> {
+async function retryWhileBusy(task: () => void): Promise<void> {
   for (let tries = 1; ; tries++) {
     try {
       task();

@@ -45,8 +45,8 @@ export function alice(statements: object[], more: Partial<Principal> = {}): Call
 export function asAlice(...statements: object[]): RequestContext {
   const caller = alice(statements);
   return {
-    authorize(need) {
-      const refusal = refusalOf(caller, need, 0);
+    authorize(permission) {
+      const refusal = refusalOf(caller, permission, 0);
       if (refusal !== undefined) throw new CoveyError("AccessDeniedException", refusal);
     },
   };

@@ -9,7 +9,7 @@ export interface Received {
   readonly body: Buffer;
 }
 
-export interface Answer {
+export interface CannedResponse {
   readonly status: number;
   readonly body?: string;
   readonly headers?: Readonly<Record<string, string>>;
@@ -17,7 +17,7 @@ export interface Answer {
 
 export class Receiver {
   readonly requests: Received[] = [];
-  answer: (request: Received) => Answer = () => ({ status: 200 });
+  respond: (request: Received) => CannedResponse = () => ({ status: 200 });
   readonly #server = createServer((request, response) => {
     const chunks: Buffer[] = [];
     request.on("data", (chunk: Buffer) => chunks.push(chunk));
@@ -25,8 +25,8 @@ export class Receiver {
       const { method = "", url = "", headers } = request;
       const received = { method, path: url, headers, body: Buffer.concat(chunks) };
       this.requests.push(received);
-      const { status, body = "", headers: answered = {} } = this.answer(received);
-      response.writeHead(status, answered).end(body);
+      const { status, body = "", headers: responseHeaders = {} } = this.respond(received);
+      response.writeHead(status, responseHeaders).end(body);
     });
   });
 

@@ -19,7 +19,7 @@ import {
   UpdateTableCommand,
   type DynamoDBClient,
 } from "@aws-sdk/client-dynamodb";
-import { changeGlobalIndex, attachmentsOf, withAttachments } from "../../database/tables/attachments.js";
+import { changeGlobalIndex, derivedDataOf, withDerivedData } from "../../database/tables/derived-data.js";
 import { sdkClient } from "../clients/endpoint.js";
 import { Endpoint } from "../node/http/endpoint.js";
 import { SingleNode } from "./single-node.js";
@@ -91,9 +91,9 @@ export class SdkNode {
   /** Changes a global index's definition, as the background task that builds and deletes indexes would. */
   async changeIndex(tableName: string, indexName: string, change: object): Promise<void> {
     await this.node.tables.change(tableName, ({ table }) => {
-      const attachments = attachmentsOf(table);
-      const { id } = attachments.globalIndexes.find(({ name }) => name === indexName)!;
-      return withAttachments(table, changeGlobalIndex(attachments, id, change));
+      const derived = derivedDataOf(table);
+      const { id } = derived.globalIndexes.find(({ name }) => name === indexName)!;
+      return withDerivedData(table, changeGlobalIndex(derived, id, change));
     });
   }
 }

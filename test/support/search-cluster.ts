@@ -2,7 +2,7 @@
  * A fake Elasticsearch or OpenSearch server. It supports `_bulk` with external versions, and a `_search` that returns
  * all documents.
  */
-import { Receiver, type Answer } from "./receiver.js";
+import { Receiver, type CannedResponse } from "./receiver.js";
 
 interface Document {
   readonly version: number;
@@ -35,7 +35,7 @@ export class SearchCluster {
   readonly #receiver = new Receiver();
 
   constructor() {
-    this.#receiver.answer = ({ path, body }) => this.#answer(path, body);
+    this.#receiver.respond = ({ path, body }) => this.#respond(path, body);
   }
 
   get url(): string {
@@ -61,7 +61,7 @@ export class SearchCluster {
     return found;
   }
 
-  #answer(path: string, body: Buffer): Answer {
+  #respond(path: string, body: Buffer): CannedResponse {
     this.requestCount++;
     const [, index] = /^\/([^/]+)\/_search/.exec(path) ?? [];
     if (index !== undefined) {

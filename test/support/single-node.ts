@@ -18,13 +18,13 @@ import {
   positionBytesOfOutboxKey,
   rowKeyOfOutboxKey,
   tokenOfGlobalIndexKey,
-} from "../../database/records/attachment-key.js";
+} from "../../database/records/derived-key.js";
 import { CoveyError } from "../../core/errors.js";
 import { SeededRandom } from "../../core/random.js";
-import { attachmentListOf } from "../../database/replica/attachment-list.js";
+import { derivedListOf } from "../../database/replica/derived-list.js";
 import { CACHED_KEYS } from "../../database/records/cached-keys.js";
 import { statisticsKey } from "../../database/records/record-key.js";
-import { withAttachmentList } from "../../database/records/table-statistics-record.js";
+import { withDerivedList } from "../../database/records/table-statistics-record.js";
 import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
 import type { RequestContext } from "../../database/database.js";
 import type { FeedDriver } from "../../database/jobs/feed/feed-driver.js";
@@ -144,7 +144,7 @@ export class LocalSystemGroup implements SystemGroup {
     const values = await this.#store.getMany(0, write.keys);
     const evaluation = write.evaluate({
       values,
-      position: { era: 0, index: this.version + 1 },
+      position: { recoveryEpoch: 0, index: this.version + 1 },
       agreedMs: () => undefined,
       lockOf: () => undefined,
     });
@@ -326,7 +326,7 @@ export class LocalPartitions implements Partitions, Replicas {
     }
     const write = this.#machine.decodeWrite(command);
     const values = await this.#store.getMany(partition, write.keys);
-    const position = { era: 0, index: ++this.#index };
+    const position = { recoveryEpoch: 0, index: ++this.#index };
     const view = this.#views[partition]!;
     const evaluation = write.evaluate({
       values,
@@ -427,8 +427,8 @@ export class SingleNode {
 
   /** Runs an operation and parses its response. The input goes through a JSON round trip, like a real request. */
   async run(operation: string, input: unknown, context: RequestContext = {}): Promise<Json> {
-    const answer = await this.database.execute(operation, JSON.parse(JSON.stringify(input)), context);
-    return JSON.parse(Buffer.from(answer).toString("utf8"));
+    const response = await this.database.execute(operation, JSON.parse(JSON.stringify(input)), context);
+    return JSON.parse(Buffer.from(response).toString("utf8"));
   }
 
   /** Drains all outboxes, so that the global indexes reflect every write so far. */
@@ -461,10 +461,10 @@ export class SingleNode {
   }
 
   /** Makes all partitions adopt the table's current indexes, stream and TTL setting. */
-  async adoptAttachments(tableName: string): Promise<void> {
+  async adoptDerivedData(tableName: string): Promise<void> {
     const table = this.tables.usable(tableName);
     await this.partitions.rewrite(statisticsKey(table.id), (record) =>
-      withAttachmentList(record, attachmentListOf(table)),
+      withDerivedList(record, derivedListOf(table)),
     );
   }
 

@@ -88,7 +88,7 @@ export class TransactionClients {
       const dice = random.next();
       if (dice < 0.4) await this.#transact(random, keys);
       else if (dice < 0.5) await this.#writeOne(random, keys[0]!);
-      else if (dice < 0.75) await this.#readTogether(random, keys.slice(0, 2 + nextInteger(random, 2)));
+      else if (dice < 0.75) await this.#readSnapshot(random, keys.slice(0, 2 + nextInteger(random, 2)));
       else if (dice < 0.9) await this.#get(random, keys[0]!);
       else await this.#query(random, this.#firstList(keys));
       await this.#options.sleep(nextBetween(random, 1, this.#options.pauseMsMax));
@@ -103,7 +103,7 @@ export class TransactionClients {
 
   /** Reads all items and checks the history. Call it after all clients have finished. Throws InvariantViolation. */
   async check(random: Random): Promise<void> {
-    while (!(await this.#readTogether(random, [...this.#lists, ...this.#registers])))
+    while (!(await this.#readSnapshot(random, [...this.#lists, ...this.#registers])))
       await this.#options.sleep(100);
     const lists = this.#history.at(-1)!.steps.filter((step) => step.kind === "readList");
     checkStrictlySerializable(this.#history, new Map(lists.map(({ key, names }) => [key, names])));
@@ -185,7 +185,7 @@ export class TransactionClients {
     return reply.end;
   }
 
-  async #readTogether(random: Random, keys: readonly string[]): Promise<boolean> {
+  async #readSnapshot(random: Random, keys: readonly string[]): Promise<boolean> {
     const input = { TransactItems: keys.map((key) => ({ Get: this.#target(key) })) };
     const isRead = await this.#read(random, keys, { operation: "TransactGetItems", input });
     if (isRead) this.counts.transactions++;

@@ -11,7 +11,7 @@ import { authorized, target, type Call, type ActionResult } from "../action.js";
 import { checkQuota, IamError } from "../iam-error.js";
 import { entityPage } from "../paging.js";
 import type { XmlMembers } from "../xml.js";
-import { requestedTags, tagNeed } from "./tags.js";
+import { requestedTags, tagPermission } from "./tags.js";
 
 const KINDS = {
   User: { idPrefix: "AIDA", plural: "Users", countMax: 5_000 },
@@ -30,10 +30,10 @@ export function newEntity<K extends Kind>(call: Call, kind: K): EntityBase & { r
   const path = call.parameters.optional("Path") ?? "/";
   const tags = kind === "Group" ? [] : requestedTags(call, kind);
   const entity = { kind, id: newIamId(idPrefix, ID_LENGTH), name, path, createdAtMs: call.nowMs, tags };
-  call.authorize(call.account.arnOf(entity), tagNeed(tags));
+  call.authorize(call.account.arnOf(entity), tagPermission(tags));
   // Tags can grant access, so they need their own permission.
   if (tags.length > 0)
-    call.authorize(call.account.arnOf(entity), { ...tagNeed(tags), action: `iam:Tag${kind}` });
+    call.authorize(call.account.arnOf(entity), { ...tagPermission(tags), action: `iam:Tag${kind}` });
   refuseTakenName(call, entity);
   checkQuota(`${plural}PerAccount`, call.account.all(kind).length + 1, countMax);
   return entity;

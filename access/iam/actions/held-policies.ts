@@ -56,7 +56,7 @@ export function inlinePolicyActions(kind: HolderKind): Actions {
   };
 }
 
-export function attachmentActions(kind: HolderKind): Actions {
+export function attachedPolicyActions(kind: HolderKind): Actions {
   return {
     [`Attach${kind}Policy`](call: Call) {
       const [holder, policy] = holderAndPolicy(call, kind);

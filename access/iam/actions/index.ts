@@ -3,7 +3,7 @@ import type { Action } from "../action.js";
 import { absentFeatureActions } from "./absent-features.js";
 import { assumeRole } from "./assume-role.js";
 import { groupActions } from "./groups.js";
-import { attachmentActions, inlinePolicyActions } from "./held-policies.js";
+import { attachedPolicyActions, inlinePolicyActions } from "./held-policies.js";
 import { managedPolicyActions } from "./managed-policies.js";
 import { roleActions } from "./roles.js";
 import { tagActions } from "./tags.js";
@@ -19,7 +19,7 @@ export const ACTIONS: ReadonlyMap<string, Action> = new Map(
     roleActions,
     managedPolicyActions,
     ...HOLDERS.map(inlinePolicyActions),
-    ...HOLDERS.map(attachmentActions),
+    ...HOLDERS.map(attachedPolicyActions),
     ...TAGGED.map(tagActions),
     absentFeatureActions,
     { AssumeRole: assumeRole },

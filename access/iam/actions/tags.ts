@@ -1,5 +1,5 @@
 import type { Entity, Kind, Tag } from "../../identities/entity.js";
-import type { Need } from "../../need.js";
+import type { Permission } from "../../permission.js";
 import { target, type Actions, type Call } from "../action.js";
 import { checkQuota, IamError } from "../iam-error.js";
 import { page } from "../paging.js";
@@ -13,7 +13,7 @@ export function tagActions(kind: "User" | "Role" | "Policy"): Actions {
   return {
     [`Tag${kind}`](call: Call) {
       const added = requestedTags(call, kind);
-      const entity = target(call, kind, tagNeed(added));
+      const entity = target(call, kind, tagPermission(added));
       const tags = [...without(entity.tags, keysOf(added)), ...added];
       checkQuota(`TagsPer${kind}`, tags.length, TAGS_MAX);
       return { put: { ...entity, tags } };
@@ -49,7 +49,7 @@ export function requestedTags({ parameters }: Call, kind: Kind): Tag[] {
   return tags;
 }
 
-export function tagNeed(tags: readonly Tag[]): Partial<Need> {
+export function tagPermission(tags: readonly Tag[]): Partial<Permission> {
   return tags.length === 0 ? {} : { requestTags: () => new Map(tags) };
 }
 

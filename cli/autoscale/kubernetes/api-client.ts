@@ -48,7 +48,7 @@ export class ApiClient {
     const { url, tokenFile, caFile } = this.#server;
     const what = `${method} ${path}`;
     let response: IncomingMessage;
-    let answer: string;
+    let result: string;
     try {
       const token = tokenFile === undefined ? undefined : (await readFile(tokenFile, "utf8")).trim();
       const ca = caFile === undefined ? undefined : await readFile(caFile);
@@ -72,31 +72,31 @@ export class ApiClient {
         };
         send(new URL(path, url), options, resolve).on("error", reject).end(payload);
       });
-      answer = await text(response);
+      result = await text(response);
     } catch (cause) {
       throw new ApiError(0, `no reply from the API server to ${what}: ${(cause as Error).message}`, {
         cause,
       });
     }
     const status = response.statusCode!;
-    if (status >= 300) throw new ApiError(status, `${what}: ${status} ${messageOf(answer)}`);
-    return parse(answer, what);
+    if (status >= 300) throw new ApiError(status, `${what}: ${status} ${messageOf(result)}`);
+    return parse(result, what);
   }
 }
 
-function parse(answer: string, what: string): unknown {
+function parse(response: string, what: string): unknown {
   try {
-    return JSON.parse(answer);
+    return JSON.parse(response);
   } catch (cause) {
     throw new ApiError(0, `${what}: the reply is not JSON`, { cause });
   }
 }
 
 /** Kubernetes errors are Status objects, but a proxy in between may send anything. */
-function messageOf(answer: string): string {
+function messageOf(response: string): string {
   try {
-    return String((JSON.parse(answer) as { message?: unknown }).message);
+    return String((JSON.parse(response) as { message?: unknown }).message);
   } catch {
-    return answer.slice(0, 200);
+    return response.slice(0, 200);
   }
 }

@@ -1,6 +1,6 @@
 /** Discovers the Kubernetes API settings from inside a pod. */
 import { existsSync, readFileSync } from "node:fs";
-import { CommandError } from "../../surroundings.js";
+import { CommandError } from "../../command-context.js";
 import type { ApiServer } from "./api-client.js";
 
 /** Mount point of the pod's service account credentials. */

@@ -21,7 +21,7 @@ export interface Member {
 export interface Cluster {
   readonly members: readonly Member[];
   /** Members that are not pods of the StatefulSet. */
-  readonly strangers: readonly string[];
+  readonly unmanaged: readonly string[];
   readonly replicationFactor: number;
   readonly isMoving: boolean;
   /** Number of replica groups that have lost their majority. */
@@ -61,10 +61,10 @@ const HEADROOM = 0.8;
 export function decide(cluster: Cluster, pods: Pods, load: Load, limits: Limits): Decision {
   return (
     stopped(pods) ??
-    strayed(cluster, pods) ??
+    restoreScaledAway(cluster, pods) ??
     removed(cluster, pods) ??
     obstacle(cluster, pods, limits) ??
-    shareless(cluster) ??
+    rebalanceIfEmpty(cluster) ??
     starting(cluster, pods, load, limits) ??
     resize(cluster, pods, load, limits)
   );
@@ -109,7 +109,7 @@ function stopped({ replicas }: Pods): Decision | undefined {
 }
 
 /** Restores members that were scaled away without a decommission, because only they have their latest data. */
-function strayed({ members }: Cluster, { replicas, firstOrdinal }: Pods): Decision | undefined {
+function restoreScaledAway({ members }: Cluster, { replicas, firstOrdinal }: Pods): Decision | undefined {
   const needed = members.filter(({ isFenced }) => !isFenced).map(({ ordinal }) => ordinal);
   const highest = Math.max(...needed, -1);
   if (highest < firstOrdinal + replicas) return undefined;
@@ -134,13 +134,13 @@ function removed({ members, withoutMajority }: Cluster, pods: Pods): Decision | 
 
 function obstacle(cluster: Cluster, pods: Pods, limits: Limits): Decision | undefined {
   const wait = (reason: string): Decision => ({ kind: "wait", reason });
-  const { members, strangers, withoutMajority, isMoving } = cluster;
-  if (strangers.length > 0) return wait(`${strangers.join(", ")} is not a pod of the StatefulSet`);
+  const { members, unmanaged, withoutMajority, isMoving } = cluster;
+  if (unmanaged.length > 0) return wait(`${unmanaged.join(", ")} is not a pod of the StatefulSet`);
   if (withoutMajority > 0) return wait(`${withoutMajority} partitions have no majority`);
   const ill = members.find(({ problem }) => problem !== "");
   if (ill !== undefined) return wait(`${ill.name} is unhealthy: ${ill.problem}`);
   if (pods.isRollingOut)
-    return unstarted(cluster, pods, limits) ?? wait("the StatefulSet is rolling out a new revision");
+    return unblockRollout(cluster, pods, limits) ?? wait("the StatefulSet is rolling out a new revision");
   if (isMoving) return wait("partitions are moving");
   const leaving = members.find(({ state }) => state === "leaving");
   return leaving && wait(`${leaving.name} is leaving`);
@@ -150,10 +150,10 @@ function obstacle(cluster: Cluster, pods: Pods, limits: Limits): Decision | unde
  * Removes the last pod if its node has not joined, for example because it cannot be scheduled. Kubernetes would
  * otherwise wait for it before updating any other pod.
  */
-function unstarted(cluster: Cluster, pods: Pods, limits: Limits): Decision | undefined {
+function unblockRollout(cluster: Cluster, pods: Pods, limits: Limits): Decision | undefined {
   const { members } = cluster;
   const last = lastOrdinal(pods);
-  if (members.length !== pods.replicas - 1 || members.length < leastNodes(cluster, limits)) return undefined;
+  if (members.length !== pods.replicas - 1 || members.length < minNodes(cluster, limits)) return undefined;
   if (members.some(({ ordinal }) => ordinal === last)) return undefined;
   return {
     kind: "setReplicas",
@@ -162,7 +162,7 @@ function unstarted(cluster: Cluster, pods: Pods, limits: Limits): Decision | und
   };
 }
 
-function shareless({ members }: Cluster): Decision | undefined {
+function rebalanceIfEmpty({ members }: Cluster): Decision | undefined {
   const joined = members.find(({ state, partitions }) => state === "joining" && partitions === 0);
   return joined && { kind: "rebalance", reason: `${joined.name} has no share of the partitions` };
 }
@@ -175,7 +175,7 @@ function starting(cluster: Cluster, pods: Pods, load: Load, limits: Limits): Dec
   for (let ordinal = pods.firstOrdinal; ordinal <= last; ordinal++) {
     if (ordinals.has(ordinal)) continue;
     const isLast = members.length === pods.replicas - 1 && ordinal === last;
-    if (isLast && members.length >= leastNodes(cluster, limits) && isLow(load, limits))
+    if (isLast && members.length >= minNodes(cluster, limits) && isLow(load, limits))
       return {
         kind: "setReplicas",
         replicas: pods.replicas - 1,
@@ -187,7 +187,7 @@ function starting(cluster: Cluster, pods: Pods, load: Load, limits: Limits): Dec
 }
 
 function resize(cluster: Cluster, { replicas }: Pods, load: Load, limits: Limits): Decision {
-  const least = leastNodes(cluster, limits);
+  const least = minNodes(cluster, limits);
   const most = Math.max(limits.max, least);
   const add = (reason: string): Decision => ({ kind: "setReplicas", replicas: replicas + 1, reason });
   const remove = (reason: string): Decision => {
@@ -232,7 +232,7 @@ function fitsOnDisk(share: number, limits: Limits, headroom = 1): boolean {
 }
 
 /** Never fewer than the replication factor, or partitions would lose replicas. */
-function leastNodes({ replicationFactor }: Cluster, { min }: Limits): number {
+function minNodes({ replicationFactor }: Cluster, { min }: Limits): number {
   return Math.max(min, replicationFactor);
 }
 

@@ -9,7 +9,7 @@ import type { LocalPartition } from "../../../replication/local-partitions.js";
 import type { Row } from "../../../replication/machine.js";
 import { REPEATABLE } from "../../../replication/partitions.js";
 import { encodeCommand } from "../../commands/write-command.js";
-import { OUTBOX_RANGE } from "../../records/attachment-key.js";
+import { OUTBOX_RANGE } from "../../records/derived-key.js";
 import type { OutboxPressure } from "../../replica/outbox-bound.js";
 import { partitionTask, type Job, type JobContext, type JobHandle, type Task } from "../runner/job.js";
 import { SourceFeed, type FeedCounters } from "./source-feed.js";
@@ -24,7 +24,7 @@ export interface FeedDriverOptions extends JobContext {
 }
 
 /** The outbox backlog of a partition that this node leads. */
-export interface OutboxFigures {
+export interface OutboxStats {
   readonly partition: PartitionId;
   readonly bytes: number;
   /** How long the slowest target has been stalled. */
@@ -120,7 +120,7 @@ export class FeedDriver implements Job, OutboxPressure {
   }
 
   /** Returns the backlog of each partition that this node leads and that has pending changes. */
-  figures(): OutboxFigures[] {
+  stats(): OutboxStats[] {
     const nowMs = this.#options.clock.monotonicMs();
     return Array.from(this.#sources, ([partition, { feeder }]) => ({
       partition,

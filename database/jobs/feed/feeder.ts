@@ -15,7 +15,7 @@ import { batchesOf } from "../../../core/batches.js";
 import type { PartitionId } from "../../../core/ids.js";
 import { comparePositions, POSITION_NONE, type Position } from "../../../core/position.js";
 import type { FedChange, FeedCommand } from "../../commands/feed-command.js";
-import { outboxKey } from "../../records/attachment-key.js";
+import { outboxKey } from "../../records/derived-key.js";
 
 /** A run ends with the entry that reaches either limit. */
 const RUN_CHANGES_MAX = 500;
@@ -95,7 +95,7 @@ export class Feeder {
   #turn: Lane | undefined;
   /** The outbox has been read at least once up to this position. */
   #readTo: Position = POSITION_NONE;
-  #hasNews = true;
+  #hasUnreadRows = true;
   #loadedBytes = 0;
   #waitingBytes = 0;
   /** Outbox keys of the rows that their targets have applied. */
@@ -124,18 +124,18 @@ export class Feeder {
 
   /** The position that the outbox has been read up to, or undefined if it has unread rows. */
   get caughtUpTo(): Position | undefined {
-    return this.#hasNews ? undefined : this.#readTo;
+    return this.#hasUnreadRows ? undefined : this.#readTo;
   }
 
   /** Signals that the outbox has new rows. */
   notice(): void {
-    this.#hasNews = true;
+    this.#hasUnreadRows = true;
   }
 
   /** Returns the position after which to read the outbox next, or undefined if no read is needed. */
   nextRead(): Position | undefined {
-    if (this.#hasNews) {
-      this.#hasNews = false;
+    if (this.#hasUnreadRows) {
+      this.#hasUnreadRows = false;
       return this.#readTo;
     }
     for (const { loadedTo, queue } of this.#lanes.values())
@@ -147,26 +147,26 @@ export class Feeder {
   read(page: OutboxPage): void {
     const before = this.#readTo;
     const readTo = later(before, page.upTo);
-    const passedOver = new Map<Lane, Position>();
+    const skippedPeers = new Map<Lane, Position>();
     for (const row of page.rows) {
       const lane = this.#laneOf(row.target);
       if (comparePositions(row.position, before) > 0) this.#count(lane, row, page.nowMs);
       const loadedTo = lane.loadedTo ?? before;
       const isNext =
         comparePositions(page.after, loadedTo) <= 0 && comparePositions(row.position, loadedTo) > 0;
-      if (!isNext || passedOver.has(lane)) continue;
+      if (!isNext || skippedPeers.has(lane)) continue;
       if (comparePositions(row.position, lane.acknowledged) <= 0) this.#finish(lane, row);
       else if (this.#hasRoom(lane, row)) this.#load(lane, row);
-      else passedOver.set(lane, justBefore(row.position));
+      else skippedPeers.set(lane, justBefore(row.position));
     }
     for (const lane of this.#lanes.values()) {
       const loadedTo = lane.loadedTo ?? before;
       if (comparePositions(page.after, loadedTo) > 0) continue;
-      const reached = passedOver.get(lane) ?? later(loadedTo, page.upTo);
+      const reached = skippedPeers.get(lane) ?? later(loadedTo, page.upTo);
       lane.loadedTo = comparePositions(reached, readTo) >= 0 ? undefined : reached;
     }
     this.#readTo = readTo;
-    if (!page.isLast && comparePositions(page.upTo, readTo) >= 0) this.#hasNews = true;
+    if (!page.isLast && comparePositions(page.upTo, readTo) >= 0) this.#hasUnreadRows = true;
   }
 
   /** Returns the runs to send now. The caller must report each outcome with `acknowledged` or `failed`. */
@@ -322,6 +322,6 @@ function later(a: Position, b: Position): Position {
 }
 
 /** Log indexes start at 1, so the result is never negative. */
-function justBefore({ era, index }: Position): Position {
-  return { era, index: index - 1 };
+function justBefore({ recoveryEpoch, index }: Position): Position {
+  return { recoveryEpoch, index: index - 1 };
 }

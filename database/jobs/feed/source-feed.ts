@@ -20,9 +20,9 @@ import {
   positionBytesOfOutboxKey,
   rowKeyOfOutboxKey,
   tokenOfGlobalIndexKey,
-} from "../../records/attachment-key.js";
+} from "../../records/derived-key.js";
 import { tableIdOfItemKey } from "../../records/record-key.js";
-import { attachmentsOf } from "../../tables/attachments.js";
+import { derivedDataOf } from "../../tables/derived-data.js";
 import type { TableLookup } from "../../tables/table-catalog.js";
 import type { JobHandle, Task } from "../runner/job.js";
 import { Feeder, splitRun, type OutboxPage, type OutboxRow } from "./feeder.js";
@@ -124,7 +124,7 @@ export class SourceFeed {
     const after = this.#isReading ? undefined : this.feeder.caughtUpTo;
     const upTo = this.replica.position;
     // Around an unsafe recovery, rows can be ahead of their replica's position (X11).
-    if (after?.era !== upTo.era) return undefined;
+    if (after?.recoveryEpoch !== upTo.recoveryEpoch) return undefined;
     const rows = added
       .toSorted((a, b) => compareBytes(a.key, b.key))
       .filter(({ key }, i, all) => i === all.length - 1 || compareBytes(key, all[i + 1]!.key) !== 0)
@@ -238,7 +238,7 @@ function isOfBackfillingIndex(rowKey: Uint8Array, tables: Pick<TableLookup, "byI
   const table = tables.byId(tableIdOfItemKey(rowKey));
   if (table === undefined) return false;
   const indexId = indexOfGlobalIndexKey(rowKey);
-  return attachmentsOf(table).globalIndexes.some(({ id, state }) => id === indexId && state === "filling");
+  return derivedDataOf(table).globalIndexes.some(({ id, state }) => id === indexId && state === "building");
 }
 
 /** Estimates how many rows of this average size fit in a page. */
@@ -248,6 +248,6 @@ function pageRows(rows: readonly OutboxRow[]): number {
   return Math.min(PAGE_ROWS_MAX, Math.max(PAGE_ROWS_MIN, count));
 }
 
-function next({ era, index }: Position): Position {
-  return { era, index: index + 1 };
+function next({ recoveryEpoch, index }: Position): Position {
+  return { recoveryEpoch, index: index + 1 };
 }

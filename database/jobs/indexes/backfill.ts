@@ -5,10 +5,10 @@ import type { PartitionId } from "../../../core/ids.js";
 import { POSITION_NONE, type Position } from "../../../core/position.js";
 import { RecordKind } from "../../../core/record-kind.js";
 import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
-import { decodeFillResult } from "../../commands/attachment-commands.js";
+import { decodeBackfillResult } from "../../commands/derived-commands.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { encodeCommand } from "../../commands/write-command.js";
-import { decodeFillProgress } from "../../records/fill-record.js";
+import { decodeBackfillProgress } from "../../records/backfill-record.js";
 import { rangeOfKind } from "../../records/record-key.js";
 import { BackfillPace } from "./backfill-pace.js";
 import { readKeys } from "../../tables/read-keys.js";
@@ -16,7 +16,7 @@ import { readKeys } from "../../tables/read-keys.js";
 export interface BackfillOptions {
   readonly partitions: Partitions;
   readonly tableId: number;
-  readonly attachmentId: number;
+  readonly derivedId: number;
   /** Whether the attachment is still to be backfilled. */
   readonly isWanted: () => boolean;
   readonly pause: (delayMs: number) => Promise<void>;
@@ -31,10 +31,10 @@ export class Backfill {
 
   /** Goes on where the partition is; resolves to the position of its last backfill entry. */
   async run(partition: PartitionId): Promise<Position> {
-    const { partitions, tableId, attachmentId, isWanted, pause } = this.#options;
-    const state = encodeReadRequest({ kind: "attachment", tableId, attachmentId });
+    const { partitions, tableId, derivedId, isWanted, pause } = this.#options;
+    const state = encodeReadRequest({ kind: "derived", tableId, derivedId });
     const record = new ByteReader(await partitions.read(partition, state, { consistency: "strong" })).bytes();
-    const progress = decodeFillProgress(record.length === 0 ? undefined : record);
+    const progress = decodeBackfillProgress(record.length === 0 ? undefined : record);
     if (progress.completeAt !== undefined) return progress.completeAt;
     let after = progress.lastKey;
     const pace = new BackfillPace(pause);
@@ -44,13 +44,13 @@ export class Backfill {
       const keys = await readKeys(partitions, partition, range, size);
       const isLast = keys.length < size;
       const command = encodeCommand({
-        kind: "fill",
+        kind: "backfill",
         tableId,
-        attachmentId,
+        derivedId,
         purpose: isLast ? "lastPage" : "page",
         items: keys.map((key) => ({ key })),
       });
-      const result = decodeFillResult(await partitions.write(partition, command, REPEATABLE));
+      const result = decodeBackfillResult(await partitions.write(partition, command, REPEATABLE));
       switch (result.kind) {
         case "filled":
           if (isLast && result.count === keys.length) return result.position;

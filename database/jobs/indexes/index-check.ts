@@ -7,13 +7,13 @@ import type { Partitions } from "../../../replication/partitions.js";
 import { NO_CLAUSES } from "../../commands/clauses.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeFoundItems } from "../../commands/read-result.js";
-import { addressOfGlobalIndexKey, tokenOfGlobalIndexKey } from "../../records/attachment-key.js";
+import { addressOfGlobalIndexKey, tokenOfGlobalIndexKey } from "../../records/derived-key.js";
 import { addressOfItemKey, itemKey } from "../../records/record-key.js";
 import { jsonOfStored, storedItem } from "../../records/stored-item.js";
 import { globalIndexRow } from "../../replica/global-indexes.js";
 import type { IndexRow } from "../../replica/index-row.js";
 import { plainPartitionKey, storedPartitionKey } from "../../tables/partition-key.js";
-import type { GlobalIndex } from "../../tables/attachments.js";
+import type { GlobalIndex } from "../../tables/derived-data.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 
 /** An item and an index row that do not match, both in stored form. */

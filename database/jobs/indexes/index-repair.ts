@@ -1,6 +1,6 @@
 /** Decides when the indexes of a table are repaired (table-repair.ts): after an unsafe recovery, and as a scrub every week. */
 import type { Epoch } from "../../../core/ids.js";
-import { attachmentsOf } from "../../tables/attachments.js";
+import { derivedDataOf } from "../../tables/derived-data.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import {
   tableTask,
@@ -86,12 +86,12 @@ export class IndexRepair implements Job<TableTask> {
       },
     }).run();
     const isSame = (now: TableDefinition): boolean =>
-      attachmentsOf(now).revision === attachmentsOf(table).revision;
+      derivedDataOf(now).revision === derivedDataOf(table).revision;
     const changed = await tables.change(table.name, ({ table: now }) => {
       if (now.id !== table.id || now.deletedAtMs !== undefined || !isSame(now)) return now;
-      const attachments = attachmentsOf(now);
-      const repaired = Math.max(epoch, attachments.repaired ?? 0);
-      return { ...now, attachments: { ...attachments, repaired, repairedAtMs: clock.wallMs() } };
+      const derived = derivedDataOf(now);
+      const repaired = Math.max(epoch, derived.repaired ?? 0);
+      return { ...now, derived: { ...derived, repaired, repairedAtMs: clock.wallMs() } };
     });
     // An index that this node did not know about may have lost rows too. The second run skips the completed steps.
     if (changed.table.id === tableId && !isSame(changed.table)) return await this.repair(tableId, attempt);
@@ -103,19 +103,19 @@ export class IndexRepair implements Job<TableTask> {
    * recovery.
    */
   #needsRepair(table: TableDefinition): boolean {
-    const { repaired = 0 } = attachmentsOf(table);
-    return table.attachments !== undefined && repaired < this.#options.lastRecovery();
+    const { repaired = 0 } = derivedDataOf(table);
+    return table.derived !== undefined && repaired < this.#options.lastRecovery();
   }
 
   #isOutstanding(table: TableDefinition): boolean {
     if (table.deletedAtMs !== undefined) return false;
     if (this.#needsRepair(table)) return true;
-    const { repairedAtMs = table.createdAtMs } = attachmentsOf(table);
+    const { repairedAtMs = table.createdAtMs } = derivedDataOf(table);
     return indexesOf(table).length > 0 && this.#options.clock.wallMs() - repairedAtMs > SCRUB_INTERVAL_MS;
   }
 
   #progressOf(table: TableDefinition, epoch: Epoch, isScrub: boolean): RepairProgress {
-    const cause = `${epoch} ${attachmentsOf(table).repairedAtMs}`;
+    const cause = `${epoch} ${derivedDataOf(table).repairedAtMs}`;
     let progress = this.#progress.get(table.id);
     if (progress?.cause !== cause || progress.isScrub !== isScrub)
       this.#progress.set(table.id, (progress = new RepairProgress(cause, isScrub)));

@@ -8,14 +8,14 @@ import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeKeys } from "../../commands/read-result.js";
 import { encodeCommand } from "../../commands/write-command.js";
 import {
-  fillKey,
+  backfillKey,
   indexStatisticsKey,
   OUTBOX_RANGE,
   outboxPrefix,
-  rangeOfAttachment,
-} from "../../records/attachment-key.js";
+  rangeOfDerived,
+} from "../../records/derived-key.js";
 import { rangeOfPrefix, type KeyRange } from "../../records/record-key.js";
-import { attachmentsOf } from "../../tables/attachments.js";
+import { derivedDataOf } from "../../tables/derived-data.js";
 import { sweepRange } from "../../tables/range-sweep.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 
@@ -34,7 +34,7 @@ export async function forEachPartition<R>(
 
 /** Resolves once every partition has adopted the table's current list of indexes and streams, or a newer one. */
 export async function adoptEverywhere(partitions: Partitions, table: TableDefinition): Promise<void> {
-  const { revision } = attachmentsOf(table);
+  const { revision } = derivedDataOf(table);
   const command = encodeCommand({ kind: "adopt", tableId: table.id, revision });
   const all = Array.from({ length: partitions.partitionCount }, (_, partition) => partition);
   // No concurrency limit is needed, because the entries are small and share disk syncs.
@@ -42,16 +42,16 @@ export async function adoptEverywhere(partitions: Partitions, table: TableDefini
 }
 
 /** Deletes a partition's rows for the dropped indexes numbered `id` through `lastId`. */
-export async function sweepAttachments(
+export async function sweepDerivedData(
   partitions: Partitions,
   partition: PartitionId,
   { tableId, id, lastId = id }: { readonly tableId: number; readonly id: number; readonly lastId?: number },
 ): Promise<void> {
-  const rangesOf = (attachmentId: number): readonly KeyRange[] => [
-    rangeOfAttachment(RecordKind.globalIndex, tableId, attachmentId),
-    rangeOfAttachment(RecordKind.expiry, tableId, attachmentId),
-    rangeOfPrefix(indexStatisticsKey(tableId, attachmentId)),
-    rangeOfPrefix(fillKey(tableId, attachmentId)),
+  const rangesOf = (derivedId: number): readonly KeyRange[] => [
+    rangeOfDerived(RecordKind.globalIndex, tableId, derivedId),
+    rangeOfDerived(RecordKind.expiry, tableId, derivedId),
+    rangeOfPrefix(indexStatisticsKey(tableId, derivedId)),
+    rangeOfPrefix(backfillKey(tableId, derivedId)),
   ];
   const last = rangesOf(lastId);
   for (const [i, { gte }] of rangesOf(id).entries())
@@ -59,13 +59,13 @@ export async function sweepAttachments(
 }
 
 /** Resolves once the partition has delivered everything in its outbox up to `position`. */
-export async function untilArrived(
+export async function untilDelivered(
   partitions: Partitions,
   partition: PartitionId,
-  { era, index }: Position,
+  { recoveryEpoch, index }: Position,
   pause: (delayMs: number) => Promise<void>,
 ): Promise<void> {
-  const lt = outboxPrefix({ era, index: index + 1 }).key();
+  const lt = outboxPrefix({ recoveryEpoch, index: index + 1 }).key();
   let { gte } = OUTBOX_RANGE;
   for (;;) {
     const request = encodeReadRequest({ kind: "keys", gte, lt, limit: 1 });

@@ -10,7 +10,7 @@
  */
 import type { PartitionId } from "../../../core/ids.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
-import { attachmentsOf, type Attachments, type Expiry, type GlobalIndex } from "../../tables/attachments.js";
+import { derivedDataOf, type DerivedData, type Expiry, type GlobalIndex } from "../../tables/derived-data.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import {
   tableTask,
@@ -22,7 +22,7 @@ import {
 } from "../runner/job.js";
 import { Backfill } from "./backfill.js";
 import type { IndexRepair } from "./index-repair.js";
-import { adoptEverywhere, forEachPartition, sweepAttachments, untilArrived } from "./partition-steps.js";
+import { adoptEverywhere, forEachPartition, sweepDerivedData, untilDelivered } from "./partition-steps.js";
 
 const PARTITION_CONCURRENCY = 8;
 /** How long a backfilled index waits for a repair of the table's indexes. */
@@ -84,17 +84,17 @@ export class SchemaChanger implements Job<TableTask> {
   }
 
   async #step(table: TableDefinition, attempt: Attempt): Promise<void> {
-    const attachments = attachmentsOf(table);
+    const derived = derivedDataOf(table);
     await adoptEverywhere(this.#context.partitions, table);
-    if (!isAdopted(attachments)) return await this.#change(table, withAdopted);
-    const closing = keptOf(attachments).find(({ state }) => state === "closing");
+    if (!isAdopted(derived)) return await this.#change(table, withAdopted);
+    const closing = maintainedIndexesOf(derived).find(({ state }) => state === "closing");
     if (closing !== undefined) {
       const { partitions } = this.#context;
       const swept = { tableId: table.id, id: closing.id };
-      await this.#everywhere((partition) => sweepAttachments(partitions, partition, swept));
+      await this.#everywhere((partition) => sweepDerivedData(partitions, partition, swept));
       return await this.#change(table, (now) => without(now, closing.id));
     }
-    const added = keptOf(attachments).find(({ state }) => state === "filling")!;
+    const added = maintainedIndexesOf(derived).find(({ state }) => state === "building")!;
     const isBackfilled = await this.#backfill(table, added, attempt);
     if (isBackfilled) await this.#change(table, (now) => withActive(now, added.id));
   }
@@ -106,13 +106,13 @@ export class SchemaChanger implements Job<TableTask> {
       const now = tables.byId(table.id);
       return (
         now !== undefined &&
-        keptOf(attachmentsOf(now)).some((one) => one.id === id && one.state === "filling")
+        maintainedIndexesOf(derivedDataOf(now)).some((one) => one.id === id && one.state === "building")
       );
     };
-    const backfill = new Backfill({ partitions, tableId: table.id, attachmentId: id, isWanted, pause });
+    const backfill = new Backfill({ partitions, tableId: table.id, derivedId: id, isWanted, pause });
     const doneAt = await this.#everywhere((partition) => backfill.run(partition));
     if (!isWanted()) return false;
-    await this.#everywhere((partition) => untilArrived(partitions, partition, doneAt[partition]!, pause));
+    await this.#everywhere((partition) => untilDelivered(partitions, partition, doneAt[partition]!, pause));
     while (isWanted() && this.#repair.repairIfNeeded(tables.byId(table.id)!)) await pause(REPAIR_POLL_MS);
     return isWanted();
   }
@@ -121,11 +121,11 @@ export class SchemaChanger implements Job<TableTask> {
    * Applies `change` unless the table's indexes or streams have changed since `seen`. The change must not alter which
    * of them the partitions maintain.
    */
-  async #change(seen: TableDefinition, change: (attachments: Attachments) => Attachments): Promise<void> {
+  async #change(seen: TableDefinition, change: (derived: DerivedData) => DerivedData): Promise<void> {
     await this.#context.tables.change(seen.name, ({ table }) => {
-      const isSame = table.id === seen.id && attachmentsOf(table).revision === attachmentsOf(seen).revision;
+      const isSame = table.id === seen.id && derivedDataOf(table).revision === derivedDataOf(seen).revision;
       return isSame && table.deletedAtMs === undefined
-        ? { ...table, attachments: change(attachmentsOf(table)) }
+        ? { ...table, derived: change(derivedDataOf(table)) }
         : table;
     });
   }
@@ -136,11 +136,11 @@ export class SchemaChanger implements Job<TableTask> {
 
   async #progressOf(table: TableDefinition): Promise<string> {
     const { partitions } = this.#context;
-    const attachments = attachmentsOf(table);
+    const derived = derivedDataOf(table);
     const states = await this.#everywhere(async (partition) => {
       const texts: string[] = [];
-      for (const { id } of keptOf(attachments).filter(({ state }) => state !== "active")) {
-        const request = encodeReadRequest({ kind: "attachment", tableId: table.id, attachmentId: id });
+      for (const { id } of maintainedIndexesOf(derived).filter(({ state }) => state !== "active")) {
+        const request = encodeReadRequest({ kind: "derived", tableId: table.id, derivedId: id });
         const state = await partitions.read(partition, request, { consistency: "eventual" });
         texts.push(Buffer.from(state).toString("base64"));
       }
@@ -151,12 +151,12 @@ export class SchemaChanger implements Job<TableTask> {
 }
 
 function hasWork(table: TableDefinition): boolean {
-  const attachments = attachmentsOf(table);
+  const derived = derivedDataOf(table);
   if (table.deletedAtMs !== undefined) return false;
-  return !isAdopted(attachments) || keptOf(attachments).some(({ state }) => state !== "active");
+  return !isAdopted(derived) || maintainedIndexesOf(derived).some(({ state }) => state !== "active");
 }
 
-function keptOf({ globalIndexes, expiry }: Attachments): readonly Kept[] {
+function maintainedIndexesOf({ globalIndexes, expiry }: DerivedData): readonly Kept[] {
   return expiry === undefined ? globalIndexes : [...globalIndexes, expiry];
 }
 
@@ -164,25 +164,25 @@ function keptOf({ globalIndexes, expiry }: Attachments): readonly Kept[] {
  * Revision 1 counts as adopted, because a partition adopts a new table's indexes and streams when it writes the table's
  * first item.
  */
-function isAdopted({ revision, adopted = 1 }: Attachments): boolean {
+function isAdopted({ revision, adopted = 1 }: DerivedData): boolean {
   return revision <= adopted;
 }
 
-function withAdopted(attachments: Attachments): Attachments {
+function withAdopted(derived: DerivedData): DerivedData {
   return {
-    ...attachments,
-    adopted: attachments.revision,
-    globalIndexes: attachments.globalIndexes.map((index) =>
-      index.state === "filling" ? { ...index, backfilling: true } : index,
+    ...derived,
+    adopted: derived.revision,
+    globalIndexes: derived.globalIndexes.map((index) =>
+      index.state === "building" ? { ...index, backfilling: true } : index,
     ),
   };
 }
 
-function withActive(attachments: Attachments, id: number): Attachments {
-  const { expiry } = attachments;
+function withActive(derived: DerivedData, id: number): DerivedData {
+  const { expiry } = derived;
   return {
-    ...attachments,
-    globalIndexes: attachments.globalIndexes.map((index) => {
+    ...derived,
+    globalIndexes: derived.globalIndexes.map((index) => {
       if (index.id !== id) return index;
       return { ...index, state: "active", backfilling: false };
     }),
@@ -190,11 +190,11 @@ function withActive(attachments: Attachments, id: number): Attachments {
   };
 }
 
-function without(attachments: Attachments, id: number): Attachments {
-  const { expiry, ...others } = attachments;
+function without(derived: DerivedData, id: number): DerivedData {
+  const { expiry, ...others } = derived;
   return {
     ...others,
-    globalIndexes: attachments.globalIndexes.filter((index) => index.id !== id),
+    globalIndexes: derived.globalIndexes.filter((index) => index.id !== id),
     ...(expiry !== undefined && expiry.id !== id && { expiry }),
   };
 }

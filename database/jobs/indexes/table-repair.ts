@@ -15,23 +15,23 @@ import type { PartitionId } from "../../../core/ids.js";
 import type { Position } from "../../../core/position.js";
 import { RecordKind } from "../../../core/record-kind.js";
 import { REPEATABLE, type Partitions } from "../../../replication/partitions.js";
-import { decodeFillResult, type FilledItem } from "../../commands/attachment-commands.js";
+import { decodeBackfillResult, type BackfilledItem } from "../../commands/derived-commands.js";
 import { encodeCommand } from "../../commands/write-command.js";
-import { addressOfExpiryKey, rangeOfAttachment } from "../../records/attachment-key.js";
+import { addressOfExpiryKey, rangeOfDerived } from "../../records/derived-key.js";
 import { rangeOfKind, type KeyRange } from "../../records/record-key.js";
 import {
-  attachmentsOf,
-  FIRST_ATTACHMENT,
+  derivedDataOf,
+  FIRST_DERIVED_ID,
   numbersOf,
-  openAttachments,
+  liveDerivedData,
   type Expiry,
   type GlobalIndex,
-} from "../../tables/attachments.js";
+} from "../../tables/derived-data.js";
 import { readKeys } from "../../tables/read-keys.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { BackfillPace } from "./backfill-pace.js";
 import { IndexCheck, isUnchanged, type Difference } from "./index-check.js";
-import { adoptEverywhere, forEachPartition, sweepAttachments, untilArrived } from "./partition-steps.js";
+import { adoptEverywhere, forEachPartition, sweepDerivedData, untilDelivered } from "./partition-steps.js";
 import type { RepairProgress } from "./repair-progress.js";
 
 const PARTITION_CONCURRENCY = 4;
@@ -67,12 +67,12 @@ export class TableRepair {
     if (!progress.isScrub) await this.#restore();
     for (const index of indexesOf(table)) {
       // An index that is still backfilling is expected to be incomplete.
-      if (progress.isScrub && index.state === "filling") continue;
+      if (progress.isScrub && index.state === "building") continue;
       await this.#fence(index);
       await this.#forward(index);
       await this.#backward(index);
     }
-    for (const [source, position] of progress.sent) await this.#untilArrived(source, position);
+    for (const [source, position] of progress.sent) await this.#untilDelivered(source, position);
   }
 
   /**
@@ -81,20 +81,20 @@ export class TableRepair {
    */
   async #restore(): Promise<void> {
     const { partitions, table } = this.#options;
-    const attachments = attachmentsOf(table);
-    const open = openAttachments(attachments);
+    const derived = derivedDataOf(table);
+    const open = liveDerivedData(derived);
     const { expiry } = open;
     // A sweep by a schema change may have been before the recovery, even of what the table still has as closing.
     const fed = [...numbersOf(open)].sort((a, b) => a - b);
     await this.#everywhere(async (partition) => {
-      let id = FIRST_ATTACHMENT;
-      for (const next of [...fed, attachments.lastId + 1]) {
+      let id = FIRST_DERIVED_ID;
+      for (const next of [...fed, derived.lastId + 1]) {
         if (id < next)
-          await sweepAttachments(partitions, partition, { tableId: table.id, id, lastId: next - 1 });
+          await sweepDerivedData(partitions, partition, { tableId: table.id, id, lastId: next - 1 });
         id = next + 1;
       }
       if (expiry === undefined) return;
-      const rows = rangeOfAttachment(RecordKind.expiry, table.id, expiry.id);
+      const rows = rangeOfDerived(RecordKind.expiry, table.id, expiry.id);
       await this.#inPages("expiries", partition, rows, async (keys) => {
         const items = keys.map((seen) => ({ key: addressOfExpiryKey(seen).itemKey, seen }));
         await this.#backfill(partition, expiry, items);
@@ -119,7 +119,7 @@ export class TableRepair {
     if (step.isDone === true) return;
     const positions = await this.#everywhere(async (source) => {
       const position = await this.#backfill(source, index, []);
-      await this.#untilArrived(source, position);
+      await this.#untilDelivered(source, position);
       return { source, position };
     });
     const command = encodeCommand({ kind: "fence", positions });
@@ -151,7 +151,7 @@ export class TableRepair {
   async #backward(index: GlobalIndex): Promise<void> {
     const { partitions, table } = this.#options;
     const check = new IndexCheck(partitions, table, index);
-    const rows = rangeOfAttachment(RecordKind.globalIndex, table.id, index.id);
+    const rows = rangeOfDerived(RecordKind.globalIndex, table.id, index.id);
     await this.#everywhere((target) =>
       this.#inPages(`backward ${index.id}`, target, rows, async (keys) => {
         const wrong = await this.#twice(
@@ -185,7 +185,7 @@ export class TableRepair {
     const found = [...first.keys()];
     if (progress.isScrub) {
       for (const source of new Set(found.map(sourceOf)))
-        await this.#untilArrived(source, await this.#backfill(source, index, []));
+        await this.#untilDelivered(source, await this.#backfill(source, index, []));
     }
     const second = await find(found);
     const faults = second.filter((difference) => isUnchanged(first.get(difference.key), difference)).length;
@@ -212,7 +212,7 @@ export class TableRepair {
     }
   }
 
-  async #send(source: PartitionId, index: GlobalIndex, items: readonly FilledItem[]): Promise<void> {
+  async #send(source: PartitionId, index: GlobalIndex, items: readonly BackfilledItem[]): Promise<void> {
     if (items.length === 0) return;
     this.#options.progress.noteSent(source, await this.#backfill(source, index, items));
   }
@@ -220,16 +220,16 @@ export class TableRepair {
   /** Sends `fill` commands for the items and resolves to the position of the last log entry. */
   async #backfill(
     source: PartitionId,
-    { id: attachmentId }: GlobalIndex | Expiry,
-    items: readonly FilledItem[],
+    { id: derivedId }: GlobalIndex | Expiry,
+    items: readonly BackfilledItem[],
   ): Promise<Position> {
     const { partitions, table, pause } = this.#options;
     const tableId = table.id;
     const pace = new BackfillPace(pause);
     for (let left = items; ;) {
       const page = left.slice(0, pace.size);
-      const command = encodeCommand({ kind: "fill", tableId, attachmentId, purpose: "repair", items: page });
-      const result = decodeFillResult(await partitions.write(source, command, REPEATABLE));
+      const command = encodeCommand({ kind: "backfill", tableId, derivedId, purpose: "repair", items: page });
+      const result = decodeBackfillResult(await partitions.write(source, command, REPEATABLE));
       if (result.kind === "notAdopted")
         throw new CoveyError("ServiceUnavailable", `partition ${source} does not feed the index`);
       if (result.kind === "paused") {
@@ -242,8 +242,8 @@ export class TableRepair {
     }
   }
 
-  async #untilArrived(source: PartitionId, position: Position): Promise<void> {
-    await untilArrived(this.#options.partitions, source, position, this.#options.pause);
+  async #untilDelivered(source: PartitionId, position: Position): Promise<void> {
+    await untilDelivered(this.#options.partitions, source, position, this.#options.pause);
   }
 
   async #everywhere<R>(work: (partition: PartitionId) => Promise<R>): Promise<R[]> {
@@ -252,5 +252,5 @@ export class TableRepair {
 }
 
 export function indexesOf(table: TableDefinition): readonly GlobalIndex[] {
-  return openAttachments(attachmentsOf(table)).globalIndexes;
+  return liveDerivedData(derivedDataOf(table)).globalIndexes;
 }

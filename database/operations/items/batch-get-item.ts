@@ -3,8 +3,8 @@ import { CoveyError, validationError } from "../../../core/errors.js";
 import { canonicalAttributes } from "../../../core/items/item-codec.js";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
 import { partitionOfToken } from "../../../core/token.js";
-import { consumedCapacity, readUnits, type ReturnConsumedCapacity } from "../../answers/capacity.js";
-import { jsonList, jsonText, splicedAnswer, type SplicedMember } from "../../answers/json-bytes.js";
+import { consumedCapacity, readUnits, type ReturnConsumedCapacity } from "../../responses/capacity.js";
+import { jsonList, jsonText, splicedResponse, type SplicedMember } from "../../responses/json-bytes.js";
 import type { Clauses } from "../../commands/clauses.js";
 import type { FoundItem } from "../../commands/read-result.js";
 import type { RequestContext } from "../../database.js";
@@ -23,14 +23,14 @@ import {
 import { structure } from "../../validation/shape.js";
 import {
   isUnprocessed,
-  PARTITIONS_AT_ONCE,
+  PARTITION_CONCURRENCY,
   refuseTooManyTables,
   requestItems,
   tablesOf,
   tooManyItems,
 } from "./batch-members.js";
-import { itemNeed, reading } from "../needs/item-need.js";
-import { targetOf } from "../needs/table-need.js";
+import { itemPermission, reading } from "../permissions/item-permissions.js";
+import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { itemsResultBytes, rawList, type RawInput } from "../traits.js";
 import { PROJECTION_PARAMETERS, readItems, readOptions } from "./read-members.js";
@@ -46,7 +46,7 @@ interface BatchGetItemRequest {
 }
 
 const KEYS_MAX = 100;
-const ANSWER_BYTES_MAX = 16 * 1024 * 1024;
+const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 
 /** The validated part of the batch for one table. */
 interface TableKeys {
@@ -99,10 +99,10 @@ export const batchGetItem: Operation<BatchGetItemRequest> = {
 
   checkFirst: (input) => refuseTooManyTables("BatchGetItem", input, KEYS_MAX),
 
-  needs(request, services) {
+  permissions(request, services) {
     const envelope = { capacity: request.ReturnConsumedCapacity };
     return Object.entries(request.RequestItems).map(([table, one]) =>
-      itemNeed("dynamodb:BatchGetItem", targetOf(services, table), reading(one, one.Keys), envelope),
+      itemPermission("dynamodb:BatchGetItem", targetOf(services, table), reading(one, one.Keys), envelope),
     );
   },
 
@@ -112,10 +112,12 @@ export const batchGetItem: Operation<BatchGetItemRequest> = {
     const reads = asked.flatMap((one) =>
       placed(one, tables.get(one.tableName)!, services.partitions.partitionCount),
     );
-    const outcomes = await forEachBounded(reads, PARTITIONS_AT_ONCE, (read) => run(read, context, services));
+    const outcomes = await forEachBounded(reads, PARTITION_CONCURRENCY, (read) =>
+      run(read, context, services),
+    );
     const failures = outcomes.filter((outcome) => "unprocessed" in outcome);
     if (failures.length === outcomes.length) throw failures[0]!.unprocessed;
-    return answer(request, asked, tables, reads, outcomes, services.meter);
+    return buildResponse(request, asked, tables, reads, outcomes, services.meter);
   },
 };
 
@@ -191,7 +193,7 @@ async function run(read: PartitionRead, context: RequestContext, services: Servi
 /** One table's results, keyed by the position of the key. Unprocessed keys have no entry. */
 type Found = ReadonlyMap<number, FoundItem | undefined>;
 
-function answer(
+function buildResponse(
   request: BatchGetItemRequest,
   asked: readonly TableKeys[],
   tables: ReadonlyMap<string, TableDefinition>,
@@ -222,8 +224,8 @@ function answer(
     for (const item of results.values()) tableUnits += readUnits(item?.size ?? 0, { strong, least: 1 });
     capacities.push(consumedCapacity(request.ReturnConsumedCapacity, { table, tableUnits }, meter.read));
   }
-  return splicedAnswer([
-    ["Responses", splicedAnswer(responses)],
+  return splicedResponse([
+    ["Responses", splicedResponse(responses)],
     ["UnprocessedKeys", JSON.stringify(Object.fromEntries(unprocessed))],
     ["ConsumedCapacity", capacities[0] === undefined ? undefined : jsonText(capacities)],
   ]);
@@ -235,7 +237,7 @@ function dropBeyondLimit(found: ReadonlyMap<TableKeys, Map<number, FoundItem | u
   for (const results of found.values()) {
     for (const [position, item] of [...results].sort(([a], [b]) => a - b)) {
       bytes += item?.size ?? 0;
-      if (bytes > ANSWER_BYTES_MAX) results.delete(position);
+      if (bytes > RESPONSE_BYTES_MAX) results.delete(position);
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Helpers shared by BatchGetItem and BatchWriteItem. */
 import { createHash } from "node:crypto";
-import { CoveyError, isPassing, validationError } from "../../../core/errors.js";
+import { CoveyError, isTransient, validationError } from "../../../core/errors.js";
 import { OPERATION_ID_LENGTH_MAX, type OperationId } from "../../../core/ids.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { TABLE_NAMES } from "../../validation/constraint-check.js";
@@ -9,7 +9,7 @@ import { tableNameOf } from "../../validation/table-name.js";
 import type { Tables } from "../operation.js";
 
 /** Maximum concurrent partition requests per batch. */
-export const PARTITIONS_AT_ONCE = 16;
+export const PARTITION_CONCURRENCY = 16;
 
 /** Returns the shape of `RequestItems`, a map keyed by table. */
 export function requestItems(of: Shape, javaType: string, more: Partial<MapShape>): Shape {
@@ -51,7 +51,7 @@ export function isUnprocessed(error: unknown): error is CoveyError {
   return (
     error instanceof CoveyError &&
     error.outcome === "none" &&
-    (isPassing(error) || error.code === "TransactionConflictException")
+    (isTransient(error) || error.code === "TransactionConflictException")
   );
 }
 
@@ -59,7 +59,7 @@ export function isUnprocessed(error: unknown): error is CoveyError {
  * Derives the operation id of the batch's `i`th write. The id is stable across retries and stays within the length
  * limit.
  */
-export function partOfOperation(batch: OperationId, i: number): OperationId {
+export function batchPartId(batch: OperationId, i: number): OperationId {
   const id = `${batch}.${i}`;
   if (id.length <= OPERATION_ID_LENGTH_MAX) return id;
   return `${createHash("sha256").update(batch).digest("base64url")}.${i}`;

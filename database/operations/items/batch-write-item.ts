@@ -4,14 +4,14 @@ import { bytesToMapKey } from "../../../core/bytes.js";
 import { forEachBounded } from "../../../core/for-each-bounded.js";
 import { canonicalAttributes, canonicalItem } from "../../../core/items/item-codec.js";
 import { ITEM_BYTES_MAX } from "../../../core/items/item-size.js";
-import { consumedCapacity, mergeIndexUnits, type ReturnConsumedCapacity } from "../../answers/capacity.js";
+import { consumedCapacity, mergeIndexUnits, type ReturnConsumedCapacity } from "../../responses/capacity.js";
 import {
   itemCollectionMetrics,
   type ItemCollectionMetrics,
   type ReturnItemCollectionMetrics,
-} from "../../answers/item-collection.js";
-import { writtenUnits } from "../../answers/item-write.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+} from "../../responses/item-collection.js";
+import { writtenUnits } from "../../responses/item-write.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { NO_CLAUSES } from "../../commands/clauses.js";
 import type { ItemWriteCommand } from "../../commands/item-command.js";
 import type { Written } from "../../commands/write-result.js";
@@ -27,15 +27,15 @@ import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
 import {
   isUnprocessed,
-  partOfOperation,
-  PARTITIONS_AT_ONCE,
+  batchPartId,
+  PARTITION_CONCURRENCY,
   refuseTooManyTables,
   requestItems,
   tablesOf,
   tooManyItems,
 } from "./batch-members.js";
-import { itemNeed, writing } from "../needs/item-need.js";
-import { targetOf } from "../needs/table-need.js";
+import { itemPermission, writing } from "../permissions/item-permissions.js";
+import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { wasCatalogStale } from "../stale-catalog.js";
 import { writeItem } from "./write-members.js";
@@ -101,11 +101,16 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
 
   checkFirst: (input) => refuseTooManyTables("BatchWriteItem", input, WRITES_MAX),
 
-  needs(request, services) {
+  permissions(request, services) {
     const envelope = { capacity: request.ReturnConsumedCapacity };
     return Object.entries(request.RequestItems).map(([table, writes]) => {
       const items = writes.map((write) => write.PutRequest?.Item ?? write.DeleteRequest?.Key);
-      return itemNeed("dynamodb:BatchWriteItem", targetOf(services, table), writing({}, items), envelope);
+      return itemPermission(
+        "dynamodb:BatchWriteItem",
+        targetOf(services, table),
+        writing({}, items),
+        envelope,
+      );
     });
   },
 
@@ -116,12 +121,12 @@ export const batchWriteItem: Operation<BatchWriteItemRequest> = {
     const placed = writes.map((write) => place(write, tables.get(write.tableName)!, context));
     refuseDuplicates(placed);
 
-    const outcomes = await forEachBounded(placed, PARTITIONS_AT_ONCE, (write, i) =>
+    const outcomes = await forEachBounded(placed, PARTITION_CONCURRENCY, (write, i) =>
       run({ write, i, size: placed.length, generation }, context, services),
     );
     const failures = outcomes.filter((outcome) => "unprocessed" in outcome);
     if (failures.length === outcomes.length) throw failures[0]!.unprocessed;
-    return answer(request, placed, outcomes, services.meter);
+    return buildResponse(request, placed, outcomes, services.meter);
   },
 };
 
@@ -186,7 +191,7 @@ async function run(
   services: Services,
 ): Promise<Outcome> {
   const { tables } = services;
-  const part = { ...context, operationId: context.operationId && partOfOperation(context.operationId, i) };
+  const part = { ...context, operationId: context.operationId && batchPartId(context.operationId, i) };
   try {
     return await send(write, part, services).catch(async (error: unknown) => {
       // Retry only this write, because others in the batch may already have taken effect (F3).
@@ -216,7 +221,7 @@ function errorOfBatch(error: CoveyError, size: number): CoveyError {
   return new CoveyError(code, message, { outcome: "unknown", cause: error, ...(details && { details }) });
 }
 
-function answer(
+function buildResponse(
   request: BatchWriteItemRequest,
   writes: readonly PlacedWrite[],
   outcomes: readonly Outcome[],
@@ -237,7 +242,7 @@ function answer(
     const made = itemCollectionMetrics(request.ReturnItemCollectionMetrics, collection);
     if (made !== undefined) append(metrics, write.table.name, made);
   });
-  return jsonAnswer({
+  return jsonResponse({
     UnprocessedItems: Object.fromEntries(unprocessed),
     ...(metrics.size > 0 && { ItemCollectionMetrics: Object.fromEntries(metrics) }),
     ...consumed(request.ReturnConsumedCapacity, done, meter),

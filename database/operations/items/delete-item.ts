@@ -7,9 +7,9 @@ import { addressOfKey } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import { structure } from "../../validation/shape.js";
-import { countingViolations } from "../../validation/violations.js";
-import { itemNeed, writing } from "../needs/item-need.js";
-import { targetOf } from "../needs/table-need.js";
+import { withViolationPrefix } from "../../validation/violations.js";
+import { itemPermission, writing } from "../permissions/item-permissions.js";
+import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import {
   checkedWrite,
@@ -48,10 +48,10 @@ export const deleteItem: Operation<DeleteItemRequest> = {
     { steps: "write" },
   ),
 
-  needs(request, services) {
+  permissions(request, services) {
     const target = targetOf(services, request.TableName);
     const envelope = { capacity: request.ReturnConsumedCapacity };
-    return [itemNeed("dynamodb:DeleteItem", target, writing(request, [request.Key]), envelope)];
+    return [itemPermission("dynamodb:DeleteItem", target, writing(request, [request.Key]), envelope)];
   },
 
   run: (request, context, services) =>
@@ -59,7 +59,7 @@ export const deleteItem: Operation<DeleteItemRequest> = {
       request,
       placeDelete(
         request,
-        countingViolations(() => checkedDelete(request)),
+        withViolationPrefix(() => checkedDelete(request)),
         context,
         services,
       ),

@@ -5,8 +5,8 @@ import {
   readUnits,
   type ConsumedCapacity,
   type ReturnConsumedCapacity,
-} from "../../answers/capacity.js";
-import { emptyAnswer, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
+} from "../../responses/capacity.js";
+import { emptyResponse, jsonText, splicedResponse } from "../../responses/json-bytes.js";
 import type { RequestContext } from "../../database.js";
 import { itemKey } from "../../records/record-key.js";
 import { addressOfKey } from "../../tables/table-key.js";
@@ -18,8 +18,8 @@ import {
   type ExpressionMembers,
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
-import { itemNeed, reading } from "../needs/item-need.js";
-import { targetOf } from "../needs/table-need.js";
+import { itemPermission, reading } from "../permissions/item-permissions.js";
+import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { PROJECTION_PARAMETERS, readItems, readOptions } from "./read-members.js";
 
@@ -50,10 +50,10 @@ export const getItem: Operation<GetItemRequest> = {
     { steps: "read" },
   ),
 
-  needs(request, services) {
+  permissions(request, services) {
     const target = targetOf(services, request.TableName);
     const envelope = { capacity: request.ReturnConsumedCapacity };
-    return [itemNeed("dynamodb:GetItem", target, reading(request, [request.Key]), envelope)];
+    return [itemPermission("dynamodb:GetItem", target, reading(request, [request.Key]), envelope)];
   },
 
   run: (request, context, services) => runGetItem(request, context, services, responseOf),
@@ -87,8 +87,8 @@ export async function runGetItem<T>(
 }
 
 function responseOf(json: Uint8Array | undefined, capacity: ConsumedCapacity | undefined): Uint8Array {
-  if (json === undefined && capacity === undefined) return emptyAnswer();
-  return splicedAnswer([
+  if (json === undefined && capacity === undefined) return emptyResponse();
+  return splicedResponse([
     ["Item", json],
     ["ConsumedCapacity", jsonText(capacity)],
   ]);

@@ -7,15 +7,15 @@ import {
   readUnits,
   type ConsumedCapacity,
   type ReturnConsumedCapacity,
-} from "../../answers/capacity.js";
-import { jsonList, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
+} from "../../responses/capacity.js";
+import { jsonList, jsonText, splicedResponse } from "../../responses/json-bytes.js";
 import type { Page } from "../../commands/read-result.js";
 import type { TableDefinition, TableIndex } from "../../tables/table-definition.js";
 import { invalidStartKey, lastEvaluatedKey } from "../../tables/start-key.js";
 import type { TableMeter } from "../../tables/table-meter.js";
 import { SELECTS } from "../../validation/members.js";
 import type { ExpressionMembers } from "../../validation/request-clauses.js";
-import { countingViolations } from "../../validation/violations.js";
+import { withViolationPrefix } from "../../validation/violations.js";
 
 /** A page ends at the row that brings it to this size, measured before filtering. */
 export const PAGE_BYTES_MAX = 1024 * 1024;
@@ -47,7 +47,7 @@ export function checkSelect(request: PageMembers): void {
         : undefined;
   const { Select: select } = request;
   if (select === undefined) return;
-  countingViolations(() => {
+  withViolationPrefix(() => {
     if (!SELECTS.includes(select)) {
       throw validationError(
         `Value '${select}' at 'select' failed to satisfy constraint: Member must satisfy enum value set: [${SELECTS.join(", ")}]`,
@@ -88,7 +88,7 @@ export function startKeyValues(request: PageMembers): () => Item | undefined {
   }
 }
 
-export function pageAnswer(
+export function pageResponse(
   request: PageMembers,
   { table, index }: ReadSource,
   page: Page,
@@ -96,7 +96,7 @@ export function pageAnswer(
 ): Uint8Array {
   const capacity = pageCapacity(request, { table, index }, [page], meter);
   const lastKey = page.lastKey && lastEvaluatedKey(table, index, page.lastKey);
-  return splicedAnswer([
+  return splicedResponse([
     ["Items", request.Select === "COUNT" ? undefined : jsonList(page.items)],
     ["Count", String(page.count)],
     ["ScannedCount", String(page.scannedCount)],

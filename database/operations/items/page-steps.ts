@@ -8,7 +8,7 @@ import type { PageRequest } from "../../commands/read-request.js";
 import type { Page } from "../../commands/read-result.js";
 import { PAGE_BYTES_MAX } from "./page-members.js";
 
-const STEPS_AT_ONCE_MAX = 16;
+const STEP_CONCURRENCY_MAX = 16;
 /** A round counts as small if it used less than this fraction of the page's remaining bytes. */
 const SMALL_SHARE = 1 / 4;
 
@@ -25,9 +25,9 @@ export interface PageSteps {
 export async function readSteps({ count, limit, read }: PageSteps): Promise<PageOfSteps> {
   const totals = new PageOfSteps(limit);
   let next = 0;
-  let atOnce = 1;
+  let concurrency = 1;
   while (next < count) {
-    const round = Math.min(atOnce, count - next);
+    const round = Math.min(concurrency, count - next);
     const budget = totals.budget(round);
     const pages = await Promise.all(Array.from({ length: round }, (_, i) => read(next + i, budget)));
     for (let i = 0; i < round; i++) {
@@ -36,7 +36,7 @@ export async function readSteps({ count, limit, read }: PageSteps): Promise<Page
     }
     next += round;
     if (totals.budget().bytesMax > budget.bytesMax * (1 - SMALL_SHARE)) {
-      atOnce = Math.min(atOnce * 2, STEPS_AT_ONCE_MAX);
+      concurrency = Math.min(concurrency * 2, STEP_CONCURRENCY_MAX);
     }
   }
   return totals;

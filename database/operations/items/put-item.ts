@@ -8,9 +8,9 @@ import { addressOfItem } from "../../tables/table-key.js";
 import * as members from "../../validation/members.js";
 import { refusePathsIntoKeys } from "../../validation/path-check.js";
 import { structure } from "../../validation/shape.js";
-import { countingViolations } from "../../validation/violations.js";
-import { itemNeed, writing } from "../needs/item-need.js";
-import { targetOf } from "../needs/table-need.js";
+import { withViolationPrefix } from "../../validation/violations.js";
+import { itemPermission, writing } from "../permissions/item-permissions.js";
+import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import {
   checkedWrite,
@@ -49,10 +49,10 @@ export const putItem: Operation<PutItemRequest> = {
     { steps: "write" },
   ),
 
-  needs(request, services) {
+  permissions(request, services) {
     const target = targetOf(services, request.TableName);
     const envelope = { capacity: request.ReturnConsumedCapacity };
-    return [itemNeed("dynamodb:PutItem", target, writing(request, [request.Item]), envelope)];
+    return [itemPermission("dynamodb:PutItem", target, writing(request, [request.Item]), envelope)];
   },
 
   run: (request, context, services) =>
@@ -60,7 +60,7 @@ export const putItem: Operation<PutItemRequest> = {
       request,
       placePut(
         request,
-        countingViolations(() => checkedPut(request)),
+        withViolationPrefix(() => checkedPut(request)),
         context,
         services,
       ),

@@ -22,11 +22,17 @@ import {
   type ExpressionParameters,
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
-import { itemNeed, paging } from "../needs/item-need.js";
-import { targetOf } from "../needs/table-need.js";
+import { itemPermission, paging } from "../permissions/item-permissions.js";
+import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 import { PAGE_RESULT_BYTES } from "../traits.js";
-import { checkSelect, PAGE_BYTES_MAX, pageAnswer, startKeyValues, type PageMembers } from "./page-members.js";
+import {
+  checkSelect,
+  PAGE_BYTES_MAX,
+  pageResponse,
+  startKeyValues,
+  type PageMembers,
+} from "./page-members.js";
 import { readOptions } from "./read-members.js";
 import { checkProjected, needsItems, readSource, refuseUnprojectedFilter } from "./read-source.js";
 
@@ -69,13 +75,13 @@ export const query: Operation<QueryRequest> = {
     { steps: "read" },
   ),
 
-  needs(request, services) {
+  permissions(request, services) {
     const target = targetOf(services, request.TableName, request.IndexName);
     const use = paging(request, (table) => {
       const terms = termsOf(request, bindRequestClauses(request).keyCondition);
       return [keyConditionOf(terms, schemaOf(table, target.index)).partition];
     });
-    return [itemNeed("dynamodb:Query", target, use, { capacity: request.ReturnConsumedCapacity })];
+    return [itemPermission("dynamodb:Query", target, use, { capacity: request.ReturnConsumedCapacity })];
   },
 
   async run(request, context, services) {
@@ -105,7 +111,7 @@ export const query: Operation<QueryRequest> = {
     refusePathsIntoKeys(table, projection?.paths);
     refusePathsIntoKeys(table, condition?.paths);
 
-    const { gte, lt } = from ? rangeBehind(from, range, { sort: key.sort.length > 0, reverse }) : range;
+    const { gte, lt } = from ? rangeAfter(from, range, { sort: key.sort.length > 0, reverse }) : range;
     const read: PageRequest = {
       kind: "page",
       gte,
@@ -121,11 +127,11 @@ export const query: Operation<QueryRequest> = {
     const partition = partitionOfToken(range.token, partitions.partitionCount);
     const options = readOptions(request, context);
     // At most one item can match, so omit the last key; there is no next page.
-    const answer = (page: Page): Uint8Array =>
-      pageAnswer(request, source, isOneItem ? { ...page, lastKey: undefined } : page, meter);
+    const buildResponse = (page: Page): Uint8Array =>
+      pageResponse(request, source, isOneItem ? { ...page, lastKey: undefined } : page, meter);
     return (
-      localReads.cachedPage(partition, read, options, answer) ??
-      answer(await localReads.page(partition, read, options))
+      localReads.cachedPage(partition, read, options, buildResponse) ??
+      buildResponse(await localReads.page(partition, read, options))
     );
   },
 };
@@ -142,7 +148,7 @@ function termsOf(request: QueryRequest, keyCondition: BoundCondition | undefined
 }
 
 /** Returns the part of the range after the start key. Throws ValidationException if the key is outside the range. */
-function rangeBehind(
+function rangeAfter(
   from: StartKey,
   range: QueryRange,
   query: { readonly sort: boolean; readonly reverse: boolean },

@@ -1,7 +1,7 @@
 /** Resolves the table or index that a Query or Scan reads. */
 import { CoveyError, validationError } from "../../../core/errors.js";
 import type { BoundCondition, BoundProjection, Path } from "../../expressions/expressions.js";
-import { globalIndexNamed } from "../../tables/attachments.js";
+import { globalIndexNamed } from "../../tables/derived-data.js";
 import {
   isGlobalIndex,
   localIndexNamed,
@@ -39,7 +39,7 @@ function readableIndex(table: TableDefinition, name: string): TableIndex | Covey
   if (index === undefined || (isGlobalIndex(index) && index.state === "closing")) {
     return validationError(`The table does not have the specified index: ${name}`);
   }
-  if (isGlobalIndex(index) && index.state === "filling") {
+  if (isGlobalIndex(index) && index.state === "building") {
     return validationError(`Cannot read from backfilling global secondary index: ${name}`);
   }
   return index;

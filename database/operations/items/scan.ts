@@ -13,11 +13,11 @@ import {
   type ExpressionParameters,
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
-import { itemNeed, paging } from "../needs/item-need.js";
-import { targetOf } from "../needs/table-need.js";
+import { itemPermission, paging } from "../permissions/item-permissions.js";
+import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 import { PAGE_RESULT_BYTES } from "../traits.js";
-import { checkSelect, pageAnswer, startKeyValues, type PageMembers } from "./page-members.js";
+import { checkSelect, pageResponse, startKeyValues, type PageMembers } from "./page-members.js";
 import { readOptions } from "./read-members.js";
 import { checkProjected, needsItems, readSource } from "./read-source.js";
 import { scanTokens } from "./token-scan.js";
@@ -64,10 +64,10 @@ export const scan: Operation<ScanRequest> = {
     { steps: "read" },
   ),
 
-  needs(request, services) {
+  permissions(request, services) {
     const target = targetOf(services, request.TableName, request.IndexName);
     const envelope = { capacity: request.ReturnConsumedCapacity };
-    return [itemNeed("dynamodb:Scan", target, paging(request), envelope)];
+    return [itemPermission("dynamodb:Scan", target, paging(request), envelope)];
   },
 
   async run(request, context, services) {
@@ -101,7 +101,7 @@ export const scan: Operation<ScanRequest> = {
       },
       options: readOptions(request, context),
     });
-    return pageAnswer(request, source, totals, services.meter);
+    return pageResponse(request, source, totals, services.meter);
   },
 };
 

@@ -9,9 +9,9 @@ import { checkGivenIndexKeys, refuseKeyUpdates, refusePathsIntoKeys } from "../.
 import type { ExpressionParameters } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
 import { checkStatementSize } from "../../validation/statement-size.js";
-import { countingViolations } from "../../validation/violations.js";
-import { itemNeed, writing } from "../needs/item-need.js";
-import { targetOf } from "../needs/table-need.js";
+import { withViolationPrefix } from "../../validation/violations.js";
+import { itemPermission, writing } from "../permissions/item-permissions.js";
+import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import {
   checkedWrite,
@@ -56,10 +56,10 @@ export const updateItem: Operation<UpdateItemRequest> = {
     { steps: "update" },
   ),
 
-  needs(request, services) {
+  permissions(request, services) {
     const target = targetOf(services, request.TableName);
     const envelope = { capacity: request.ReturnConsumedCapacity };
-    return [itemNeed("dynamodb:UpdateItem", target, writing(request, [request.Key]), envelope)];
+    return [itemPermission("dynamodb:UpdateItem", target, writing(request, [request.Key]), envelope)];
   },
 
   run: (request, context, services) =>
@@ -67,7 +67,7 @@ export const updateItem: Operation<UpdateItemRequest> = {
       request,
       placeUpdate(
         request,
-        countingViolations(() => checkedUpdate(request)),
+        withViolationPrefix(() => checkedUpdate(request)),
         context,
         services,
       ),

@@ -2,7 +2,7 @@
 import { validationError } from "../../../core/errors.js";
 import { partitionOfToken } from "../../../core/token.js";
 import type { Item } from "../../../core/items/attribute-value.js";
-import { itemWriteAnswer, type WriteAnswerMembers } from "../../answers/item-write.js";
+import { itemWriteResponse, type WriteResponseMembers } from "../../responses/item-write.js";
 import {
   encodeItemCommand,
   sharingBudget,
@@ -23,7 +23,7 @@ import {
 } from "../../validation/request-clauses.js";
 import type { Services } from "../operation.js";
 
-export interface WriteRequest extends ExpressionMembers, WriteAnswerMembers {
+export interface WriteRequest extends ExpressionMembers, WriteResponseMembers {
   readonly TableName: string;
   readonly ReturnValues?: Returns;
   readonly ReturnValuesOnConditionCheckFailure?: string;
@@ -76,7 +76,7 @@ export async function runWrite(
   services: Services,
 ): Promise<Uint8Array> {
   const written = await writeItem(command, { table, address }, context, services);
-  return itemWriteAnswer(request, table, item, written, services.meter);
+  return itemWriteResponse(request, table, item, written, services.meter);
 }
 
 /** Runs the write in the item's partition. Throws CoveyError if it fails. */

@@ -1,7 +1,13 @@
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { structure } from "../../validation/shape.js";
 import type { Operation } from "../operation.js";
-import { changePolicy, policyNeed, RESOURCE_ARN, REVISION_ID, type PolicyChange } from "./policy-members.js";
+import {
+  changePolicy,
+  policyPermission,
+  RESOURCE_ARN,
+  REVISION_ID,
+  type PolicyChange,
+} from "./policy-members.js";
 
 const NAME = "DeleteResourcePolicy";
 
@@ -15,9 +21,9 @@ export const deleteResourcePolicy: Operation<PolicyChange> = {
     ResourceArn: RESOURCE_ARN,
     ExpectedRevisionId: REVISION_ID,
   }),
-  needs: (request, services) => [policyNeed(NAME, request.ResourceArn, services)],
+  permissions: (request, services) => [policyPermission(NAME, request.ResourceArn, services)],
 
   async run(request, _context, services) {
-    return jsonAnswer({ RevisionId: await changePolicy(NAME, request, undefined, services) });
+    return jsonResponse({ RevisionId: await changePolicy(NAME, request, undefined, services) });
   },
 };

@@ -1,8 +1,8 @@
 import { withPrincipalArns } from "../../../access/policies/principal-ids.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { structure } from "../../validation/shape.js";
 import type { Operation } from "../operation.js";
-import { policyNeed, policyNotFound, policyPlace, RESOURCE_ARN } from "./policy-members.js";
+import { policyPermission, policyNotFound, policyLocation, RESOURCE_ARN } from "./policy-members.js";
 
 const NAME = "GetResourcePolicy";
 
@@ -15,13 +15,13 @@ export const getResourcePolicy: Operation<{ readonly ResourceArn: string }> = {
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("GetResourcePolicyInput", { ResourceArn: RESOURCE_ARN }),
-  needs: (request, services) => [policyNeed(NAME, request.ResourceArn, services)],
+  permissions: (request, services) => [policyPermission(NAME, request.ResourceArn, services)],
 
   async run({ ResourceArn: arn }, _context, services) {
-    const { table, key } = policyPlace(NAME, arn, services);
+    const { table, key } = policyLocation(NAME, arn, services);
     const policy = table.policies?.[key];
     if (policy === undefined) throw policyNotFound(arn);
-    return jsonAnswer({
+    return jsonResponse({
       Policy: withPrincipalArns(policy.json, services.account()),
       RevisionId: policy.revisionId,
     });

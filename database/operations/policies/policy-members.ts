@@ -6,7 +6,7 @@ import {
 } from "../../../access/policies/principal-ids.js";
 import { policyProblem } from "../../../access/policies/policy.js";
 import { CoveyError } from "../../../core/errors.js";
-import { attachmentsOf } from "../../tables/attachments.js";
+import { derivedDataOf } from "../../tables/derived-data.js";
 import {
   TABLE_POLICY,
   type TableProperties,
@@ -16,8 +16,8 @@ import {
 import { streamLabel } from "../../tables/table-description.js";
 import { invalid } from "../../validation/problems.js";
 import type { Shape } from "../../validation/shape.js";
-import { needOn, streamNeed, targetOf } from "../needs/table-need.js";
-import type { OperationNeed, Services } from "../operation.js";
+import { permissionOn, streamPermission, targetOf } from "../permissions/table-permissions.js";
+import type { OperationPermission, Services } from "../operation.js";
 import { notFound, streamOfArn } from "../streams/stream-lookup.js";
 import { tableNameOfArn } from "../resource-arn.js";
 
@@ -35,14 +35,14 @@ export interface PolicyChange {
 }
 
 /** Returns the permission for a policy operation. Throws ValidationException unless `arn` is a table or stream ARN. */
-export function policyNeed(operation: string, arn: string, services: Services): OperationNeed {
+export function policyPermission(operation: string, arn: string, services: Services): OperationPermission {
   const action = `dynamodb:${operation}` as const;
-  if (isStreamArn(arn)) return streamNeed(action, arn, services);
-  return needOn(action, targetOf(services, tableNameOfArn(arn, operation, services).name));
+  if (isStreamArn(arn)) return streamPermission(action, arn, services);
+  return permissionOn(action, targetOf(services, tableNameOfArn(arn, operation, services).name));
 }
 
 /** Returns the table that stores the resource's policy, and the policy's key in its `policies`. Throws CoveyError. */
-export function policyPlace(
+export function policyLocation(
   operation: string,
   arn: string,
   services: Services,
@@ -103,15 +103,15 @@ export async function changePolicy(
   services: Services,
 ): Promise<string | undefined> {
   let revisionId: string | undefined;
-  await services.tables.change(policyPlace(operation, arn, services).table.name, ({ table }) => {
-    const { key } = policyPlace(operation, arn, services);
+  await services.tables.change(policyLocation(operation, arn, services).table.name, ({ table }) => {
+    const { key } = policyLocation(operation, arn, services);
     const old = table.policies?.[key];
     revisionId = old?.revisionId;
     if (expected !== undefined && expected !== (revisionId ?? "NO_POLICY"))
       throw policyNotFound(revisionMismatch(table.name, expected, revisionId));
     if (old?.json === json) return table;
 
-    const live = new Set([TABLE_POLICY, ...attachmentsOf(table).streams.map(streamLabel)]);
+    const live = new Set([TABLE_POLICY, ...derivedDataOf(table).streams.map(streamLabel)]);
     const policies = Object.entries(table.policies ?? {}).filter(
       ([other]) => other !== key && live.has(other),
     );

@@ -1,12 +1,12 @@
 import { bindPrincipals } from "../../../access/policies/principal-ids.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { structure } from "../../validation/shape.js";
 import type { Operation } from "../operation.js";
 import {
   boundPolicy,
   changePolicy,
   checkPolicy,
-  policyNeed,
+  policyPermission,
   RESOURCE_ARN,
   REVISION_ID,
   type PolicyChange,
@@ -35,19 +35,19 @@ export const putResourcePolicy: Operation<PutResourcePolicyRequest> = {
     ConfirmRemoveSelfResourceAccess: { kind: "boolean" },
   }),
 
-  needs(request, services) {
-    const need = policyNeed(NAME, request.ResourceArn, services);
-    if (request.ConfirmRemoveSelfResourceAccess === true) return [need];
+  permissions(request, services) {
+    const permission = policyPermission(NAME, request.ResourceArn, services);
+    if (request.ConfirmRemoveSelfResourceAccess === true) return [permission];
     // Validate first, or a malformed policy would be reported as locking out its author.
-    checkPolicy(request.Policy, need.resource, services);
+    checkPolicy(request.Policy, permission.resource, services);
     // Missing principals are reported later, so that an unauthorized caller cannot learn which ones exist.
     const resourcePolicy = bindPrincipals(request.Policy, services.account());
-    return [need, { ...need, resourcePolicy, refusal: LOCKS_OUT }];
+    return [permission, { ...permission, resourcePolicy, refusal: LOCKS_OUT }];
   },
 
   async run(request, _context, services) {
-    checkPolicy(request.Policy, policyNeed(NAME, request.ResourceArn, services).resource, services);
+    checkPolicy(request.Policy, policyPermission(NAME, request.ResourceArn, services).resource, services);
     const policy = await boundPolicy(request.Policy, services);
-    return jsonAnswer({ RevisionId: await changePolicy(NAME, request, policy, services) });
+    return jsonResponse({ RevisionId: await changePolicy(NAME, request, policy, services) });
   },
 };

@@ -5,8 +5,8 @@ import {
   mergeCapacities,
   type ConsumedCapacity,
   type ReturnConsumedCapacity,
-} from "../../answers/capacity.js";
-import { jsonList, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
+} from "../../responses/capacity.js";
+import { jsonList, jsonText, splicedResponse } from "../../responses/json-bytes.js";
 import type { RequestContext } from "../../database.js";
 import { parseStatement } from "../../partiql/parser.js";
 import type { ParsedStatement, SelectStatement } from "../../partiql/statement.js";
@@ -14,13 +14,13 @@ import { keyNames } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
-import { isUnprocessed, partOfOperation, PARTITIONS_AT_ONCE } from "../items/batch-members.js";
-import { statementNeeds } from "./statement-need.js";
+import { isUnprocessed, batchPartId, PARTITION_CONCURRENCY } from "../items/batch-members.js";
+import { statementPermissions } from "./statement-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { mayDependOnCatalog, wasCatalogStale } from "../stale-catalog.js";
 import { rawList } from "../traits.js";
 import { selectItem, type SelectRequest } from "./select.js";
-import { inPartiqlWords } from "./statement-error.js";
+import { withPartiqlMessages } from "./statement-error.js";
 import {
   canonicalParameters,
   effectOfStatements,
@@ -96,8 +96,8 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
   tablesIn: ({ Statements: statements }) =>
     tablesOfStatements(rawList(statements).map((one) => one?.["Statement"])),
 
-  needs(request, services) {
-    return statementNeeds(request.Statements, { capacity: request.ReturnConsumedCapacity }, services);
+  permissions(request, services) {
+    return statementPermissions(request.Statements, { capacity: request.ReturnConsumedCapacity }, services);
   },
 
   async run(request, context, services) {
@@ -114,7 +114,7 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
     if (await wasCatalogStale(refusal, context, tables, generation)) planned = await planAll();
     refuseDuplicates(planned, services);
 
-    const outcomes = await forEachBounded(planned, PARTITIONS_AT_ONCE, async (one, i) => {
+    const outcomes = await forEachBounded(planned, PARTITION_CONCURRENCY, async (one, i) => {
       const part = { ...partOf(context, i), sharedBy: planned.length };
       const outcome = await run(one, capacity, part, services);
       if (one.kind === "failed") return outcome;
@@ -130,7 +130,7 @@ export const batchExecuteStatement: Operation<BatchExecuteStatementRequest> = {
     const capacities = mergeCapacities(outcomes.map(({ capacity }) => capacity));
     const responses: Uint8Array[] = [];
     for (const outcome of outcomes) responses.push(await services.slice.run(() => responseOf(outcome)));
-    return splicedAnswer([
+    return splicedResponse([
       ["Responses", jsonList(responses)],
       ["ConsumedCapacity", capacities.length > 0 ? jsonText(capacities) : undefined],
     ]);
@@ -207,7 +207,7 @@ async function run(
 
 async function outcomeOf<T>(work: () => Promise<T>): Promise<T | CoveyError> {
   try {
-    return await inPartiqlWords(work);
+    return await withPartiqlMessages(work);
   } catch (error) {
     if (error instanceof CoveyError) return error;
     throw error;
@@ -216,11 +216,11 @@ async function outcomeOf<T>(work: () => Promise<T>): Promise<T | CoveyError> {
 
 function partOf(context: RequestContext, i: number): RequestContext {
   const { operationId } = context;
-  return operationId === undefined ? context : { ...context, operationId: partOfOperation(operationId, i) };
+  return operationId === undefined ? context : { ...context, operationId: batchPartId(operationId, i) };
 }
 
 function responseOf({ table, json, error }: Outcome): Uint8Array {
-  return splicedAnswer([
+  return splicedResponse([
     ["Error", jsonText(error && errorOf(error))],
     ["TableName", jsonText(table)],
     ["Item", json],

@@ -1,14 +1,14 @@
-import type { ReturnConsumedCapacity } from "../../answers/capacity.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import type { ReturnConsumedCapacity } from "../../responses/capacity.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { parseStatement } from "../../partiql/parser.js";
 import type { ParsedStatement, SelectStatement } from "../../partiql/statement.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
-import { statementNeeds } from "./statement-need.js";
+import { statementPermissions } from "./statement-permissions.js";
 import type { Operation } from "../operation.js";
 import { PAGE_RESULT_BYTES } from "../traits.js";
 import { select } from "./select.js";
-import { inPartiqlWords } from "./statement-error.js";
+import { withPartiqlMessages } from "./statement-error.js";
 import {
   canonicalParameters,
   effectOfStatements,
@@ -46,12 +46,12 @@ export const executeStatement: Operation<ExecuteStatementRequest> = {
   }),
   tablesIn: ({ Statement: text }) => tablesOfStatements([text]),
 
-  needs(request, services) {
-    return statementNeeds([request], { capacity: request.ReturnConsumedCapacity }, services);
+  permissions(request, services) {
+    return statementPermissions([request], { capacity: request.ReturnConsumedCapacity }, services);
   },
 
   async run(request, context, services) {
-    return await inPartiqlWords(async () => {
+    return await withPartiqlMessages(async () => {
       const { Statement: text, ConsistentRead, ReturnConsumedCapacity } = request;
       const parsed = parseStatement(text);
       const parameters = canonicalParameters(request.Parameters);
@@ -64,7 +64,7 @@ export const executeStatement: Operation<ExecuteStatementRequest> = {
           context,
           services,
         );
-        return jsonAnswer({ Items: item === undefined ? [] : [item], ConsumedCapacity: capacity });
+        return jsonResponse({ Items: item === undefined ? [] : [item], ConsumedCapacity: capacity });
       }
       if (parsed.statement.kind === "exists") throw existsOutsideTransaction();
       return await select(

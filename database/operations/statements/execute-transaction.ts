@@ -1,6 +1,6 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
-import type { ReturnConsumedCapacity } from "../../answers/capacity.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import type { ReturnConsumedCapacity } from "../../responses/capacity.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import type { RequestContext } from "../../database.js";
 import { parseStatement } from "../../partiql/parser.js";
 import type {
@@ -14,7 +14,7 @@ import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { tableNameOf } from "../../validation/table-name.js";
-import { statementNeeds } from "./statement-need.js";
+import { statementPermissions } from "./statement-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { rawList } from "../traits.js";
 import { canceled, NO_REASON, placeOrCancel, type CancellationReason } from "../transactions/cancellation.js";
@@ -22,7 +22,7 @@ import { transactGetItems } from "../transactions/transact-get-items.js";
 import { checkAction, runTransaction, type TransactionWrite } from "../transactions/transact-write-items.js";
 import { ACTIONS_MAX, CLIENT_REQUEST_TOKEN } from "../transactions/transaction-members.js";
 import { transactionGetOf } from "./select.js";
-import { atStatement, inPartiqlWords } from "./statement-error.js";
+import { atStatement, withPartiqlMessages } from "./statement-error.js";
 import {
   canonicalParameters,
   effectOfStatements,
@@ -77,13 +77,13 @@ export const executeTransaction: Operation<ExecuteTransactionRequest> = {
   tablesIn: ({ TransactStatements: statements }) =>
     tablesOfStatements(rawList(statements).map((one) => one?.["Statement"])),
 
-  needs(request, services) {
+  permissions(request, services) {
     const envelope = { capacity: request.ReturnConsumedCapacity, transaction: "ExecuteTransaction" };
-    return statementNeeds(request.TransactStatements, envelope, services);
+    return statementPermissions(request.TransactStatements, envelope, services);
   },
 
   run: (request, context, services) =>
-    inPartiqlWords(async () => {
+    withPartiqlMessages(async () => {
       const statements = resolve(request.TransactStatements, services);
       statements.forEach(({ parsed }, i) => atStatement(i, () => refuseReturning(parsed)));
       const reads = statements.filter(({ parsed }) => parsed.statement.kind === "select");
@@ -141,11 +141,11 @@ async function write(
   const writes = placeOrCancel(statements, (one, i) => atStatement(i, () => place(one, context, services)));
   try {
     const { ConsumedCapacity } = await runTransaction(request, writes, context, services);
-    return jsonAnswer({ Responses: [], ConsumedCapacity });
+    return jsonResponse({ Responses: [], ConsumedCapacity });
   } catch (error) {
     if (!(error instanceof CoveyError) || error.code !== "TransactionCanceledException") throw error;
     const reasons = error.details!["CancellationReasons"] as readonly CancellationReason[];
-    throw canceled(reasons.map((reason, i) => inPartiqlTerms(reason, statements[i]!)));
+    throw canceled(reasons.map((reason, i) => toPartiqlReason(reason, statements[i]!)));
   }
 }
 
@@ -160,7 +160,7 @@ function place(
 }
 
 /** An INSERT's condition can only fail because the item already exists. */
-function inPartiqlTerms(reason: CancellationReason, { parsed }: Resolved): CancellationReason {
+function toPartiqlReason(reason: CancellationReason, { parsed }: Resolved): CancellationReason {
   if (parsed.statement.kind !== "insert" || reason.Code !== "ConditionalCheckFailed") return reason;
   return { ...reason, Code: "DuplicateItem", Message: "Duplicate primary key exists in table" };
 }

@@ -31,7 +31,7 @@ export function allRows({ table, index }: ReadSource): RowPlan {
 }
 
 /** Returns the rest of the plan after the row `key`. Throws ValidationException if the key is outside the plan. */
-export function rowsBehind(plan: RowPlan, key: Uint8Array): RowPlan {
+export function rowsAfter(plan: RowPlan, key: Uint8Array): RowPlan {
   const { ranges, tokenAt, reverse } = plan;
   const at = ranges.findIndex(({ gte, lt }) => compareBytes(key, gte) >= 0 && compareBytes(key, lt) < 0);
   if (at < 0) throw foreignToken();

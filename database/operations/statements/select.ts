@@ -8,8 +8,8 @@ import { validationError } from "../../../core/errors.js";
 import { decodeItem, encodeItem } from "../../../core/items/item-codec.js";
 import { partitionOfToken } from "../../../core/token.js";
 import type { ReadOptions } from "../../../replication/partitions.js";
-import type { ConsumedCapacity } from "../../answers/capacity.js";
-import { jsonList, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
+import type { ConsumedCapacity } from "../../responses/capacity.js";
+import { jsonList, jsonText, splicedResponse } from "../../responses/json-bytes.js";
 import { NO_CLAUSES } from "../../commands/clauses.js";
 import type { RequestContext } from "../../database.js";
 import { bindCondition, Substitutions, type Path } from "../../expressions/expressions.js";
@@ -33,7 +33,7 @@ import { readOptions } from "../items/read-members.js";
 import { checkProjected, needsItems, readSource, refuseUnprojectedFilter } from "../items/read-source.js";
 import type { Services } from "../operation.js";
 import { decodeNextToken, encodeNextToken, type TokenOwner } from "./next-token.js";
-import { allRows, readRows, rowsBehind, type RowPlan } from "./row-plan.js";
+import { allRows, readRows, rowsAfter, type RowPlan } from "./row-plan.js";
 import { selectedPaths, type SelectedPaths } from "./selected-paths.js";
 
 export interface SelectRequest extends Pick<PageMembers, "ConsistentRead" | "ReturnConsumedCapacity"> {
@@ -59,7 +59,7 @@ export async function select(
   if (after === undefined) {
     const item = await selectNamedItem(request, source, checked, context, services);
     if (item !== undefined) {
-      return splicedAnswer([
+      return splicedResponse([
         ["Items", jsonList(item.json === undefined ? [] : [item.json])],
         ["ConsumedCapacity", jsonText(item.capacity)],
       ]);
@@ -74,7 +74,7 @@ export async function select(
   refusePathsIntoKeys(source.table, bound.condition?.paths);
 
   const plan = keys === undefined ? allRows(source) : keyedRows(keys, directions);
-  const rest = after === undefined ? plan : rowsBehind(plan, after);
+  const rest = after === undefined ? plan : rowsAfter(plan, after);
   const reads = {
     limit: request.limit ?? 0,
     request: {
@@ -90,8 +90,8 @@ export async function select(
 
   const show = checked.paths?.show;
   const shown = show === undefined ? items : await shownItems(items, show, services);
-  const hasMore = lastKey !== undefined && rowsBehind(rest, lastKey).ranges.length > 0;
-  return splicedAnswer([
+  const hasMore = lastKey !== undefined && rowsAfter(rest, lastKey).ranges.length > 0;
+  return splicedResponse([
     ["Items", jsonList(shown)],
     ["NextToken", hasMore ? JSON.stringify(encodeNextToken(owner, lastKey)) : undefined],
     [

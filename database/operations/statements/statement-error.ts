@@ -18,7 +18,7 @@ const REWRITTEN: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Runs a statement and rewrites any ValidationException in PartiQL's wording. */
-export async function inPartiqlWords<T>(run: () => Promise<T>): Promise<T> {
+export async function withPartiqlMessages<T>(run: () => Promise<T>): Promise<T> {
   try {
     return await run();
   } catch (error) {

@@ -1,7 +1,7 @@
 /** Runs INSERT, UPDATE and DELETE as the equivalent write operations. */
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
 import { CoveyError } from "../../../core/errors.js";
-import type { ConsumedCapacity, ReturnConsumedCapacity } from "../../answers/capacity.js";
+import type { ConsumedCapacity, ReturnConsumedCapacity } from "../../responses/capacity.js";
 import type { Returns } from "../../commands/item-command.js";
 import type { RequestContext } from "../../database.js";
 import type { ParsedStatement, Statement, WriteStatement } from "../../partiql/statement.js";
@@ -51,7 +51,7 @@ export async function runWriteStatement(
   services: Services,
 ): Promise<Written> {
   const more = { ReturnValues: returns, ...(asked !== undefined && { ReturnConsumedCapacity: asked }) };
-  const body = await answerOf(action, more, context, services);
+  const body = await responseOf(action, more, context, services);
   const { Attributes: item, ConsumedCapacity: capacity } = JSON.parse(Buffer.from(body).toString("utf8")) as {
     readonly Attributes?: Item;
     readonly ConsumedCapacity?: ConsumedCapacity;
@@ -59,7 +59,7 @@ export async function runWriteStatement(
   return { item, capacity };
 }
 
-async function answerOf(
+async function responseOf(
   action: WriteAction,
   more: { readonly ReturnValues: Returns; readonly ReturnConsumedCapacity?: ReturnConsumedCapacity },
   context: RequestContext,

@@ -1,11 +1,11 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
-import { attachmentsOf, isStreamSettled, type TableStream } from "../../tables/attachments.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { derivedDataOf, isStreamSettled, type TableStream } from "../../tables/derived-data.js";
 import { tableKeySchema, seconds, streamLabel } from "../../tables/table-description.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
-import { streamNeed } from "../needs/table-need.js";
+import { streamPermission } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { FIRST_SEQUENCE_NUMBER, LAST_SEQUENCE_NUMBER } from "./sequence-number.js";
 import { SHARD_ID, shardId, streamOfArn } from "./stream-lookup.js";
@@ -39,7 +39,9 @@ export const describeStream: Operation<DescribeStreamRequest> = {
     },
     { steps: "streams" },
   ),
-  needs: (request, services) => [streamNeed("dynamodb:DescribeStream", request.StreamArn, services)],
+  permissions: (request, services) => [
+    streamPermission("dynamodb:DescribeStream", request.StreamArn, services),
+  ],
 
   async run(request, _context, services) {
     const { Limit: limit = LIMIT_MAX, ExclusiveStartShardId: start = "", ShardFilter: filter } = request;
@@ -80,14 +82,14 @@ export const describeStream: Operation<DescribeStreamRequest> = {
       Shards: page.map((ShardId) => ({ ShardId, SequenceNumberRange: range })),
       ...(ids.length > limit && { LastEvaluatedShardId: page[page.length - 1] }),
     };
-    return jsonAnswer({ StreamDescription: description });
+    return jsonResponse({ StreamDescription: description });
   },
 };
 
 /** A stream change is in progress until every member knows about it and every partition has adopted it. */
 function statusOf(table: TableDefinition, stream: TableStream, { tables }: Services): string {
   const isKnown = tables.statusOf(tables.described(table.name)) === "ACTIVE";
-  const isDone = isKnown && isStreamSettled(attachmentsOf(table), stream);
+  const isDone = isKnown && isStreamSettled(derivedDataOf(table), stream);
   if (stream.disabledAtMs === undefined) return isDone ? "ENABLED" : "ENABLING";
   return isDone ? "DISABLED" : "DISABLING";
 }

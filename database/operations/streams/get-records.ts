@@ -1,6 +1,6 @@
 import { validationError } from "../../../core/errors.js";
 import type { Consistency } from "../../../replication/partitions.js";
-import { splicedAnswer } from "../../answers/json-bytes.js";
+import { splicedResponse } from "../../responses/json-bytes.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
 import { decodeStreamPage, type StreamPage } from "../../commands/stream-request.js";
 import {
@@ -11,7 +11,7 @@ import {
   type StreamPoint,
 } from "../../records/stream-record.js";
 import { structure } from "../../validation/shape.js";
-import { streamNeed } from "../needs/table-need.js";
+import { streamPermission } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 import { PAGE_RESULT_BYTES } from "../traits.js";
 import { recordsJson } from "./record-json.js";
@@ -41,10 +41,10 @@ export const getRecords: Operation<GetRecordsRequest> = {
     { steps: "streams" },
   ),
 
-  needs(request, services) {
+  permissions(request, services) {
     // Iterators can be forged, so authorize against the stream on every call.
     const { arn } = decodeShardIterator(request.ShardIterator, services.clock.wallMs());
-    return [streamNeed("dynamodb:GetRecords", arn, services)];
+    return [streamPermission("dynamodb:GetRecords", arn, services)];
   },
 
   async run(request, { deadlineMs, session, trace }, services) {
@@ -86,7 +86,7 @@ export const getRecords: Operation<GetRecordsRequest> = {
       const end = await read(next, 1, "strong");
       isOver = end.records.length === 0 && !end.isFed;
     }
-    return splicedAnswer([
+    return splicedResponse([
       [
         "Records",
         recordsJson(page.records, { table, stream, arn, shard: shardId(stream, partition), config }),

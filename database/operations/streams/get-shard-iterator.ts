@@ -1,12 +1,12 @@
 import { validationError, type CoveyError } from "../../../core/errors.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
-import { decodeStreamPlace, type StreamPlace } from "../../commands/stream-request.js";
+import { decodeStreamPlace, type StreamSeekResult } from "../../commands/stream-request.js";
 import { comparePoints, pointAfter, STREAM_START, type StreamPoint } from "../../records/stream-record.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import type { RequestContext } from "../../database.js";
-import { streamNeed } from "../needs/table-need.js";
+import { streamPermission } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { FIRST_SEQUENCE_NUMBER, LAST_SEQUENCE_NUMBER, pointOfSequenceNumber } from "./sequence-number.js";
 import { encodeShardIterator } from "./shard-iterator.js";
@@ -49,24 +49,26 @@ export const getShardIterator: Operation<GetShardIteratorRequest> = {
     },
     { steps: "streams" },
   ),
-  needs: (request, services) => [streamNeed("dynamodb:GetShardIterator", request.StreamArn, services)],
+  permissions: (request, services) => [
+    streamPermission("dynamodb:GetShardIterator", request.StreamArn, services),
+  ],
 
   async run(request, context, services) {
     const nowMs = services.clock.wallMs();
-    checkPlace(request, nowMs);
+    checkStartPosition(request, nowMs);
     const found = streamOfArn(request.StreamArn, services);
     if (found === undefined) throw notFound("Stream");
     const { partitionCount } = services.partitions;
     const partition = partitionOfShard(found.stream, request.ShardId, partitionCount);
     if (partition === undefined) throw notFound("Shard");
-    const ask = (timeMs?: number): Promise<StreamPlace> =>
+    const ask = (timeMs?: number): Promise<StreamSeekResult> =>
       placeAt({ found, partition, timeMs }, context, services);
     const from = await startOf(request, ask);
-    return jsonAnswer({ ShardIterator: encodeShardIterator({ arn: found.arn, partition, from }, nowMs) });
+    return jsonResponse({ ShardIterator: encodeShardIterator({ arn: found.arn, partition, from }, nowMs) });
   },
 };
 
-function checkPlace(request: GetShardIteratorRequest, nowMs: number): void {
+function checkStartPosition(request: GetShardIteratorRequest, nowMs: number): void {
   const { ShardIteratorType: type, SequenceNumber: sequenceNumber, Timestamp: timestamp } = request;
   const check = (member: string, value: unknown, isNeeded: boolean): void => {
     if (isNeeded && value === undefined) throw invalid(`${member} cannot be null`);
@@ -81,7 +83,7 @@ function checkPlace(request: GetShardIteratorRequest, nowMs: number): void {
 /** `ask` returns the position of the first record at or after a time, or the end of the shard if no time is given. */
 async function startOf(
   request: GetShardIteratorRequest,
-  ask: (timeMs?: number) => Promise<StreamPlace>,
+  ask: (timeMs?: number) => Promise<StreamSeekResult>,
 ): Promise<StreamPoint> {
   switch (request.ShardIteratorType) {
     case "TRIM_HORIZON":
@@ -107,7 +109,7 @@ async function placeAt(
   asked: { readonly found: FoundStream; readonly partition: number; readonly timeMs: number | undefined },
   { deadlineMs, session, trace }: RequestContext,
   { partitions }: Services,
-): Promise<StreamPlace> {
+): Promise<StreamSeekResult> {
   const { found, partition, timeMs } = asked;
   const { table, stream } = found;
   const request = encodeReadRequest({

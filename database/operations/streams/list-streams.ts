@@ -1,8 +1,8 @@
 import { validationError } from "../../../core/errors.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { streamLabel } from "../../tables/table-description.js";
 import { structure } from "../../validation/shape.js";
-import { onAllTables } from "../needs/table-need.js";
+import { onAllTables } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 import { partsOfStreamArn } from "../resource-arn.js";
 import { streamsOf } from "./stream-lookup.js";
@@ -32,7 +32,7 @@ export const listStreams: Operation<ListStreamsRequest> = {
     },
     { steps: "streams" },
   ),
-  needs: onAllTables("dynamodb:ListStreams"),
+  permissions: onAllTables("dynamodb:ListStreams"),
 
   async run(request, _context, services) {
     const { TableName: tableName, Limit: limit = LIMIT_MAX, ExclusiveStartStreamArn: startArn } = request;
@@ -57,11 +57,11 @@ export const listStreams: Operation<ListStreamsRequest> = {
       for (const { stream, arn } of streamsOf(name, services)) {
         const label = streamLabel(stream);
         if (start !== undefined && name === start.tableName && label >= start.label) continue;
-        if (page.length === limit) return jsonAnswer({ Streams: page, LastEvaluatedStreamArn: lastArn });
+        if (page.length === limit) return jsonResponse({ Streams: page, LastEvaluatedStreamArn: lastArn });
         page.push({ StreamArn: arn, TableName: name, StreamLabel: label });
         lastArn = arn;
       }
     }
-    return jsonAnswer({ Streams: page });
+    return jsonResponse({ Streams: page });
   },
 };

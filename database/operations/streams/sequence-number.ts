@@ -14,15 +14,19 @@ export const LAST_SEQUENCE_NUMBER = "9".repeat(FIRST_SEQUENCE_NUMBER.length);
 
 export function sequenceNumberOf({ position, number }: StreamPoint): string {
   const digits = (value: number, count: number): string => String(value).padStart(count, "0");
-  return `1${digits(position.era, 10)}${digits(position.index, 15)}${digits(number, 3)}`;
+  return `1${digits(position.recoveryEpoch, 10)}${digits(position.index, 15)}${digits(number, 3)}`;
 }
 
 /** Parses a sequence number. Throws ValidationException if it is malformed or out of range. */
 export function pointOfSequenceNumber(text: string): StreamPoint {
   if (text === LAST_SEQUENCE_NUMBER) return STREAM_END;
-  const [era, index, number] = (FORM.exec(text) ?? []).slice(1).map(Number);
-  if (era === undefined || era > STREAM_END.position.era || index! > STREAM_END.position.index) {
+  const [recoveryEpoch, index, number] = (FORM.exec(text) ?? []).slice(1).map(Number);
+  if (
+    recoveryEpoch === undefined ||
+    recoveryEpoch > STREAM_END.position.recoveryEpoch ||
+    index! > STREAM_END.position.index
+  ) {
     throw validationError("Invalid SequenceNumber for the shard");
   }
-  return { position: { era, index: index! }, number: number! };
+  return { position: { recoveryEpoch, index: index! }, number: number! };
 }

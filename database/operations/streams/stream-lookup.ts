@@ -1,6 +1,6 @@
 /** Resolves the stream ARNs and shard ids in requests to streams and partitions. */
 import { CoveyError } from "../../../core/errors.js";
-import { attachmentsOf, type TableStream } from "../../tables/attachments.js";
+import { derivedDataOf, type TableStream } from "../../tables/derived-data.js";
 import { streamArn } from "../../tables/table-description.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import type { Shape } from "../../validation/shape.js";
@@ -19,7 +19,7 @@ export interface FoundStream {
 export function streamsOf(tableName: string, services: Services): readonly FoundStream[] {
   const table = services.tables.byName(tableName)?.table;
   if (table === undefined || table.deletedAtMs !== undefined) return [];
-  return attachmentsOf(table)
+  return derivedDataOf(table)
     .streams.map((stream) => ({ table, stream, arn: streamArn(services.config, tableName, stream) }))
     .reverse();
 }

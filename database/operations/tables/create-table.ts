@@ -1,6 +1,6 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
-import { firstAttachments, type Attachments } from "../../tables/attachments.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { initialDerivedData, type DerivedData } from "../../tables/derived-data.js";
 import { describeTable, tableArn } from "../../tables/table-description.js";
 import {
   TABLE_POLICY,
@@ -15,7 +15,7 @@ import * as tableMembers from "../../validation/table-members.js";
 import { checkedKeys, type TableKeys, type TableSpec } from "../../validation/table-spec.js";
 import { checkTags, type TagInput } from "../../validation/tags.js";
 import { withFirstStream } from "../../validation/stream-specification.js";
-import { tagMap } from "../needs/table-need.js";
+import { tagMap } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { boundPolicy, checkPolicy, newPolicy } from "../policies/policy-members.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
@@ -53,7 +53,7 @@ export const createTable: Operation<CreateTableRequest> = {
   }),
   checkFirst: refuseMissingName,
 
-  needs(request, services) {
+  permissions(request, services) {
     const actions = ["dynamodb:CreateTable"];
     if (request.Tags?.length) actions.push("dynamodb:TagResource");
     if (request.ResourcePolicy !== undefined) actions.push("dynamodb:PutResourcePolicy");
@@ -68,8 +68,8 @@ export const createTable: Operation<CreateTableRequest> = {
     const keys = checkedKeys(request, mode);
     const { ResourcePolicy: json } = request;
     if (json !== undefined) checkPolicy(json, tableArn(services.config, request.TableName), services);
-    const attachments = withFirstStream(
-      firstAttachments(keys.globalIndexes),
+    const derived = withFirstStream(
+      initialDerivedData(keys.globalIndexes),
       request.StreamSpecification,
       services.clock.wallMs(),
     );
@@ -85,9 +85,9 @@ export const createTable: Operation<CreateTableRequest> = {
       );
     }
     const policy = json && (await boundPolicy(json, services));
-    const table = definitionOf(request, { name, mode, keys, attachments, tags, policy, services });
+    const table = definitionOf(request, { name, mode, keys, derived, tags, policy, services });
     await services.tables.create(table);
-    return jsonAnswer({ TableDescription: describeTable(services.config, table, "CREATING") });
+    return jsonResponse({ TableDescription: describeTable(services.config, table, "CREATING") });
   },
 };
 
@@ -104,7 +104,7 @@ function definitionOf(
     readonly name: string;
     readonly mode: BillingMode;
     readonly keys: TableKeys;
-    readonly attachments: Attachments | undefined;
+    readonly derived: DerivedData | undefined;
     readonly tags: readonly Tag[];
     readonly policy: string | undefined;
     readonly services: Services;
@@ -124,7 +124,7 @@ function definitionOf(
       type,
     })),
     localIndexes: keys.localIndexes,
-    ...(made.attachments && { attachments: made.attachments }),
+    ...(made.derived && { derived: made.derived }),
     billingMode: mode,
     throughput: {
       readUnits: throughput?.ReadCapacityUnits ?? 0,

@@ -1,11 +1,11 @@
 import { CoveyError, validationError } from "../../../core/errors.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
-import { attachmentsOf } from "../../tables/attachments.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { derivedDataOf } from "../../tables/derived-data.js";
 import { describeTable } from "../../tables/table-description.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { refuseMissingName } from "./create-table.js";
-import { onTable } from "../needs/table-need.js";
+import { onTable } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 
 /** Members that DynamoDB omits from this response. */
@@ -25,7 +25,7 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
   hasResponseBody: true,
   shape: structure("DeleteTableInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
-  needs: onTable("dynamodb:DeleteTable"),
+  permissions: onTable("dynamodb:DeleteTable"),
 
   async run(request, _context, services) {
     const { table } = await services.tables.change(request.TableName, (current) => {
@@ -34,7 +34,7 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
           "Resource cannot be deleted as it is currently protected against deletion. Disable deletion protection first.",
         );
       }
-      if (attachmentsOf(current.table).globalIndexes.some(({ state }) => state !== "active")) {
+      if (derivedDataOf(current.table).globalIndexes.some(({ state }) => state !== "active")) {
         throw new CoveyError(
           "ResourceInUseException",
           "Attempt to change a resource which is still in use: " +
@@ -46,6 +46,6 @@ export const deleteTable: Operation<{ readonly TableName: string }> = {
     const described = Object.entries(describeTable(services.config, table, "DELETING"));
     const description = Object.fromEntries(described.filter(([member]) => !OMITTED.has(member)));
     services.sweepTable(table);
-    return jsonAnswer({ TableDescription: description });
+    return jsonResponse({ TableDescription: description });
   },
 };

@@ -1,8 +1,8 @@
 import { CoveyError } from "../../../core/errors.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
-import { onTable } from "../needs/table-need.js";
+import { onTable } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 
 /** Backups are not implemented yet, so every table reports them as disabled. */
@@ -14,14 +14,14 @@ export const describeContinuousBackups: Operation<{ readonly TableName: string }
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("DescribeContinuousBackupsInput", { TableName: members.TABLE_NAME }),
-  needs: onTable("dynamodb:DescribeContinuousBackups"),
+  permissions: onTable("dynamodb:DescribeContinuousBackups"),
 
   async run(request, _context, services) {
     const name = request.TableName;
     if (services.tables.byName(name) === undefined) {
       throw new CoveyError("TableNotFoundException", `Table not found: ${name}`);
     }
-    return jsonAnswer({
+    return jsonResponse({
       ContinuousBackupsDescription: {
         ContinuousBackupsStatus: "DISABLED",
         PointInTimeRecoveryDescription: { PointInTimeRecoveryStatus: "DISABLED" },

@@ -1,6 +1,6 @@
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { structure } from "../../validation/shape.js";
-import { onAllTables } from "../needs/table-need.js";
+import { onAllTables } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 
 const CACHE_MINUTES = 1440;
@@ -13,10 +13,10 @@ export const describeEndpoints: Operation = {
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("DescribeEndpointsInput", {}),
-  needs: onAllTables("dynamodb:DescribeEndpoints"),
+  permissions: onAllTables("dynamodb:DescribeEndpoints"),
 
   async run(_request, _context, services) {
-    return jsonAnswer({
+    return jsonResponse({
       Endpoints: [{ Address: services.config.endpoint, CachePeriodInMinutes: CACHE_MINUTES }],
     });
   },

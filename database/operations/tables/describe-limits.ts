@@ -1,6 +1,6 @@
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { structure } from "../../validation/shape.js";
-import { onAllTables } from "../needs/table-need.js";
+import { onAllTables } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 
 /** DynamoDB's default quotas. Covey does not enforce throughput limits; it only bounds its queues. */
@@ -18,9 +18,9 @@ export const describeLimits: Operation = {
   resultBytesMax: () => 0,
   hasResponseBody: true,
   shape: structure("DescribeLimitsInput", {}),
-  needs: onAllTables("dynamodb:DescribeLimits"),
+  permissions: onAllTables("dynamodb:DescribeLimits"),
 
   async run() {
-    return jsonAnswer(LIMITS);
+    return jsonResponse(LIMITS);
   },
 };

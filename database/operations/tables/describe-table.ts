@@ -1,9 +1,9 @@
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { describeTable as description } from "../../tables/table-description.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { refuseMissingName } from "./create-table.js";
-import { onTable } from "../needs/table-need.js";
+import { onTable } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 
 export const describeTable: Operation<{ readonly TableName: string }> = {
@@ -15,12 +15,12 @@ export const describeTable: Operation<{ readonly TableName: string }> = {
   hasResponseBody: true,
   shape: structure("DescribeTableInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
-  needs: onTable("dynamodb:DescribeTable"),
+  permissions: onTable("dynamodb:DescribeTable"),
 
   async run(request, _context, services) {
     const entry = services.tables.described(request.TableName);
-    const figures = await services.statistics.of(entry.table);
+    const stats = await services.statistics.of(entry.table);
     const status = services.tables.statusOf(entry);
-    return jsonAnswer({ Table: description(services.config, entry.table, status, figures) });
+    return jsonResponse({ Table: description(services.config, entry.table, status, stats) });
   },
 };

@@ -1,14 +1,14 @@
-import { jsonAnswer } from "../../answers/json-bytes.js";
-import { attachmentsOf, type AttachmentState } from "../../tables/attachments.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { derivedDataOf, type IndexState } from "../../tables/derived-data.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { refuseMissingName } from "./create-table.js";
-import { onTable } from "../needs/table-need.js";
+import { onTable } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 
-const STATUS: Readonly<Record<AttachmentState, string>> = {
+const STATUS: Readonly<Record<IndexState, string>> = {
   // As in DynamoDB, TTL is reported as enabled immediately. Existing items expire as the backfill reaches them.
-  filling: "ENABLED",
+  building: "ENABLED",
   active: "ENABLED",
   closing: "DISABLING",
 };
@@ -22,11 +22,11 @@ export const describeTimeToLive: Operation<{ readonly TableName: string }> = {
   hasResponseBody: true,
   shape: structure("DescribeTimeToLiveInput", { TableName: members.TABLE_NAME }),
   checkFirst: refuseMissingName,
-  needs: onTable("dynamodb:DescribeTimeToLive"),
+  permissions: onTable("dynamodb:DescribeTimeToLive"),
 
   async run(request, _context, services) {
-    const { expiry } = attachmentsOf(services.tables.described(request.TableName).table);
-    return jsonAnswer({
+    const { expiry } = derivedDataOf(services.tables.described(request.TableName).table);
+    return jsonResponse({
       TimeToLiveDescription:
         expiry === undefined
           ? { TimeToLiveStatus: "DISABLED" }

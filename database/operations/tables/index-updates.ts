@@ -6,12 +6,12 @@ import { CoveyError, validationError } from "../../../core/errors.js";
 import type { KeyAttribute } from "../../expressions/expressions.js";
 import {
   addGlobalIndex,
-  attachmentsOf,
+  derivedDataOf,
   changeGlobalIndex,
-  withAttachments,
-  type Attachments,
+  withDerivedData,
+  type DerivedData,
   type GlobalIndex,
-} from "../../tables/attachments.js";
+} from "../../tables/derived-data.js";
 import { localIndexNamed, usedAttributes, type TableDefinition } from "../../tables/table-definition.js";
 import {
   changedThroughput,
@@ -91,29 +91,29 @@ export function withIndexUpdates(
   nowMs: number,
 ): TableDefinition {
   const updates = request.GlobalSecondaryIndexUpdates ?? [];
-  let attachments = attachmentsOf(table);
-  if (updates.length === 0 && attachments.globalIndexes.length === 0) return table;
-  if (before.billingMode !== table.billingMode) attachments = withNewBilling(table, attachments, updates);
+  let derived = derivedDataOf(table);
+  if (updates.length === 0 && derived.globalIndexes.length === 0) return table;
+  if (before.billingMode !== table.billingMode) derived = withNewBilling(table, derived, updates);
   for (const { Update: update } of updates) {
     if (update === undefined) continue;
     const index = indexToChange(table, update.IndexName, "update");
-    attachments = changeGlobalIndex(attachments, index.id, updatedThroughput(table, index, update, nowMs));
+    derived = changeGlobalIndex(derived, index.id, updatedThroughput(table, index, update, nowMs));
   }
   for (const { Create: create, Delete: remove } of updates) {
-    if (create !== undefined) return withNewIndex(table, attachments, create, request.AttributeDefinitions);
-    if (remove !== undefined) return withClosedIndex(table, attachments, remove.IndexName);
+    if (create !== undefined) return withNewIndex(table, derived, create, request.AttributeDefinitions);
+    if (remove !== undefined) return withClosedIndex(table, derived, remove.IndexName);
   }
   // Partitions still maintain the same indexes, so the revision that they have adopted does not change.
-  return { ...table, attachments };
+  return { ...table, derived };
 }
 
 function withNewIndex(
   table: TableDefinition,
-  attachments: Attachments,
+  derived: DerivedData,
   spec: GlobalIndexSpec,
   definitions: readonly AttributeDefinition[] | undefined,
 ): TableDefinition {
-  const { globalIndexes } = attachments;
+  const { globalIndexes } = derived;
   const isNamed = ({ name }: { readonly name: string }): boolean => name === spec.IndexName;
   if (globalIndexes.some(isNamed) || table.localIndexes.some(isNamed)) {
     throw validationError("Attempting to create an index which already exists");
@@ -132,10 +132,10 @@ function withNewIndex(
   checkGlobalKeySchema(spec, definitions);
   checkProjection(spec);
   checkNewIndexThroughput(spec, table.billingMode, "UpdateTable");
-  const index = globalIndexOf(spec, definitions, "filling");
+  const index = globalIndexOf(spec, definitions, "building");
   checkIncludedCount([...table.localIndexes, ...globalIndexes, index]);
   const attributes = mergedAttributes(table, index);
-  return withAttachments({ ...table, attributes }, addGlobalIndex(attachments, index));
+  return withDerivedData({ ...table, attributes }, addGlobalIndex(derived, index));
 }
 
 function mergedAttributes(table: TableDefinition, index: IndexKey): KeyAttribute[] {
@@ -157,7 +157,7 @@ function keyWith(table: TableDefinition, attribute: string): IndexKey {
   const keys: readonly IndexKey[] = [
     { partition: [partition], sort: sort === undefined ? [] : [sort] },
     ...table.localIndexes.map((index) => ({ partition: [partition], sort: [index.sort] })),
-    ...attachmentsOf(table).globalIndexes,
+    ...derivedDataOf(table).globalIndexes,
   ];
   return keys.find((key) => [...key.partition, ...key.sort].some(({ name }) => name === attribute))!;
 }
@@ -178,26 +178,26 @@ function schemaText({ partition, sort }: IndexKey): string {
 }
 
 /** The index gets no more rows, and those that it has are deleted by `SchemaChanger`. */
-function withClosedIndex(table: TableDefinition, attachments: Attachments, name: string): TableDefinition {
+function withClosedIndex(table: TableDefinition, derived: DerivedData, name: string): TableDefinition {
   const index = indexToChange(table, name, "delete");
-  if (index.state === "filling" && index.backfilling !== true) {
+  if (index.state === "building" && index.backfilling !== true) {
     throw inUse(
       table,
       index,
       "Index creation is in resource allocation phase. Retry deletion during backfilling phase or when the index is active.",
     );
   }
-  if (attachments.globalIndexes.some(({ id, state }) => state !== "active" && id !== index.id)) {
+  if (derived.globalIndexes.some(({ id, state }) => state !== "active" && id !== index.id)) {
     throw oneAtATime();
   }
-  return withAttachments(table, changeGlobalIndex(attachments, index.id, { state: "closing" }));
+  return withDerivedData(table, changeGlobalIndex(derived, index.id, { state: "closing" }));
 }
 
 function indexToChange(table: TableDefinition, name: string, action: "update" | "delete"): GlobalIndex {
   if (localIndexNamed(table, name) !== undefined) {
     throw validationError(`Cannot ${action} an index that is not a GlobalSecondaryIndex: ${name}`);
   }
-  const index = attachmentsOf(table).globalIndexes.find((one) => one.name === name);
+  const index = derivedDataOf(table).globalIndexes.find((one) => one.name === name);
   if (index === undefined) {
     throw new CoveyError(
       "ResourceNotFoundException",
@@ -243,12 +243,12 @@ function updatedThroughput(
  */
 function withNewBilling(
   table: TableDefinition,
-  attachments: Attachments,
+  derived: DerivedData,
   updates: readonly IndexUpdate[],
-): Attachments {
+): DerivedData {
   const onDemand = table.billingMode === "PAY_PER_REQUEST";
   const updated = updates.map(({ Update: update }) => update?.IndexName);
-  const silent = attachments.globalIndexes.filter(
+  const silent = derived.globalIndexes.filter(
     ({ name, state }) => state !== "closing" && !updated.includes(name),
   );
   if (!onDemand && silent.length > 0) {
@@ -257,8 +257,8 @@ function withNewBilling(
     );
   }
   return {
-    ...attachments,
-    globalIndexes: attachments.globalIndexes.map((index) => ({
+    ...derived,
+    globalIndexes: derived.globalIndexes.map((index) => ({
       ...index,
       throughput: onDemand ? { readUnits: 0, writeUnits: 0 } : index.throughput,
       onDemandThroughput: undefined,

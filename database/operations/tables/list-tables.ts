@@ -1,7 +1,7 @@
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { NAME_PATTERN } from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
-import { onAllTables } from "../needs/table-need.js";
+import { onAllTables } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 
 interface ListTablesRequest {
@@ -22,14 +22,14 @@ export const listTables: Operation<ListTablesRequest> = {
     Limit: { kind: "integer", javaType: "Integer", min: 1, max: LIMIT_MAX },
     ExclusiveStartTableName: { kind: "string", pattern: NAME_PATTERN, lengthMin: 3, lengthMax: 255 },
   }),
-  needs: onAllTables("dynamodb:ListTables"),
+  permissions: onAllTables("dynamodb:ListTables"),
 
   async run(request, _context, services) {
     const start = request.ExclusiveStartTableName;
     const limit = request.Limit ?? LIMIT_MAX;
     const names = (await services.tables.names()).filter((name) => start === undefined || name > start);
     const page = names.slice(0, limit);
-    return jsonAnswer({
+    return jsonResponse({
       ...(names.length > limit && { LastEvaluatedTableName: page[page.length - 1] }),
       TableNames: page,
     });

@@ -1,7 +1,7 @@
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
-import { needOn, targetOf } from "../needs/table-need.js";
+import { permissionOn, targetOf } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 import { tableNameOfArn, tableOfArn } from "../resource-arn.js";
 
@@ -22,13 +22,13 @@ export const listTagsOfResource: Operation<ListTagsOfResourceRequest> = {
     NextToken: { kind: "unsupported", feature: "Pages of tags" },
   }),
 
-  needs(request, services) {
+  permissions(request, services) {
     const { name } = tableNameOfArn(request.ResourceArn, "ListTagsOfResource", services);
-    return [needOn("dynamodb:ListTagsOfResource", targetOf(services, name))];
+    return [permissionOn("dynamodb:ListTagsOfResource", targetOf(services, name))];
   },
 
   async run(request, _context, services) {
     const { name, arn } = tableNameOfArn(request.ResourceArn, "ListTagsOfResource", services);
-    return jsonAnswer({ Tags: tableOfArn(name, arn, services).table.tags });
+    return jsonResponse({ Tags: tableOfArn(name, arn, services).table.tags });
   },
 };

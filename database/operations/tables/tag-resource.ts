@@ -1,9 +1,9 @@
 import { validationError } from "../../../core/errors.js";
-import { emptyAnswer } from "../../answers/json-bytes.js";
+import { emptyResponse } from "../../responses/json-bytes.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { checkTagCount, checkTags, type TagInput } from "../../validation/tags.js";
-import { needOn, tagMap, targetOf } from "../needs/table-need.js";
+import { permissionOn, tagMap, targetOf } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 import { tableNameOfArn, tableOfArn } from "../resource-arn.js";
 
@@ -23,10 +23,10 @@ export const tagResource: Operation<TagResourceRequest> = {
     Tags: members.TAGS,
   }),
 
-  needs(request, services) {
+  permissions(request, services) {
     const { name } = tableNameOfArn(request.ResourceArn, "TagResource", services);
-    const need = needOn("dynamodb:TagResource", targetOf(services, name));
-    return [{ ...need, requestTags: () => tagMap(request.Tags) }];
+    const permission = permissionOn("dynamodb:TagResource", targetOf(services, name));
+    return [{ ...permission, requestTags: () => tagMap(request.Tags) }];
   },
 
   async run(request, _context, services) {
@@ -42,6 +42,6 @@ export const tagResource: Operation<TagResourceRequest> = {
       checkTagCount(tags);
       return { ...current.table, tags };
     });
-    return emptyAnswer();
+    return emptyResponse();
   },
 };

@@ -1,9 +1,9 @@
 import { validationError } from "../../../core/errors.js";
-import { emptyAnswer } from "../../answers/json-bytes.js";
+import { emptyResponse } from "../../responses/json-bytes.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { checkTagKey } from "../../validation/tags.js";
-import { needOn, targetOf } from "../needs/table-need.js";
+import { permissionOn, targetOf } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 import { tableNameOfArn, tableOfArn } from "../resource-arn.js";
 
@@ -23,10 +23,10 @@ export const untagResource: Operation<UntagResourceRequest> = {
     TagKeys: { kind: "list", of: members.TEXT },
   }),
 
-  needs(request, services) {
+  permissions(request, services) {
     const { name } = tableNameOfArn(request.ResourceArn, "UntagResource", services);
     const values = { "aws:tagkeys": () => request.TagKeys };
-    return [needOn("dynamodb:UntagResource", targetOf(services, name), values)];
+    return [permissionOn("dynamodb:UntagResource", targetOf(services, name), values)];
   },
 
   async run(request, _context, services) {
@@ -41,6 +41,6 @@ export const untagResource: Operation<UntagResourceRequest> = {
       const tags = current.table.tags.filter((tag) => !keys.includes(tag.Key));
       return tags.length === current.table.tags.length ? current.table : { ...current.table, tags };
     });
-    return emptyAnswer();
+    return emptyResponse();
   },
 };

@@ -1,6 +1,6 @@
 import { validationError } from "../../../core/errors.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
-import { withAttachments } from "../../tables/attachments.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
+import { withDerivedData } from "../../tables/derived-data.js";
 import { describeTable } from "../../tables/table-description.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
 import { changedThroughput, checkBilling, checkThroughputBounds } from "../../validation/billing.js";
@@ -10,7 +10,7 @@ import * as tableMembers from "../../validation/table-members.js";
 import { changedStream, checkStreamChange } from "../../validation/stream-specification.js";
 import { refuseMissingName } from "./create-table.js";
 import { checkIndexUpdates, withIndexUpdates, type IndexUpdates } from "./index-updates.js";
-import { onTable } from "../needs/table-need.js";
+import { onTable } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { definedSettings, type TableSettings } from "./table-settings.js";
 
@@ -38,7 +38,7 @@ export const updateTable: Operation<UpdateTableRequest> = {
     ...tableMembers.SETTINGS,
   }),
   checkFirst: refuseMissingName,
-  needs: onTable("dynamodb:UpdateTable"),
+  permissions: onTable("dynamodb:UpdateTable"),
 
   async run(request, _context, services) {
     refuseNothing(request);
@@ -54,9 +54,9 @@ export const updateTable: Operation<UpdateTableRequest> = {
     const { table } = await services.tables.change(request.TableName, (current) => {
       return changed(current.table, request, services);
     });
-    const figures = await services.statistics.of(table);
-    const description = describeTable(services.config, table, "UPDATING", figures);
-    return jsonAnswer({ TableDescription: description });
+    const stats = await services.statistics.of(table);
+    const description = describeTable(services.config, table, "UPDATING", stats);
+    return jsonResponse({ TableDescription: description });
   },
 };
 
@@ -76,7 +76,7 @@ function changed(table: TableDefinition, request: UpdateTableRequest, services: 
   const nowMs = services.clock.wallMs();
   const { StreamSpecification: stream } = request;
   const changedTable: TableDefinition = {
-    ...(stream ? withAttachments(table, changedStream(table, stream, nowMs)) : table),
+    ...(stream ? withDerivedData(table, changedStream(table, stream, nowMs)) : table),
     ...changedBilling(table, request, nowMs),
     replacedThroughput: { atRevision: table.revision + 1, ...table.throughput },
     ...definedSettings(request, table.keyring !== undefined, table),

@@ -1,16 +1,16 @@
 import { validationError } from "../../../core/errors.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import {
   addExpiry,
-  attachmentsOf,
+  derivedDataOf,
   closeExpiry,
-  withAttachments,
-  type Attachments,
-} from "../../tables/attachments.js";
+  withDerivedData,
+  type DerivedData,
+} from "../../tables/derived-data.js";
 import * as members from "../../validation/members.js";
 import { structure } from "../../validation/shape.js";
 import { refuseMissingName } from "./create-table.js";
-import { onTable } from "../needs/table-need.js";
+import { onTable } from "../permissions/table-permissions.js";
 import type { Operation } from "../operation.js";
 
 interface TimeToLiveSpecification {
@@ -41,23 +41,23 @@ export const updateTimeToLive: Operation<UpdateTimeToLiveRequest> = {
     ),
   }),
   checkFirst: refuseMissingName,
-  needs: onTable("dynamodb:UpdateTimeToLive"),
+  permissions: onTable("dynamodb:UpdateTimeToLive"),
 
   async run(request, _context, services) {
     const { Enabled, AttributeName } = request.TimeToLiveSpecification;
     await services.tables.change(request.TableName, ({ table }) =>
-      withAttachments(table, changed(attachmentsOf(table), request.TimeToLiveSpecification)),
+      withDerivedData(table, changed(derivedDataOf(table), request.TimeToLiveSpecification)),
     );
-    return jsonAnswer({ TimeToLiveSpecification: { Enabled, AttributeName } });
+    return jsonResponse({ TimeToLiveSpecification: { Enabled, AttributeName } });
   },
 };
 
 /** Throws ValidationException if the request changes nothing, or if time to live is still being disabled. */
-function changed(attachments: Attachments, { Enabled, AttributeName }: TimeToLiveSpecification): Attachments {
-  const { expiry } = attachments;
+function changed(derived: DerivedData, { Enabled, AttributeName }: TimeToLiveSpecification): DerivedData {
+  const { expiry } = derived;
   if (expiry === undefined) {
     if (!Enabled) throw validationError("TimeToLive is already disabled");
-    return addExpiry(attachments, AttributeName);
+    return addExpiry(derived, AttributeName);
   }
   if (expiry.state === "closing") {
     throw validationError("Time to live has been modified multiple times within a fixed interval");
@@ -68,5 +68,5 @@ function changed(attachments: Attachments, { Enabled, AttributeName }: TimeToLiv
     );
   }
   if (Enabled) throw validationError("TimeToLive is already enabled");
-  return closeExpiry(attachments, expiry);
+  return closeExpiry(derived, expiry);
 }

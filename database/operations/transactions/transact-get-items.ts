@@ -3,10 +3,10 @@ import { partitionOfToken } from "../../../core/token.js";
 import {
   consumedCapacity,
   readUnits,
-  withKindOfUnits,
+  withReadWriteUnits,
   type ReturnConsumedCapacity,
-} from "../../answers/capacity.js";
-import { jsonList, jsonText, splicedAnswer } from "../../answers/json-bytes.js";
+} from "../../responses/capacity.js";
+import { jsonList, jsonText, splicedResponse } from "../../responses/json-bytes.js";
 import type { FoundItem } from "../../commands/read-result.js";
 import { itemKey } from "../../records/record-key.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
@@ -21,8 +21,8 @@ import {
 } from "../../validation/request-clauses.js";
 import { structure } from "../../validation/shape.js";
 import { PROJECTION_PARAMETERS } from "../items/read-members.js";
-import { itemNeed, reading } from "../needs/item-need.js";
-import { targetOf } from "../needs/table-need.js";
+import { itemPermission, reading } from "../permissions/item-permissions.js";
+import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { itemsResultBytes, rawList } from "../traits.js";
 import { canceled, CONFLICT, NO_REASON, placeOrCancel } from "./cancellation.js";
@@ -78,11 +78,11 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
 
   tablesIn: ({ TransactItems: items }) => tablesOfActions(items),
 
-  needs(request, services) {
+  permissions(request, services) {
     const envelope = { capacity: request.ReturnConsumedCapacity, transaction: "TransactGetItems" };
     return request.TransactItems.map((item) => {
       const get = requestOf(item.Get, GET);
-      return itemNeed(
+      return itemPermission(
         "dynamodb:GetItem",
         targetOf(services, get.TableName),
         reading(get, [get.Key]),
@@ -96,11 +96,11 @@ export const transactGetItems: Operation<TransactGetItemsRequest> = {
     const gets = placeOrCancel(checked, (place) => place());
     refuseRepeatedItems(gets.flatMap(({ keys }) => keys));
     const options = { deadlineMs, session, trace };
-    const read = await services.transactions.items.readTogether(gets, TRANSACTION_BYTES_MAX, options);
+    const read = await services.transactions.items.readSnapshot(gets, TRANSACTION_BYTES_MAX, options);
     if ("steady" in read) throw canceled(read.steady.map(([isSteady]) => (isSteady ? NO_REASON : CONFLICT)));
     const items = read.items.map(([item]) => item);
     refuseTooLarge(items);
-    return answer(request.ReturnConsumedCapacity, gets, items, services);
+    return buildResponse(request.ReturnConsumedCapacity, gets, items, services);
   },
 };
 
@@ -128,7 +128,7 @@ function refuseTooLarge(items: readonly (FoundItem | undefined)[]): void {
   if (bytes > TRANSACTION_BYTES_MAX) throw canceled(reasons);
 }
 
-function answer(
+function buildResponse(
   asked: ReturnConsumedCapacity,
   gets: readonly TransactionGet[],
   items: readonly (FoundItem | undefined)[],
@@ -141,9 +141,9 @@ function answer(
   }
   const capacities = [...units]
     .flatMap(([table, tableUnits]) => consumedCapacity(asked, { table, tableUnits }, meter.read) ?? [])
-    .map((capacity) => withKindOfUnits(capacity, "Read"));
-  const responses = items.map((item) => splicedAnswer([["Item", item?.json]]));
-  return splicedAnswer([
+    .map((capacity) => withReadWriteUnits(capacity, "Read"));
+  const responses = items.map((item) => splicedResponse([["Item", item?.json]]));
+  return splicedResponse([
     ["Responses", jsonList(responses)],
     ["ConsumedCapacity", capacities.length === 0 ? undefined : jsonText(capacities)],
   ]);

@@ -5,17 +5,17 @@ import { partitionOfToken } from "../../../core/token.js";
 import {
   consumedCapacity,
   mergeIndexUnits,
-  withKindOfUnits,
+  withReadWriteUnits,
   type ConsumedCapacity,
   type ReturnConsumedCapacity,
-} from "../../answers/capacity.js";
+} from "../../responses/capacity.js";
 import {
   itemCollectionMetrics,
   type ItemCollectionMetrics,
   type ReturnItemCollectionMetrics,
-} from "../../answers/item-collection.js";
-import { writtenUnits } from "../../answers/item-write.js";
-import { jsonAnswer } from "../../answers/json-bytes.js";
+} from "../../responses/item-collection.js";
+import { writtenUnits } from "../../responses/item-write.js";
+import { jsonResponse } from "../../responses/json-bytes.js";
 import { sharingBudget } from "../../commands/item-command.js";
 import { decodeWriteResult, type Written } from "../../commands/write-result.js";
 import type { RequestContext } from "../../database.js";
@@ -27,8 +27,8 @@ import { checkedDelete, placeDelete } from "../items/delete-item.js";
 import { checkedPut, placePut } from "../items/put-item.js";
 import { checkedUpdate, placeUpdate } from "../items/update-item.js";
 import type { PlacedWrite, WriteRequest } from "../items/write-members.js";
-import { itemNeed, writing } from "../needs/item-need.js";
-import { targetOf } from "../needs/table-need.js";
+import { itemPermission, writing } from "../permissions/item-permissions.js";
+import { targetOf } from "../permissions/table-permissions.js";
 import type { Operation, Services } from "../operation.js";
 import { itemsResultBytes, rawList, type RawInput } from "../traits.js";
 import { canceled, placeOrCancel, reasonOf } from "./cancellation.js";
@@ -63,7 +63,7 @@ interface TransactWriteItemsRequest extends TransactionMembers {
   readonly TransactItems: readonly TransactWriteItem[];
 }
 
-interface TransactionAnswer {
+interface TransactResponse {
   readonly ConsumedCapacity?: readonly ConsumedCapacity[];
   readonly ItemCollectionMetrics?: Readonly<Record<string, readonly ItemCollectionMetrics[]>>;
 }
@@ -118,7 +118,7 @@ export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
 
   tablesIn: ({ TransactItems: items }) => tablesOfActions(items),
 
-  needs(request, services) {
+  permissions(request, services) {
     const envelope = { capacity: request.ReturnConsumedCapacity, transaction: "TransactWriteItems" };
     return request.TransactItems.flatMap((item) =>
       KINDS.flatMap(([member, shape, action]) => {
@@ -126,7 +126,7 @@ export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
         if (given === undefined) return [];
         const write = requestOf(given, shape);
         const use = writing(write, ["Item" in write ? write.Item : write.Key]);
-        return itemNeed(action, targetOf(services, write.TableName), use, envelope);
+        return itemPermission(action, targetOf(services, write.TableName), use, envelope);
       }),
     );
   },
@@ -134,7 +134,7 @@ export const transactWriteItems: Operation<TransactWriteItemsRequest> = {
   async run(request, context, services) {
     const actions = request.TransactItems.map((item) => checkAction(item, context, services));
     const writes = placeOrCancel(actions, (place) => place());
-    return jsonAnswer(await runTransaction(request, writes, context, services));
+    return jsonResponse(await runTransaction(request, writes, context, services));
   },
 };
 
@@ -144,7 +144,7 @@ export async function runTransaction(
   writes: readonly TransactionWrite[],
   context: RequestContext,
   services: Services,
-): Promise<TransactionAnswer> {
+): Promise<TransactResponse> {
   const { partitions, transactions } = services;
   refuseRepeatedItems(writes.map(({ command }) => command.key));
   refuseTooLarge(writes);
@@ -157,7 +157,7 @@ export async function runTransaction(
   if (!isCommitted)
     throw canceled(writes.map(({ table, command }, i) => reasonOf(openResult(table, command, results![i]!))));
   const written = results?.map(decodeWriteResult).filter((result) => result.kind === "written");
-  return answer(request, writes, written, services);
+  return buildResponse(request, writes, written, services);
 }
 
 /** Checks an action's values and expressions, and returns a function that checks it against its table. Both throw CoveyError. */
@@ -217,12 +217,12 @@ function refuseTooLarge(writes: readonly TransactionWrite[]): void {
 }
 
 /** Builds the response. `written` is `undefined` if the token shows that the transaction had already committed. */
-function answer(
+function buildResponse(
   request: TransactionMembers,
   writes: readonly TransactionWrite[],
   written: readonly Written[] | undefined,
   { meter }: Services,
-): TransactionAnswer {
+): TransactResponse {
   const byTable = new Map<TableDefinition, number[]>();
   for (const [i, { table }] of writes.entries()) byTable.set(table, [...(byTable.get(table) ?? []), i]);
   const capacities: ConsumedCapacity[] = [];
@@ -240,7 +240,7 @@ function answer(
       count,
     );
     if (capacity !== undefined)
-      capacities.push(withKindOfUnits(capacity, written === undefined ? "Read" : "Write"));
+      capacities.push(withReadWriteUnits(capacity, written === undefined ? "Read" : "Write"));
     // The last action in each item collection reports the final size.
     const collections = new Map<string, ItemCollectionMetrics>();
     for (const i of positions) {

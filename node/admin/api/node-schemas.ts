@@ -39,7 +39,7 @@ export const status = z.object({
     .array(
       z.object({
         partition: count,
-        proposer: z.string().optional().describe("Node id of the leader, if known."),
+        leader: z.string().optional().describe("Node id of the leader, if known."),
         leading: z.boolean(),
         lastIndex: count,
         commitIndex: count,

@@ -9,19 +9,19 @@
  */
 import type { Socket } from "node:net";
 import type { Clock } from "../../../core/clock.js";
-import type { Strangers } from "../../../core/connections/strangers.js";
+import type { UnauthenticatedConnections } from "../../../core/connections/unauthenticated-connections.js";
 import type { DynamoDbHandler, Post } from "../dynamodb-handler.js";
 import type { HttpLimits } from "../limits.js";
-import type { RequestGather } from "./request-gather.js";
+import type { RequestBatcher } from "./request-batcher.js";
 import { INCOMPLETE, OTHER, readHead, type RequestHead } from "./request-head.js";
-import { closesConnection, writeAnswer, type Reply } from "../response.js";
+import { closesConnection, writeResponse, type Reply } from "../response.js";
 
 export interface FastPathOptions {
   readonly handler: DynamoDbHandler;
-  readonly strangers: Strangers;
+  readonly unauthenticated: UnauthenticatedConnections;
   readonly clock: Clock;
   readonly limits: HttpLimits;
-  readonly gather: RequestGather;
+  readonly gather: RequestBatcher;
   /** Hands a paused socket to `node:http`, with the bytes already read pushed back. */
   readonly handOver: (socket: Socket) => void;
 }
@@ -48,7 +48,7 @@ export class FastConnection {
   #request: Post | undefined;
   /** True while a request is in progress or its response is undelivered, and once the connection stops reading. */
   #busy = false;
-  #answered = false;
+  #responded = false;
   /** True while the last response is not fully delivered. `#heldBytes` is the memory charged for it. */
   #sending = false;
   #heldBytes = 0;
@@ -83,7 +83,7 @@ export class FastConnection {
     if (this.#busy) return;
     if (this.#head !== undefined) {
       if (waitedMs >= httpReceiveTimeoutMs) this.#refuse("408 Request Timeout");
-    } else if (this.#bytes.length > 0 || !this.#answered) {
+    } else if (this.#bytes.length > 0 || !this.#responded) {
       if (waitedMs >= httpHeadersTimeoutMs) this.#refuse("408 Request Timeout");
     } else if (waitedMs >= httpKeepAliveTimeoutMs) {
       this.#socket.destroy();
@@ -122,7 +122,7 @@ export class FastConnection {
       this.#handOver();
     } else if (this.#bytes.length >= head.bodyStart + head.bodyBytes) {
       this.#accept(head);
-    } else if (this.#pieces >= PIECES_MAX || !this.#takes(this.#bytes.length - head.bodyStart)) {
+    } else if (this.#pieces >= PIECES_MAX || !this.#reserveBody(this.#bytes.length - head.bodyStart)) {
       this.#handOver();
     } else {
       this.#head = head;
@@ -130,14 +130,14 @@ export class FastConnection {
   }
 
   /** Charges a partial body to memory, just like a complete one. Returns false if it does not fit. */
-  #takes(bytes: number): boolean {
-    this.#owner = this.#options.strangers.ownerOf(this.#socket);
+  #reserveBody(bytes: number): boolean {
+    this.#owner = this.#options.unauthenticated.ownerOf(this.#socket);
     const memory = this.#options.handler.memory.requests.of(this.#owner);
     const more = bytes - this.#bytesTaken;
     if (!memory.fits(more)) return false;
     memory.take(more);
     this.#bytesTaken = bytes;
-    this.#options.strangers.hold(this.#socket, more);
+    this.#options.unauthenticated.hold(this.#socket, more);
     return true;
   }
 
@@ -145,7 +145,7 @@ export class FastConnection {
   #release(): void {
     this.#head = undefined;
     this.#options.handler.memory.requests.of(this.#owner).release(this.#bytesTaken);
-    this.#options.strangers.hold(this.#socket, -this.#bytesTaken);
+    this.#options.unauthenticated.hold(this.#socket, -this.#bytesTaken);
     this.#bytesTaken = 0;
   }
 
@@ -178,33 +178,33 @@ export class FastConnection {
   readonly #onReply = (reply: Reply | undefined): void => {
     if (reply === undefined) return;
     if (this.#socket.writable) this.#send(reply);
-    else this.#options.handler.memory.answers.of(reply.owner).release(reply.heldBytes);
+    else this.#options.handler.memory.responses.of(reply.owner).release(reply.heldBytes);
   };
 
   #send(reply: Reply): void {
     const { limits, clock } = this.#options;
-    const flushed = writeAnswer(this.#socket, reply, limits.httpKeepAliveTimeoutMs);
+    const flushed = writeResponse(this.#socket, reply, limits.httpKeepAliveTimeoutMs);
     this.#heldBytes = reply.heldBytes;
     this.#owner = reply.owner;
-    const isLast = closesConnection(reply.answer);
-    if (flushed && !isLast) return this.#goOn();
+    const isLast = closesConnection(reply.response);
+    if (flushed && !isLast) return this.#finishResponse();
     this.#sending = true;
     this.#sinceMs = clock.monotonicMs();
     if (isLast) this.#end();
   }
 
   /** Releases the last response's memory once it is delivered or the client has disconnected. */
-  #taken(): void {
+  #releaseResponse(): void {
     this.#sending = false;
-    this.#options.handler.memory.answers.of(this.#owner).release(this.#heldBytes);
+    this.#options.handler.memory.responses.of(this.#owner).release(this.#heldBytes);
     this.#heldBytes = 0;
   }
 
   /** Moves on to the next request after the last response has been flushed. */
-  #goOn(): void {
+  #finishResponse(): void {
     const { clock } = this.#options;
-    if (this.#heldBytes > 0 || this.#sending) this.#taken();
-    this.#answered = true;
+    if (this.#heldBytes > 0 || this.#sending) this.#releaseResponse();
+    this.#responded = true;
     this.#sinceMs = clock.monotonicMs();
     if (this.#bytes.length > 0) clock.atTurnEnd(this.#readNext);
     else if (this.#draining) this.#end();
@@ -227,7 +227,7 @@ export class FastConnection {
 
   /** The last response has been flushed, so the connection can continue. */
   readonly #onDrain = (): void => {
-    if (this.#socket.writable) this.#goOn();
+    if (this.#socket.writable) this.#finishResponse();
   };
 
   /** The client has half-closed the connection. As with `node:http`, it gets no further responses. */
@@ -242,7 +242,7 @@ export class FastConnection {
   readonly #onClose = (): void => {
     if (this.#head !== undefined) this.#options.handler.countAborted(this.#head.headers);
     this.#release();
-    this.#taken();
+    this.#releaseResponse();
     this.#left(this);
   };
 

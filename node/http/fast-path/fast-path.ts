@@ -5,7 +5,7 @@
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
 import { FastConnection, type FastPathOptions } from "./fast-connection.js";
-import { RequestGather } from "./request-gather.js";
+import { RequestBatcher } from "./request-batcher.js";
 
 export class FastPath {
   readonly #options: FastPathOptions;
@@ -28,7 +28,7 @@ export class FastPath {
       onHandOver();
       accept.call(server, socket);
     };
-    const path = new FastPath({ ...options, handOver, gather: new RequestGather(options.clock) });
+    const path = new FastPath({ ...options, handOver, gather: new RequestBatcher(options.clock) });
     server.removeAllListeners("connection");
     server.on("connection", (socket: Socket) => path.#add(socket));
     server.on("listening", () => path.#sweepRegularly());

@@ -41,7 +41,7 @@ const FIELD_LINES = /^.*\r\n(?:[!#$%&'*+\-.^_`|~\w]+:[\x20-\x7e]*\r\n)+$/;
 const LENGTH = /^\d{1,15}$/;
 
 /** Headers that affect message framing, body encoding or the connection. They send the request to `node:http`. */
-const LEFT_TO_OTHERS = new Set([
+const SLOW_PATH_HEADERS = new Set([
   "content-encoding",
   "expect",
   "origin",
@@ -108,6 +108,6 @@ function isOrdinary(name: string, value: string, before: RequestHeaders): boolea
     case "content-length":
       return before.contentLength === undefined && LENGTH.test(value);
     default:
-      return !LEFT_TO_OTHERS.has(name);
+      return !SLOW_PATH_HEADERS.has(name);
   }
 }

@@ -4,7 +4,7 @@ import { STS } from "@aws-sdk/client-sts";
 import type { ArnScope } from "../../../core/ids.js";
 import { IamApi, type IamResponse } from "../../../access/iam/iam-api.js";
 import { Identities } from "../../../access/identities/identities.js";
-import type { Need } from "../../../access/need.js";
+import type { Permission } from "../../../access/permission.js";
 import { refusalOf } from "../../../access/policies/authorizer.js";
 import type { AccessKey, Caller } from "../../../access/principal.js";
 import { ClusterSecret } from "../../../access/secret/cluster-secret.js";
@@ -69,8 +69,8 @@ export class IamNode {
 
   handle(form: string | Record<string, string>, key?: Key): Promise<IamResponse> {
     const caller = key && this.caller(key);
-    const authorize = (need: Need): void => {
-      const refusal = caller && refusalOf(caller, need, this.clock.nowMs);
+    const authorize = (permission: Permission): void => {
+      const refusal = caller && refusalOf(caller, permission, this.clock.nowMs);
       if (refusal !== undefined) throw new CoveyError("AccessDeniedException", refusal);
     };
     return this.#api.handle({ form: new URLSearchParams(form), requestId: "request", caller, authorize });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { DEFAULT_ARN_SCOPE } from "../../../core/ids.js";
-import type { ConditionValue, Need } from "../../../access/need.js";
+import type { ConditionValue, Permission } from "../../../access/permission.js";
 import { refusalOf } from "../../../access/policies/authorizer.js";
 import { policyProblem, type PolicyKind } from "../../../access/policies/policy.js";
 import { wildcardMatcher } from "../../../access/policies/wildcard.js";
@@ -10,9 +10,9 @@ import { alice, ALICE, allow, deny, policy, TABLES } from "../../support/policie
 const ROOT = "arn:aws:iam::000000000000:root";
 const ROLE = "arn:aws:iam::000000000000:role/reader";
 const ALL = allow("*");
-const refusal = (caller: Caller, more: Partial<Need> = {}) =>
+const refusal = (caller: Caller, more: Partial<Permission> = {}) =>
   refusalOf(caller, { action: "dynamodb:GetItem", resource: `${TABLES}T`, ...more }, Date.UTC(2026, 0));
-const may = (caller: Caller, more?: Partial<Need>) => refusal(caller, more) === undefined;
+const may = (caller: Caller, more?: Partial<Permission>) => refusal(caller, more) === undefined;
 const valued = (value: ConditionValue) => ({ values: { "x:key": () => value } });
 
 describe("wildcards", () => {

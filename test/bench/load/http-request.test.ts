@@ -41,5 +41,5 @@ test("a request without a place for a revision refuses one", () => {
 test("a prepared request can be aimed at any other item", () => {
   const request = new HttpRequest("localhost:1", "PutItem", { Item: toWireItem(itemOf(0, FIRST_REVISION)) });
   for (const item of [49_999_999, 1_234, 0])
-    expect(read(request.aimAt(item).next()).body.Item).toEqual(toWireItem(itemOf(item, FIRST_REVISION)));
+    expect(read(request.setItem(item).next()).body.Item).toEqual(toWireItem(itemOf(item, FIRST_REVISION)));
 });

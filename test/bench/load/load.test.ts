@@ -6,14 +6,14 @@ function session(perform: Session["perform"]): Session {
 }
 
 /** Yields to the event loop so that time passes during a run. */
-const answer = () => new Promise<void>((resolve) => setImmediate(resolve));
+const respond = () => new Promise<void>((resolve) => setImmediate(resolve));
 
 test("every worker performs, and all are counted and timed", async () => {
   const turns = [0, 0, 0];
   const result = await runLoad(
     session(async (worker) => {
       turns[worker]!++;
-      await answer();
+      await respond();
     }),
     { workers: turns.length },
     200,

@@ -5,14 +5,14 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** Runs 10 ms of load in virtual time. */
-async function run(pace: { workers: number; rate?: number }, answerMs: number, signal?: AbortSignal) {
+async function run(pace: { workers: number; rate?: number }, responseMs: number, signal?: AbortSignal) {
   const startMs = performance.now();
   const sentMs: number[] = [];
   const workers: number[] = [];
   const perform = (worker: number) => {
     sentMs.push(performance.now() - startMs);
     workers.push(worker);
-    return new Promise<void>((resolve) => setTimeout(resolve, answerMs));
+    return new Promise<void>((resolve) => setTimeout(resolve, responseMs));
   };
   const result = runLoad({ perform }, pace, 10, signal);
   // We can't run all timers, because other test files in this worker leave intervals running.

@@ -3,12 +3,12 @@ import { cp, readFile, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { ALL_MUTANTS } from "../../mutants/all-mutants.js";
 import { patched } from "../../mutants/mutant.js";
-import { compile } from "../../mutants/workshop.js";
+import { compile } from "../../mutants/mutant-runner.js";
 import { TemporaryDirectory } from "../../support/guard.js";
 import { REPOSITORY } from "../../support/local-nodes.js";
 
 /** Copies the build to a temporary directory, applies the named mutant, and resolves to that directory. */
-export async function breakBuild(name: string): Promise<TemporaryDirectory> {
+export async function buildMutant(name: string): Promise<TemporaryDirectory> {
   const mutant = ALL_MUTANTS.find((one) => one.name === name);
   if (mutant === undefined) throw new Error(`there is no mutant "${name}" in test/mutants`);
   const sources = new Map<string, string>();

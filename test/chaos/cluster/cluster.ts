@@ -17,7 +17,7 @@ const PROBE_TIMEOUT_MS = 3_000;
 export const CLIENT_HOST = "client";
 
 export interface ClusterOptions {
-  readonly founders: number;
+  readonly initialMembers: number;
   /** Number of extra hosts whose nodes may join later. */
   readonly spares: number;
   readonly partitions: number;
@@ -47,9 +47,9 @@ export class Cluster {
     try {
       for (const name of cluster.names)
         cluster.#admin.set(name, `http://${await cluster.#gateway.to(name, PORTS.admin)}`);
-      const founders = cluster.names.slice(0, options.founders);
-      for (const name of founders) cluster.host(name).launch();
-      await cluster.untilReady(founders);
+      const initialMembers = cluster.names.slice(0, options.initialMembers);
+      for (const name of initialMembers) cluster.host(name).launch();
+      await cluster.untilReady(initialMembers);
       return cluster;
     } catch (error) {
       const failure = new Error(`${String(error)}\n${cluster.logTails()}`, { cause: error });
@@ -58,8 +58,8 @@ export class Cluster {
     }
   }
 
-  private constructor({ founders, spares, partitions, settings = {}, build }: ClusterOptions) {
-    const names = Array.from({ length: founders + spares }, (_, i) => `node-${i + 1}`);
+  private constructor({ initialMembers, spares, partitions, settings = {}, build }: ClusterOptions) {
+    const names = Array.from({ length: initialMembers + spares }, (_, i) => `node-${i + 1}`);
     this.shim = new SyncShim();
     this.network = new Network([...names, CLIENT_HOST]);
     this.#gateway = new Gateway(this.network, CLIENT_HOST);
@@ -70,7 +70,7 @@ export class Cluster {
         LD_PRELOAD: `${LD_PRELOAD}:${clockLibrary}`,
         SYNC_CONTROL,
         COVEY_NAME: name,
-        COVEY_EXPECT: String(i < founders ? founders : 0),
+        COVEY_EXPECT: String(i < initialMembers ? initialMembers : 0),
         COVEY_PARTITIONS: String(partitions),
         COVEY_SEEDS: names.map((seed) => `${seed}:${PORTS.gossip}`).join(","),
         COVEY_ADVERTISE_HOST: name,
@@ -126,8 +126,8 @@ export class Cluster {
   async readiness(name: string): Promise<string> {
     if (!this.host(name).isRunning) return `ended with ${await this.host(name).ended}`;
     try {
-      const answer = await this.#probe(name, "readyz");
-      return answer.ok ? "" : ((await answer.json()) as { reasons: string[] }).reasons.join(", ");
+      const response = await this.#probe(name, "readyz");
+      return response.ok ? "" : ((await response.json()) as { reasons: string[] }).reasons.join(", ");
     } catch (error) {
       return `the admin port does not respond: ${String(error)}`;
     }

@@ -41,7 +41,7 @@ export class Host {
     this.name = options.name;
     this.logFile = join(options.directory, `${this.name}.log`);
     this.#clockFile = join(options.directory, `${this.name}.clock`);
-    this.turnClock(0);
+    this.setClockOffset(0);
     writeFileSync(this.logFile, "");
   }
 
@@ -103,7 +103,7 @@ export class Host {
   }
 
   /** Offsets the host's clock from true time. Takes effect within about a second. */
-  turnClock(seconds: number): void {
+  setClockOffset(seconds: number): void {
     writeFileSync(this.#clockFile, `${seconds < 0 ? "" : "+"}${seconds}s\n`);
   }
 

@@ -9,7 +9,7 @@ import { CoveyError } from "../../../core/errors.js";
 import type { Item } from "../../../core/items/attribute-value.js";
 import { attempt } from "../../end-to-end/support/one-attempt.js";
 
-export interface Answer {
+export interface ApiResponse {
   readonly Item?: Item;
   readonly Items?: readonly Item[];
   readonly Attributes?: Item;
@@ -17,8 +17,8 @@ export interface Answer {
 }
 
 /** The final outcome of an operation, after all attempts. */
-export type Ending =
-  | { readonly kind: "ok"; readonly answer: Answer }
+export type RequestOutcome =
+  | { readonly kind: "ok"; readonly response: ApiResponse }
   /** The condition failed. `item` is the current item, if there is one. */
   | { readonly kind: "unmet"; readonly item: Item | undefined }
   /** The operation had no effect and never will. */
@@ -28,7 +28,7 @@ export type Ending =
 export interface Client {
   readonly protocol: "HTTP" | "gRPC";
   /** Calls with the same `operationId` are one operation, which takes effect at most once. */
-  send(operation: string, input: object, operationId?: string): Promise<Ending>;
+  send(operation: string, input: object, operationId?: string): Promise<RequestOutcome>;
   close(): void;
 }
 
@@ -51,7 +51,7 @@ export class HttpClient implements Client {
     this.#patienceMs = patienceMs;
   }
 
-  async send(operation: string, input: object, operationId: string = randomUUID()): Promise<Ending> {
+  async send(operation: string, input: object, operationId: string = randomUUID()): Promise<RequestOutcome> {
     const deadlineMs = performance.now() + this.#patienceMs;
     /** True if an earlier attempt may have taken effect. */
     let isUnknown = false;
@@ -61,9 +61,9 @@ export class HttpClient implements Client {
       const endpoint = this.#endpoints[node++ % this.#endpoints.length]!;
       const sdk = { invocationId: operationId, number };
       const end = await attempt(endpoint, operation, input, sdk, ATTEMPT_MS);
-      if (end.kind === "ok") return { kind: "ok", answer: end.answer as Answer };
+      if (end.kind === "ok") return { kind: "ok", response: end.response as ApiResponse };
       if (end.kind === "failed" && end.why.includes(CONDITION_FAILED))
-        return { kind: "unmet", item: (end.answer as Answer).Item };
+        return { kind: "unmet", item: (end.response as ApiResponse).Item };
       if (end.kind === "failed" && end.why.startsWith("400") && !end.why.includes("Throttling"))
         throw new Error(`${operation} ${JSON.stringify(input)}: ${end.why}`);
       isUnknown ||= end.kind === "unknown";
@@ -89,11 +89,11 @@ export class GrpcClient implements Client {
     });
   }
 
-  async send(operation: string, input: object, operationId?: string): Promise<Ending> {
+  async send(operation: string, input: object, operationId?: string): Promise<RequestOutcome> {
     try {
       const options = operationId === undefined ? {} : { operationId };
-      const answer = await this.#client.raw(operation, input as Record<string, unknown>, options);
-      return { kind: "ok", answer: answer as Answer };
+      const response = await this.#client.raw(operation, input as Record<string, unknown>, options);
+      return { kind: "ok", response: response as ApiResponse };
     } catch (error) {
       if (!(error instanceof CoveyError)) throw error;
       const { code, outcome, details } = error;

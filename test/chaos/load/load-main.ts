@@ -1,6 +1,6 @@
 /** The process that runs a chaos run's clients. It runs on a host in the cluster's network and exits with the run. */
 import { GrpcClient, HttpClient } from "./clients.js";
-import type { FromLoad, LoadReport, SecondFigures, ToLoad } from "./messages.js";
+import type { FromLoad, LoadReport, SecondStats, ToLoad } from "./messages.js";
 import { LoadRecord, type Second } from "./record.js";
 import { createTable } from "./table.js";
 import { judge } from "./verdict.js";
@@ -42,7 +42,7 @@ async function finish(nodes: readonly string[]): Promise<LoadReport> {
     outcome = { violation: (error as Error).stack! };
   }
   return {
-    seconds: record.seconds.map(figuresOf),
+    seconds: record.seconds.map(statsOf),
     slowWrites: record.slowWrites,
     byProtocol: record.byProtocol,
     reasons: [...record.reasons],
@@ -50,7 +50,7 @@ async function finish(nodes: readonly string[]): Promise<LoadReport> {
   };
 }
 
-function figuresOf({ atMs, ok, failed, unknown, latenciesMs }: Second): SecondFigures {
+function statsOf({ atMs, ok, failed, unknown, latenciesMs }: Second): SecondStats {
   const sorted = latenciesMs.sort((a, b) => a - b);
   const quantile = (share: number): number => sorted[Math.floor(share * (sorted.length - 1))] ?? 0;
   return { atMs, ok, failed, unknown, medianMs: quantile(0.5), p99Ms: quantile(0.99) };

@@ -2,7 +2,7 @@
 import type { SlowWrite } from "./record.js";
 
 /** Stats for one second. Latencies cover only successful operations. */
-export interface SecondFigures {
+export interface SecondStats {
   readonly atMs: number;
   readonly ok: number;
   readonly failed: number;
@@ -12,7 +12,7 @@ export interface SecondFigures {
 }
 
 export interface LoadReport {
-  readonly seconds: readonly SecondFigures[];
+  readonly seconds: readonly SecondStats[];
   readonly slowWrites: readonly SlowWrite[];
   readonly byProtocol: Readonly<Record<string, number>>;
   /** Failure reasons and their counts. */

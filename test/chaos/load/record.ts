@@ -48,7 +48,7 @@ export class LoadRecord {
   }
 
   /** Records an increment that was retried until it succeeded, if it was slow. */
-  persisted(calledMs: number): void {
+  retriedUntilSuccess(calledMs: number): void {
     const doneMs = Date.now();
     if (doneMs - calledMs >= SLOW_MS) this.slowWrites.push({ calledMs, doneMs });
   }

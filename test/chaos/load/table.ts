@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Item } from "../../../core/items/attribute-value.js";
 import type { ProjectedIndex } from "../../checkers/index-projection.js";
-import type { Answer, Client } from "./clients.js";
+import type { ApiResponse, Client } from "./clients.js";
 
 export const TABLE = "chaos";
 const INDEX = "byColor";
@@ -20,7 +20,7 @@ export const PROJECTION: ProjectedIndex = {
 const key = (AttributeName: string): object => ({ AttributeName, KeyType: "HASH" });
 
 export async function createTable(client: Client): Promise<void> {
-  await ask(client, "CreateTable", {
+  await sendUntilOk(client, "CreateTable", {
     TableName: TABLE,
     BillingMode: "PAY_PER_REQUEST",
     AttributeDefinitions: ["id", "color"].map((AttributeName) => ({ AttributeName, AttributeType: "S" })),
@@ -31,10 +31,10 @@ export async function createTable(client: Client): Promise<void> {
     StreamSpecification: { StreamEnabled: true, StreamViewType: "NEW_AND_OLD_IMAGES" },
   });
   const isActive = async (): Promise<boolean> => {
-    const answer = (await ask(client, "DescribeTable", { TableName: TABLE })) as {
+    const response = (await sendUntilOk(client, "DescribeTable", { TableName: TABLE })) as {
       Table: { TableStatus: string };
     };
-    return answer.Table.TableStatus === "ACTIVE";
+    return response.Table.TableStatus === "ACTIVE";
   };
   while (!(await isActive())) await delay(POLL_MS);
 }
@@ -63,7 +63,7 @@ export async function scan(
   let from: Item | undefined;
   do {
     const start = from && { ExclusiveStartKey: from };
-    const page: Answer = await ask(client, "Scan", { ...input, ...start });
+    const page: ApiResponse = await sendUntilOk(client, "Scan", { ...input, ...start });
     items.push(...page.Items!);
     from = page.LastEvaluatedKey;
   } while (from !== undefined);
@@ -71,11 +71,11 @@ export async function scan(
 }
 
 /** Retries a request until it succeeds or `PATIENCE_MS` has passed. The request must be read-only or idempotent. */
-export async function ask(client: Client, operation: string, input: object): Promise<Answer> {
+export async function sendUntilOk(client: Client, operation: string, input: object): Promise<ApiResponse> {
   const deadlineMs = performance.now() + PATIENCE_MS;
   for (;;) {
     const end = await client.send(operation, input);
-    if (end.kind === "ok") return end.answer;
+    if (end.kind === "ok") return end.response;
     if (performance.now() > deadlineMs)
       throw new Error(`${operation} does not succeed: ${JSON.stringify(end)}`);
     await delay(POLL_MS);

@@ -13,7 +13,7 @@ import { InvariantViolation } from "../../checkers/violation.js";
 import { printHistory } from "../../simulator/history.js";
 import type { Client } from "./clients.js";
 import type { LoadRecord } from "./record.js";
-import { ask, PROJECTION, scan, TABLE, valueOf } from "./table.js";
+import { sendUntilOk, PROJECTION, scan, TABLE, valueOf } from "./table.js";
 
 const PATIENCE_MS = 180_000;
 const POLL_MS = 500;
@@ -112,7 +112,7 @@ async function checkReplicas(clients: readonly Client[], items: readonly Item[])
 
 const textsOf = (items: readonly Item[]): Set<string> => new Set(items.map(textOfItem));
 
-interface StreamAnswers {
+interface StreamResponses {
   readonly Table: { readonly LatestStreamArn: string };
   readonly StreamDescription: {
     readonly Shards: readonly { readonly ShardId: string }[];
@@ -126,8 +126,8 @@ interface StreamAnswers {
 }
 
 async function checkStream(record: LoadRecord, client: Client, items: readonly Item[]): Promise<string> {
-  const request = async (operation: string, input: object): Promise<StreamAnswers> =>
-    (await ask(client, operation, input)) as unknown as StreamAnswers;
+  const request = async (operation: string, input: object): Promise<StreamResponses> =>
+    (await sendUntilOk(client, operation, input)) as unknown as StreamResponses;
   const StreamArn = (await request("DescribeTable", { TableName: TABLE })).Table.LatestStreamArn;
   const shards: string[] = [];
   let last: string | undefined;
@@ -144,7 +144,7 @@ async function checkStream(record: LoadRecord, client: Client, items: readonly I
     let iterator: string | undefined = (await request("GetShardIterator", start)).ShardIterator;
     let after: string | undefined;
     while (iterator !== undefined) {
-      const page: StreamAnswers = await request("GetRecords", { ShardIterator: iterator });
+      const page: StreamResponses = await request("GetRecords", { ShardIterator: iterator });
       if (page.Records.length === 0) break;
       const records = page.Records.map(({ dynamodb }) => seen(dynamodb));
       chain.read(ShardId, { after, records });
@@ -164,7 +164,7 @@ function seen({
   NewImage,
   OldImage,
   SequenceNumber,
-}: StreamAnswers["Records"][0]["dynamodb"]): SeenRecord {
+}: StreamResponses["Records"][0]["dynamodb"]): SeenRecord {
   return {
     sequenceNumber: SequenceNumber,
     key: Keys["id"]!.S!,

@@ -10,7 +10,7 @@ import { textOfItem } from "../../checkers/item-text.js";
 import type { RegisterOperation } from "../../checkers/linearizability.js";
 import { SEED } from "../../harness/mode.js";
 import type { RegisterResult } from "../../simulator/world/register-machine.js";
-import type { Client, Ending } from "./clients.js";
+import type { Client, RequestOutcome } from "./clients.js";
 import type { LoadRecord } from "./record.js";
 import { colorOf, itemOf, TABLE, valueOf } from "./table.js";
 
@@ -114,9 +114,9 @@ export class Workload {
     client: Client,
     key: string,
     calledMs: number,
-    end: Extract<Ending, { kind: "ok" }>,
+    end: Extract<RequestOutcome, { kind: "ok" }>,
   ): number | null {
-    const value = valueOf(end.answer.Item);
+    const value = valueOf(end.response.Item);
     const returnedMs = performance.now();
     const { protocol: node } = client;
     this.#record.history.record({
@@ -156,12 +156,12 @@ export class Workload {
       ExpressionAttributeValues: { ":one": { N: "1" }, ":color": { S: colorOf(this.#counter) } },
     };
     let isUnknown = false;
-    let end: Ending;
+    let end: RequestOutcome;
     do {
       end = await this.#send(client, "UpdateItem", input, operationId);
       isUnknown ||= end.kind === "unknown";
     } while (end.kind !== "ok" && !this.#isStopped);
-    if (end.kind === "ok") this.#record.persisted(calledMs);
+    if (end.kind === "ok") this.#record.retriedUntilSuccess(calledMs);
     this.#record.history.incremented(key, end.kind === "ok" ? "ok" : isUnknown ? "unknown" : "failed");
   }
 
@@ -173,12 +173,17 @@ export class Workload {
     this.#record.written.set(id, end.kind as "ok" | "failed" | "unknown");
   }
 
-  #noteValue(item: Item, end: Ending): void {
+  #noteValue(item: Item, end: RequestOutcome): void {
     const outcome = end.kind === "unmet" ? "failed" : end.kind;
     this.#record.values.push({ key: item["id"]!.S!, value: textOfItem(item), end: outcome });
   }
 
-  async #send(client: Client, operation: string, input: object, operationId?: string): Promise<Ending> {
+  async #send(
+    client: Client,
+    operation: string,
+    input: object,
+    operationId?: string,
+  ): Promise<RequestOutcome> {
     const calledMs = Date.now();
     const end = await client.send(operation, { TableName: TABLE, ...input }, operationId);
     const kind = end.kind === "unmet" ? "ok" : end.kind;
@@ -208,10 +213,10 @@ function requestOf(command: Command): [operation: string, input: object] {
   return ["PutItem", { ...put, ...condition, ReturnValuesOnConditionCheckFailure: "ALL_OLD" }];
 }
 
-function resultOf(end: Ending): RegisterResult | undefined {
+function resultOf(end: RequestOutcome): RegisterResult | undefined {
   switch (end.kind) {
     case "ok":
-      return { applied: true, before: valueOf(end.answer.Attributes) };
+      return { applied: true, before: valueOf(end.response.Attributes) };
     case "unmet":
       return { applied: false, before: valueOf(end.item) };
     default:

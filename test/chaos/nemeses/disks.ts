@@ -1,7 +1,7 @@
 /** Disk faults: slow, full, failing, frozen and wiped disks, and power cuts. */
 import { PATIENCE_MS } from "../../end-to-end/support/patience.js";
 import type { Cluster } from "../cluster/cluster.js";
-import { requireForce, type Nemesis } from "./nemesis.js";
+import { assertFaultEffective, type Nemesis } from "./nemesis.js";
 
 const SLOW_SYNC_MS = 300;
 /** How a node exits when its disk fails. */
@@ -17,7 +17,7 @@ export const disks: readonly Nemesis[] = [
       try {
         await hold();
         const slow = cluster.syncsHit(victim!) - before;
-        requireForce(`no sync of ${victim} was slow`, slow > 0);
+        assertFaultEffective(`no sync of ${victim} was slow`, slow > 0);
         return `${slow} syncs of ${victim} took ${SLOW_SYNC_MS} ms longer`;
       } finally {
         cluster.controlSyncs(victim!, {});
@@ -64,7 +64,7 @@ export const disks: readonly Nemesis[] = [
       try {
         await hold();
         const reason = await cluster.readiness(victim!);
-        requireForce(`${victim} says "${reason}"`, reason.includes("disk has not responded"));
+        assertFaultEffective(`${victim} says "${reason}"`, reason.includes("disk has not responded"));
         return reason;
       } finally {
         disk.thaw();
@@ -93,7 +93,7 @@ export const disks: readonly Nemesis[] = [
       await hold();
       await cluster.restart(victim!);
       const { nodeId } = (await cluster.report(victim!)).node;
-      requireForce(`${victim} is still ${before}`, nodeId !== before);
+      assertFaultEffective(`${victim} is still ${before}`, nodeId !== before);
       return `${victim} came back empty, and replaced itself`;
     },
   },
@@ -119,5 +119,5 @@ async function cutPower(
 
 async function requireEnd(cluster: Cluster, name: string, expected: string): Promise<void> {
   const how = await cluster.host(name).endedWithin(PATIENCE_MS);
-  requireForce(`${name} ended with ${how}`, how === expected);
+  assertFaultEffective(`${name} ended with ${how}`, how === expected);
 }

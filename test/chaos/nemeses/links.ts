@@ -3,7 +3,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Cluster } from "../cluster/cluster.js";
-import { requireForce, type Nemesis, type Strike } from "./nemesis.js";
+import { assertFaultEffective, type Nemesis, type FaultContext } from "./nemesis.js";
 
 const FLAP_MS = 700;
 const DELAY = { ms: 80, jitterMs: 40 };
@@ -19,7 +19,7 @@ export const links: readonly Nemesis[] = [
     isSurvivable: true,
     strike: ({ cluster, nodes: [victim, ...others], hold }) =>
       dropping(cluster, async () => {
-        for (const other of others) cluster.network.lose(1, victim!, other);
+        for (const other of others) cluster.network.setPacketLoss(1, victim!, other);
         await hold();
         return `${victim} hears others, and nobody hears it`;
       }),
@@ -29,7 +29,7 @@ export const links: readonly Nemesis[] = [
     isSurvivable: true,
     strike: ({ cluster, nodes: [victim, ...others], hold }) =>
       dropping(cluster, async () => {
-        for (const other of others) cluster.network.lose(1, other, victim!);
+        for (const other of others) cluster.network.setPacketLoss(1, other, victim!);
         await hold();
         return `others hear ${victim}, which hears nobody`;
       }),
@@ -39,7 +39,7 @@ export const links: readonly Nemesis[] = [
     isSurvivable: true,
     strike: ({ cluster, nodes: [from, to], hold }) =>
       dropping(cluster, async () => {
-        cluster.network.lose(1, from!, to!);
+        cluster.network.setPacketLoss(1, from!, to!);
         await hold();
         return `${to} does not hear ${from}`;
       }),
@@ -89,7 +89,7 @@ export const links: readonly Nemesis[] = [
     strike: ({ cluster, nodes, hold }) =>
       dropping(cluster, async () => {
         for (const from of nodes) {
-          for (const to of nodes) if (from !== to) cluster.network.lose(share, from, to);
+          for (const to of nodes) if (from !== to) cluster.network.setPacketLoss(share, from, to);
         }
         await hold();
         return "between all nodes";
@@ -106,7 +106,7 @@ export const links: readonly Nemesis[] = [
         await cluster.clockOf(victim!);
         const tookMs = performance.now() - askedMs;
         // The delay applies in both directions.
-        requireForce(`an answer took ${tookMs} ms`, tookMs >= 2 * (DELAY.ms - DELAY.jitterMs));
+        assertFaultEffective(`an answer took ${tookMs} ms`, tookMs >= 2 * (DELAY.ms - DELAY.jitterMs));
         return `${DELAY.ms} ± ${DELAY.jitterMs} ms to and from ${victim}`;
       } finally {
         await cluster.network.delay(victim!);
@@ -115,7 +115,7 @@ export const links: readonly Nemesis[] = [
   },
 ];
 
-function separate(strike: Strike, groupsOf: (strike: Strike) => string[][]): Promise<string> {
+function separate(strike: FaultContext, groupsOf: (strike: FaultContext) => string[][]): Promise<string> {
   const { cluster, hold } = strike;
   const groups = groupsOf(strike);
   return dropping(cluster, async () => {
@@ -131,7 +131,7 @@ async function dropping(cluster: Cluster, task: () => Promise<string>): Promise<
   try {
     const how = await task();
     const dropped = cluster.network.dropped - before;
-    requireForce("no packet was lost", dropped > 0);
+    assertFaultEffective("no packet was lost", dropped > 0);
     return `${how}; ${dropped} packets lost`;
   } finally {
     cluster.network.mend();

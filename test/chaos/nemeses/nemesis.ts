@@ -2,7 +2,7 @@
 import type { Random } from "../../../core/random.js";
 import type { Cluster } from "../cluster/cluster.js";
 
-export interface Strike {
+export interface FaultContext {
   readonly cluster: Cluster;
   /** The running members that the fault may target, in random order. */
   readonly nodes: readonly string[];
@@ -19,10 +19,10 @@ export interface Nemesis {
    * Injects the fault, holds it and heals it. Resolves to a short description of the evidence that it took effect, and
    * rejects if it did not.
    */
-  readonly strike: (strike: Strike) => Promise<string>;
+  readonly strike: (strike: FaultContext) => Promise<string>;
 }
 
 /** Asserts that a fault actually took effect. */
-export function requireForce(what: string, isInForce: boolean): void {
+export function assertFaultEffective(what: string, isInForce: boolean): void {
   if (!isInForce) throw new Error(`the fault was not in force: ${what}`);
 }

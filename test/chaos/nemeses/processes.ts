@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { nextInteger } from "../../../core/random.js";
 import { PATIENCE_MS, until } from "../../end-to-end/support/patience.js";
 import type { Cluster } from "../cluster/cluster.js";
-import { requireForce, type Nemesis, type Strike } from "./nemesis.js";
+import { assertFaultEffective, type Nemesis, type FaultContext } from "./nemesis.js";
 
 const HOUR_MS = 3_600_000;
 /** Shorter than the time it takes to declare an unresponsive node dead. */
@@ -34,7 +34,7 @@ export const processes: readonly Nemesis[] = [
       pause(strike, async (state) => {
         await delay(SHORT_PAUSE_MS);
         const seen = await state();
-        requireForce(`it is ${seen} after ${SHORT_PAUSE_MS} ms`, seen !== DEAD);
+        assertFaultEffective(`it is ${seen} after ${SHORT_PAUSE_MS} ms`, seen !== DEAD);
       }),
   },
   {
@@ -53,7 +53,7 @@ export const processes: readonly Nemesis[] = [
       for (const name of nodes) {
         cluster.host(name).signal("SIGTERM");
         const how = await cluster.host(name).endedWithin(PATIENCE_MS);
-        requireForce(`${name} stopped with ${how}`, how === "exit code 0");
+        assertFaultEffective(`${name} stopped with ${how}`, how === "exit code 0");
         await cluster.restart(name);
       }
       return `${nodes.length} nodes stopped and started`;
@@ -65,8 +65,8 @@ export const processes: readonly Nemesis[] = [
     strike: async ({ cluster, nodes: [ahead, behind], hold, random }) => {
       const hours = 1 + nextInteger(random, 12);
       const turn = (sign: number): void => {
-        cluster.host(ahead!).turnClock(sign * hours * 3_600);
-        cluster.host(behind!).turnClock(-sign * hours * 3_600);
+        cluster.host(ahead!).setClockOffset(sign * hours * 3_600);
+        cluster.host(behind!).setClockOffset(-sign * hours * 3_600);
       };
       const offMs = async (name: string): Promise<number> => (await cluster.clockOf(name)) - Date.now();
       turn(1);
@@ -94,7 +94,7 @@ async function killAndRestart(
   const hosts = victims.map((name) => cluster.host(name));
   for (const host of hosts) host.signal("SIGKILL");
   const how = await Promise.all(hosts.map(({ ended }) => ended));
-  requireForce(
+  assertFaultEffective(
     `nodes ended with ${how.join(", ")}`,
     how.every((one) => one === "signal SIGKILL"),
   );
@@ -109,7 +109,7 @@ async function killAndRestart(
  * sees it.
  */
 async function pause(
-  { cluster, nodes: [victim, witness] }: Strike,
+  { cluster, nodes: [victim, witness] }: FaultContext,
   wait: (state: () => Promise<string>) => Promise<void>,
 ): Promise<string> {
   const host = cluster.host(victim!);
@@ -123,7 +123,7 @@ async function pause(
   try {
     await wait(state);
     seen = await state();
-    requireForce(`${victim} is in state ${host.processState}`, host.processState === "T");
+    assertFaultEffective(`${victim} is in state ${host.processState}`, host.processState === "T");
   } finally {
     host.signal("SIGCONT");
   }

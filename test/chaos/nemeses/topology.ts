@@ -4,7 +4,7 @@
  */
 import { carryOut, untilAtRest } from "../../end-to-end/support/topology-admin.js";
 import type { Cluster } from "../cluster/cluster.js";
-import { requireForce } from "./nemesis.js";
+import { assertFaultEffective } from "./nemesis.js";
 
 /** The timeout is long because concurrent faults delay the changes. */
 const PATIENCE_MS = 15 * 60_000;
@@ -65,6 +65,6 @@ function settle(cluster: Cluster, members: readonly string[]): Promise<void> {
 async function leave(cluster: Cluster, name: string): Promise<void> {
   const host = cluster.host(name);
   const how = await host.endedWithin(PATIENCE_MS);
-  requireForce(`${name} left with ${how}`, how === "exit code 0");
+  assertFaultEffective(`${name} left with ${how}`, how === "exit code 0");
   host.wipe();
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import type { StruckFault } from "../run.js";
+import type { InjectedFault } from "../run.js";
 import { kindsOf, recoveriesOf } from "./recovery.js";
 
-const fault = (fromMs: number, isSurvivable: boolean): StruckFault => ({
+const fault = (fromMs: number, isSurvivable: boolean): InjectedFault => ({
   ...{ nemesis: "some fault", proof: "seen", isSurvivable },
   ...{ fromMs, heldUntilMs: fromMs + 10_000, readyAtMs: fromMs + 12_000 },
 });

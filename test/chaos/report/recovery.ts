@@ -1,8 +1,8 @@
 /** Computes how long each fault made clients wait. */
-import type { RunResult, StruckFault } from "../run.js";
+import type { RunResult, InjectedFault } from "../run.js";
 
 export interface Recovery {
-  readonly fault: StruckFault;
+  readonly fault: InjectedFault;
   /** The fault's position in the run, starting at 1. */
   readonly number: number;
   /**

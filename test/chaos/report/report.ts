@@ -32,12 +32,12 @@ export function report(result: RunResult): string {
   const succeeded = load.seconds.reduce((sum, { ok }) => sum + ok, 0);
   const worstMs = Math.max(0, ...recoveries.map(({ waitedMs }) => waitedMs));
   const isGood = violation === undefined;
-  const figures = [
+  const stats = [
     [succeeded.toLocaleString("en"), "operations succeeded"],
     [(succeeded / seconds).toFixed(), "per second"],
     [String(faults.length), "faults"],
     [`${inSeconds(worstMs)} s`, "was the longest wait of a client"],
-  ].map(([figure, name]) => `<span><b>${figure}</b> <span class="soft">${name}</span></span>`);
+  ].map(([stat, name]) => `<span><b>${stat}</b> <span class="soft">${name}</span></span>`);
   const half = Math.ceil(kindsOf(recoveries).length / 2);
   const rows = kindsOf(recoveries);
   return `<!doctype html>
@@ -45,7 +45,7 @@ export function report(result: RunResult): string {
 <title>Covey under chaos, seed ${seed}</title><style>${STYLE}</style>
 <header><h1>Covey under chaos</h1>
 <b class="${isGood ? "good" : "bad"}">${isGood ? "All guarantees held" : "A guarantee was broken"}</b>
-${figures.join("\n")}
+${stats.join("\n")}
 <span class="soft">${nodes} nodes, ${(seconds / 60).toFixed(1)} minutes, seed ${seed}</span></header>
 ${timeline(result)}
 ${isGood ? "" : `<h2 class="bad">What went wrong</h2><pre>${text(violation)}</pre>`}

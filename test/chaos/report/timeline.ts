@@ -1,5 +1,5 @@
 /** Draws a run's faults, topology changes, throughput and latency on a shared time axis. */
-import type { SecondFigures } from "../load/messages.js";
+import type { SecondStats } from "../load/messages.js";
 import type { RunResult } from "../run.js";
 
 const WIDTH = 1200;
@@ -44,15 +44,15 @@ ${minutes(fromMs, toMs, x)}
 }
 
 /** Returns stats for every complete second of the run, with zeros for seconds in which no operation finished. */
-function everySecond(seconds: readonly SecondFigures[], fromMs: number, toMs: number): SecondFigures[] {
+function everySecond(seconds: readonly SecondStats[], fromMs: number, toMs: number): SecondStats[] {
   const known = new Map(seconds.map((second) => [second.atMs, second]));
-  const all: SecondFigures[] = [];
+  const all: SecondStats[] = [];
   for (let atMs = Math.ceil(fromMs / 1_000) * 1_000; atMs + 1_000 <= toMs; atMs += 1_000)
     all.push(known.get(atMs) ?? { atMs, ok: 0, failed: 0, unknown: 0, medianMs: 0, p99Ms: 0 });
   return all;
 }
 
-function throughput(seconds: readonly SecondFigures[], x: (atMs: number) => number): string {
+function throughput(seconds: readonly SecondStats[], x: (atMs: number) => number): string {
   const { top, height } = THROUGHPUT;
   const most = Math.max(1, ...seconds.map(({ ok }) => ok));
   const y = (count: number): number => round(top + height - (count / most) * height);
@@ -69,14 +69,14 @@ function throughput(seconds: readonly SecondFigures[], x: (atMs: number) => numb
 ${grid(y(0), "0")}${grid(y(most), String(most))}${area}<polyline class="line" points="${points.join(" ")}"/>${errors.join("")}`;
 }
 
-function latency(seconds: readonly SecondFigures[], x: (atMs: number) => number): string {
+function latency(seconds: readonly SecondStats[], x: (atMs: number) => number): string {
   const { top, height } = LATENCY;
   const { least, most } = LATENCY_MS;
   const y = (ms: number): number => {
     const share = Math.log(Math.min(most, Math.max(least, ms)) / least) / Math.log(most / least);
     return round(top + height - share * height);
   };
-  const line = (name: string, of: (second: SecondFigures) => number): string => {
+  const line = (name: string, of: (second: SecondStats) => number): string => {
     // Break the line wherever no operation succeeded.
     const runs: string[][] = [[]];
     for (const second of seconds) {

@@ -1,6 +1,6 @@
 /** Tests the autoscaler when others also change the StatefulSet, and when nodes disagree about the topology. */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { AnyNode } from "../../../cli/admin/any-node.js";
+import { FailoverClient } from "../../../cli/admin/failover-client.js";
 import { Autoscaler } from "../../../cli/autoscale/autoscaler.js";
 import { ApiClient } from "../../../cli/autoscale/kubernetes/api-client.js";
 import { Lease } from "../../../cli/autoscale/kubernetes/lease.js";
@@ -36,7 +36,7 @@ function autoscaler(first = "covey-0", identity = "a"): Autoscaler {
   const name = `${SET}-autoscaler`;
   return new Autoscaler({
     clock,
-    observer: new Observer(new AnyNode([nodes.address(first)], Connection.of({}, {})), SET),
+    observer: new Observer(new FailoverClient([nodes.address(first)], Connection.of({}, {})), SET),
     statefulSet: new StatefulSet(client, NAMESPACE, SET),
     lease: new Lease({ api: client, clock, namespace: NAMESPACE, name, identity, durationMs: DURATION_MS }),
     limits: { min: 3, max: 9, cpu: 0.6, disk: 0.7 },
@@ -61,7 +61,7 @@ async function setAll(topology: StandInTopology): Promise<void> {
 it("starts the pods that found a cluster", async () => {
   api.scale(1);
   await nodes.set("covey-0", { epoch: 0, members: [] });
-  await autoscaler().look();
+  await autoscaler().poll();
   expect([api.replicas, log]).toEqual([
     3,
     ["replicas 1 to 3: this many nodes are needed to form the cluster"],
@@ -72,9 +72,9 @@ it("leaves pods alone that somebody has stopped", async () => {
   await setAll(topology(7, 4));
   api.scale(0);
   const controller = autoscaler();
-  await controller.look();
+  await controller.poll();
   await nodes.stop();
-  await controller.look();
+  await controller.poll();
   expect(api.replicas).toBe(0);
 });
 
@@ -83,42 +83,42 @@ it("trusts the node with the newest topology, whichever it asks first", async ()
   // covey-1 has been cut off since before covey-3 joined.
   await nodes.set("covey-1", topology(3, 3));
   const controller = autoscaler("covey-1");
-  for (let look = 0; look < 3; look++) await controller.look();
+  for (let poll = 0; poll < 3; poll++) await controller.poll();
   expect([api.replicas, log]).toEqual([4, ["waiting: covey-3 is leaving"]]);
 });
 
 it("asks others when the first one has yet to join", async () => {
   await setAll(topology(7, 4));
   await nodes.set("covey-4", { epoch: 0, members: [] });
-  await autoscaler("covey-4").look();
+  await autoscaler("covey-4").poll();
   expect(log).toEqual(["nothing to do: CPU is not known yet, the target 60 %"]);
 });
 
 it("does not take a pod that somebody adds for the one that it has removed", async () => {
   await setAll(topology(7, 4, "leaving"));
   const controller = autoscaler();
-  await controller.look();
+  await controller.poll();
   await setAll(topology(8, 3));
-  await controller.look();
+  await controller.poll();
   expect(api.replicas).toBe(3);
   api.scale(4);
-  await controller.look();
+  await controller.poll();
   expect([api.replicas, log.at(-1)]).toEqual([4, "waiting: the node with ordinal 3 has not joined"]);
 });
 
 it("changes nothing when somebody else has just done so", async () => {
   await setAll(topology(7, 5));
   nodes.onTopology = () => api.scale(6);
-  await autoscaler().look();
+  await autoscaler().poll();
   expect([api.replicas, api.conflicts]).toEqual([6, 1]);
 });
 
 it("waits while another instance is active", async () => {
   await setAll(topology(7, 4));
-  await autoscaler().look();
+  await autoscaler().poll();
   api.scale(3);
-  await autoscaler("covey-0", "b").look();
+  await autoscaler("covey-0", "b").poll();
   expect([api.replicas, log.at(-1)]).toEqual([3, "waiting, because a is active"]);
-  await autoscaler().look();
+  await autoscaler().poll();
   expect(api.replicas).toBe(4);
 });

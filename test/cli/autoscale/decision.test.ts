@@ -28,7 +28,7 @@ function member(ordinal: number, change: Partial<Member> = {}): Member {
 
 function clusterOf(nodes: number, change: Partial<Cluster> = {}): Cluster {
   const members = Array.from({ length: nodes }, (_, ordinal) => member(ordinal));
-  return { members, strangers: [], replicationFactor: 3, isMoving: false, withoutMajority: 0, ...change };
+  return { members, unmanaged: [], replicationFactor: 3, isMoving: false, withoutMajority: 0, ...change };
 }
 
 function podsOf(replicas: number, change: Partial<Pods> = {}): Pods {
@@ -117,7 +117,7 @@ it.each<[string, Partial<Cluster>, Partial<Pods>]>([
   ["partitions without a majority", { withoutMajority: 2 }, {}],
   ["moves under way", { isMoving: true }, {}],
   ["a rollout", {}, { isRollingOut: true }],
-  ["members from elsewhere", { strangers: ["node-9"] }, {}],
+  ["members from elsewhere", { unmanaged: ["node-9"] }, {}],
 ])("waits for %s, under high and low load", (_what, cluster, pods) => {
   for (const load of [HIGH, LOW])
     expect(decide(clusterOf(4, cluster), podsOf(4, pods), load, LIMITS).kind).toBe("wait");

@@ -17,7 +17,7 @@ import {
 import { LoadHistory, type Windows } from "../../../cli/autoscale/rules/load-history.js";
 
 export const REPLICATION_FACTOR = 3;
-export const LOOK_MS = 30_000;
+export const POLL_MS = 30_000;
 export const WINDOWS: Windows = { upAfterMs: 120_000, downAfterMs: 900_000 };
 
 export class ModelCluster {
@@ -52,8 +52,8 @@ export class ModelCluster {
   }
 
   /** Polls once and carries out the decision. `work` is the load, measured in fully busy nodes. */
-  look(work: number): Decision {
-    this.nowMs += LOOK_MS;
+  poll(work: number): Decision {
+    this.nowMs += POLL_MS;
     this.#goOn();
     const pods: Pods = {
       replicas: this.replicas,
@@ -81,7 +81,7 @@ export class ModelCluster {
       isFenced: false,
     }));
     const isMoving = [...this.#members.values()].some(({ untilMs }) => untilMs > this.nowMs);
-    return { members, strangers: [], replicationFactor: REPLICATION_FACTOR, isMoving, withoutMajority: 0 };
+    return { members, unmanaged: [], replicationFactor: REPLICATION_FACTOR, isMoving, withoutMajority: 0 };
   }
 
   #carryOut(decision: Decision): void {

@@ -3,9 +3,9 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Limits } from "../../../cli/autoscale/rules/decision.js";
 import { SeededRandom } from "../../../core/random.js";
-import { LOOK_MS, ModelCluster, REPLICATION_FACTOR } from "./model-cluster.js";
+import { POLL_MS, ModelCluster, REPLICATION_FACTOR } from "./model-cluster.js";
 
-const HOUR_LOOKS = 3_600_000 / LOOK_MS;
+const POLLS_PER_HOUR = 3_600_000 / POLL_MS;
 const LIMITS: Limits = { min: 3, max: 9, cpu: 0.6, disk: 0.7 };
 const seed = fc.integer({ min: 0, max: 2 ** 31 });
 
@@ -22,7 +22,8 @@ it("never takes a step back while load only wavers", () => {
         const random = new SeededRandom(seed);
         const cluster = new ModelCluster(nodes, LIMITS, random);
         // Individual samples vary by ±25 %. Only the averages should matter.
-        for (let look = 0; look < 10 * HOUR_LOOKS; look++) cluster.look(work * (0.75 + random.next() / 2));
+        for (let poll = 0; poll < 10 * POLLS_PER_HOUR; poll++)
+          cluster.poll(work * (0.75 + random.next() / 2));
         const hasGrown = cluster.steps.some((step) => step.kind === "setReplicas" && step.replicas > nodes);
         const hasShrunk = cluster.steps.some(({ kind }) => kind === "decommission");
         expect(hasGrown && hasShrunk).toBe(false);
@@ -41,10 +42,10 @@ it("keeps to its limits and changes one node at a time, whatever load does and h
         const random = new SeededRandom(seed);
         const cluster = new ModelCluster(3, LIMITS, random);
         for (const work of works)
-          for (let look = 0; look < HOUR_LOOKS; look++) {
+          for (let poll = 0; poll < POLLS_PER_HOUR; poll++) {
             if (random.next() < 0.01) cluster.restartController();
             const before = cluster.replicas;
-            cluster.look(work * (0.5 + random.next()));
+            cluster.poll(work * (0.5 + random.next()));
             const { replicas, nodes } = cluster;
             const isKept = replicas <= LIMITS.max && nodes >= REPLICATION_FACTOR && nodes <= replicas;
             if (!isKept || Math.abs(replicas - before) > 1)
@@ -59,7 +60,7 @@ it("keeps to its limits and changes one node at a time, whatever load does and h
 it("has as many nodes as a load needs, within a few hours", () => {
   const cluster = new ModelCluster(3, LIMITS, new SeededRandom(1));
   const nodesAfter = (work: number): number => {
-    for (let look = 0; look < 6 * HOUR_LOOKS; look++) cluster.look(work);
+    for (let poll = 0; poll < 6 * POLLS_PER_HOUR; poll++) cluster.poll(work);
     return cluster.nodes;
   };
   expect(nodesAfter(1.5)).toBe(3);

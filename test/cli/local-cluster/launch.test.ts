@@ -134,7 +134,7 @@ describe("a cluster that starts well", () => {
       expect(await exitCode).toBe(0);
     }
     const marker = readFileSync(join(opts.data, "local-cluster.json"), "utf8");
-    expect(JSON.parse(marker)).toEqual({ format: 1, nodes: 2, founders: 1 });
+    expect(JSON.parse(marker)).toEqual({ format: 1, nodes: 2, initialMembers: 1 });
   });
 
   it("prints the nodes' logs when asked to", async () => {
@@ -165,8 +165,8 @@ describe("a node that ends", () => {
     const opts = await options();
     const { host, exitCode } = run(opts, "dies", "node-2");
     await host.shown(/^covey ready/);
-    const answer = fetch(`http://127.0.0.1:${opts.adminPort + 1}/die`);
-    await expect(answer).rejects.toThrow();
+    const response = fetch(`http://127.0.0.1:${opts.adminPort + 1}/die`);
+    await expect(response).rejects.toThrow();
     await host.shown(/^node-2 exited \(exit code 3\)\. /);
     expect(await host.shown(/^ {2}.* start .*--name node-2/)).toContain(`--http-port ${opts.httpPort + 1}`);
     expect((await fetch(`http://127.0.0.1:${opts.adminPort}/readyz`)).status).toBe(200);
@@ -268,7 +268,7 @@ describe("before anything is started", () => {
     "null",
     '{"format":2,"nodes":3}',
     '{"format":1,"nodes":0}',
-    '{"format":1,"nodes":2,"founders":3}',
+    '{"format":1,"nodes":2,"initialMembers":3}',
   ])("a directory marked with %s is left alone", async (marker) => {
     const opts = await options();
     mkdirSync(opts.data);

@@ -35,7 +35,7 @@ describe("StreamConsumer", () => {
     return worker;
   }
 
-  const shardsOf = () => workers.map((worker) => worker.figures().shards);
+  const shardsOf = () => workers.map((worker) => worker.stats().shards);
 
   it("shares the shards among workers, and hands them on without a repetition", async () => {
     await cluster.write(20, 0, 3);
@@ -51,7 +51,7 @@ describe("StreamConsumer", () => {
     await expect.poll(() => seen.isComplete(20, 8), PATIENT).toBe(true);
     expect(shardsOf()).toEqual([0, 4]);
     expect(seen.count).toBe(160);
-    expect(workers.reduce((sum, worker) => sum + worker.figures().records, 0)).toBe(160);
+    expect(workers.reduce((sum, worker) => sum + worker.stats().records, 0)).toBe(160);
   }, 60_000);
 
   it("writes once in a while, and not for each shard, while nothing changes", async () => {
@@ -62,10 +62,10 @@ describe("StreamConsumer", () => {
     await sleep(1_000);
     const counts = { Scan: 0, PutItem: 0 };
     for (const { database } of cluster.servers) {
-      const { answer } = database;
-      database.answer = (request) => {
+      const { respond } = database;
+      database.respond = (request) => {
         if (request.operation === "Scan" || request.operation === "PutItem") counts[request.operation]++;
-        return answer(request);
+        return respond(request);
       };
     }
     await expect.poll(() => counts.Scan, PATIENT).toBeGreaterThan(5);
@@ -84,7 +84,7 @@ describe("StreamConsumer", () => {
     lost.close();
     await cluster.write(20, 3, 6);
     await expect.poll(() => seen.isComplete(20, 6), PATIENT).toBe(true);
-    await expect.poll(() => workers[1]!.figures().shards, PATIENT).toBe(4);
+    await expect.poll(() => workers[1]!.stats().shards, PATIENT).toBe(4);
   }, 60_000);
 
   it("keeps its shards while a handler takes longer than a lease lasts", async () => {
@@ -105,7 +105,7 @@ describe("StreamConsumer", () => {
     expect(early).toBe(0);
     await expect.poll(shardsOf, PATIENT).toEqual([2, 2]);
     await slow.stop();
-    await expect.poll(() => workers[1]!.figures().shards, PATIENT).toBe(4);
+    await expect.poll(() => workers[1]!.stats().shards, PATIENT).toBe(4);
     expect(seen.isComplete(20, 1)).toBe(true);
     expect(seen.count).toBe(20);
   }, 60_000);
@@ -131,13 +131,13 @@ describe("StreamConsumer", () => {
       },
       onError: (error) => errors.push(error),
     });
-    expect(worker.figures().behindMs).toBe(0);
+    expect(worker.stats().behindMs).toBe(0);
     await cluster.write(1, 0, 3);
     await expect.poll(() => errors.length, PATIENT).toBeGreaterThan(1);
-    expect(worker.figures().behindMs).toBeGreaterThan(0);
+    expect(worker.stats().behindMs).toBeGreaterThan(0);
     isBroken = false;
     await expect.poll(() => seen.isComplete(1, 3), PATIENT).toBe(true);
-    await expect.poll(() => worker.figures().behindMs, PATIENT).toBe(0);
+    await expect.poll(() => worker.stats().behindMs, PATIENT).toBe(0);
   }, 60_000);
 
   it("misses nothing from when it began, with fromLatest, whoever goes on", async () => {
@@ -169,7 +169,7 @@ describe("StreamConsumer", () => {
     await cluster.write(20, 1, 2);
     const StreamSpecification = { StreamEnabled: false };
     await cluster.node.run("UpdateTable", { TableName: "Things", StreamSpecification });
-    await cluster.node.adoptAttachments("Things");
+    await cluster.node.adoptDerivedData("Things");
     await expect.poll(() => ends, PATIENT).toEqual([40]);
     await sleep(1_000);
     expect(ends).toHaveLength(1);

@@ -49,10 +49,10 @@ describe("followStream", () => {
     await cluster.write(1, 0, 100, { text: { S: "x".repeat(300_000) } });
     let readCount = 0;
     for (const { database } of cluster.servers) {
-      database.answer = async ({ operation, input }) => {
-        const answer = await cluster.node.run(operation, input);
-        readCount += answer.Records?.length ?? 0;
-        return answer;
+      database.respond = async ({ operation, input }) => {
+        const response = await cluster.node.run(operation, input);
+        readCount += response.Records?.length ?? 0;
+        return response;
       };
     }
     const pages = cluster.connect().followStream({ streamArn });
@@ -79,7 +79,7 @@ describe("followStream", () => {
       TableName: "Things",
       StreamSpecification: { StreamEnabled: false },
     });
-    await cluster.node.adoptAttachments("Things");
+    await cluster.node.adoptDerivedData("Things");
     const seen = new Sightings();
     const closed: string[] = [];
     for await (const { records, shardId, isClosed } of cluster.connect().followStream({ streamArn })) {

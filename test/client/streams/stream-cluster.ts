@@ -15,10 +15,10 @@ export class StreamCluster {
     this.servers = servers;
     const nodes = servers.map(({ cluster, address }) => nodeView(cluster.nodeId, address));
     const replicas = nodes.map(({ nodeId }) => nodeId);
-    const partitions = Array.from({ length: PARTITIONS }, () => ({ replicas, proposer: undefined }));
+    const partitions = Array.from({ length: PARTITIONS }, () => ({ replicas, leader: undefined }));
     for (const { cluster, database } of servers) {
       cluster.topologyView = { clusterId: "c1", epoch: 1, nodes, partitions };
-      database.answer = ({ operation, input }) => this.node.run(operation, input);
+      database.respond = ({ operation, input }) => this.node.run(operation, input);
     }
   }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { commitmentOf, planMoves, type MovePlan } from "../../../cluster/changes/move-plan.js";
+import { commitChangesOf, planMoves, type MovePlan } from "../../../cluster/changes/move-plan.js";
 import type { MembershipChange } from "../../../cluster/changes/membership-change.js";
 import { memberOf, partitionsOf, type Topology } from "../../../ring/topology.js";
 import { changed, codeOf, describeMember, planned, topologyOf } from "../../ring/topologies.js";
@@ -18,7 +18,7 @@ describe("a plan", () => {
     expect(plan.moves.filter(({ to }) => to !== undefined)).toHaveLength(38);
     expect(plan.moves.every(({ to }) => to === "e")).toBe(true);
     expect(plan.bytes).toBe(plan.moves.reduce((sum, { partition }) => sum + 1_000 + partition, 0));
-    const committed = changed(four, ...commitmentOf(plan));
+    const committed = changed(four, ...commitChangesOf(plan));
     expect(committed.epoch).toBe(four.epoch + 1);
     expect(committed.partitions.filter(({ target }) => target !== undefined)).toHaveLength(
       plan.targets.length,
@@ -81,13 +81,13 @@ describe("a plan", () => {
     });
     const plan = planOf(four, { kind: "join", member: describeMember("e") });
     const meanwhile = changed(four, { kind: "fence", storeId: "store-x" });
-    expect(codeOf(meanwhile, ...commitmentOf(plan))).toBe("stale");
+    expect(codeOf(meanwhile, ...commitChangesOf(plan))).toBe("stale");
   });
 
   test("counts a move under way as done while it is wanted, and turns it round when it is not", () => {
     const joined = changed(
       four,
-      ...commitmentOf(planOf(four, { kind: "join", member: describeMember("e") })),
+      ...commitChangesOf(planOf(four, { kind: "join", member: describeMember("e") })),
     );
     const [moving] = partitionsOf(joined, "a").filter((id) => joined.partitions[id]!.target?.includes("e"));
     const under = changed(joined, { kind: "addLearners", partition: moving!, epoch: 1 });

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { SeededRandom, nextInteger, shuffle } from "../../../core/random.js";
 import { configurationOf, isQuorum, votersOf, type Configuration } from "../../../ring/configuration.js";
-import { commitmentOf, planMoves } from "../../../cluster/changes/move-plan.js";
+import { commitChangesOf, planMoves } from "../../../cluster/changes/move-plan.js";
 import {
   mayDropData,
   scheduleMoves,
@@ -45,7 +45,7 @@ class Cluster {
   plan(...changes: Parameters<typeof planMoves>[1][number][]): void {
     const plan = planMoves(this.topology, changes, () => 1);
     if (plan.kind === "refused") throw new Error(plan.reason);
-    this.change(...commitmentOf(plan));
+    this.change(...commitChangesOf(plan));
   }
 
   /** Simulates a store fetching and persisting the current document. */
@@ -193,7 +193,7 @@ describe("a committed plan", () => {
     cluster.copied(0, "d");
     cluster.change(...cluster.schedule().changes);
     for (const nodeId of ["b", "c"]) cluster.persist(nodeId);
-    expect(reason()).toBe("waiting for a proposer in epoch 3");
+    expect(reason()).toBe("waiting for a leader in epoch 3");
     cluster.opened.set(0, 3);
     cluster.change(...cluster.schedule().changes);
     expect(mayDropData(0, "a", cluster.topology, cluster)).toBe(false);

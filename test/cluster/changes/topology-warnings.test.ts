@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { MembershipChange } from "../../../cluster/changes/membership-change.js";
-import { currentWarnings, lastingWarnings } from "../../../cluster/changes/topology-warnings.js";
+import { currentWarnings, remainingWarnings } from "../../../cluster/changes/topology-warnings.js";
 import type { Topology } from "../../../ring/topology.js";
 import { changed, describeMember, planned, topologyOf } from "../../ring/topologies.js";
 
@@ -26,7 +26,7 @@ test("two nodes are both needed, and one of them decides for the system group", 
   const both = expect.stringMatching(
     /^8 partitions have only 2 replicas, and both are needed.* Add 1 node\.$/,
   ) as string;
-  expect(lastingWarnings(planned(topologyOf(["a"]), join("b")))).toEqual([both]);
+  expect(remainingWarnings(planned(topologyOf(["a"]), join("b")))).toEqual([both]);
   expect(currentWarnings(topologyOf(["a", "b"]))).toEqual([
     both,
     expect.stringMatching(/^While name-a is down/),
@@ -36,28 +36,28 @@ test("two nodes are both needed, and one of them decides for the system group", 
 test("missing replicas come with the step that adds them", () => {
   const growing = planned(topologyOf(["a"]), join("b"), join("c"));
   expect(currentWarnings(growing)[0]).toMatch(/only 1 replica.* Wait for the moves in progress\.$/);
-  expect(lastingWarnings(growing)).toEqual([]);
+  expect(remainingWarnings(growing)).toEqual([]);
   expect(currentWarnings(changed(growing, { kind: "cancelPlan" }))[0]).toMatch(/ Run "covey rebalance"\.$/);
   const three = topologyOf([..."abc"]);
-  expect(lastingWarnings(planned(three, factor(1)))[0]).toMatch(/ Run "covey set-replication-factor 3"\.$/);
-  expect(lastingWarnings(planned(three, factor(5)))).toEqual([
+  expect(remainingWarnings(planned(three, factor(1)))[0]).toMatch(/ Run "covey set-replication-factor 3"\.$/);
+  expect(remainingWarnings(planned(three, factor(5)))).toEqual([
     "8 partitions have only 3 of 5 replicas. Add 2 nodes.",
   ]);
 });
 
 test("a zone that holds a majority is reported", () => {
   const six = topologyOf([..."abcdef"], { partitionCount: 64 });
-  expect(lastingWarnings(planned(six, zones(six, "xxxyyy")))).toEqual([
+  expect(remainingWarnings(planned(six, zones(six, "xxxyyy")))).toEqual([
     "64 partitions would be without a majority if one zone failed. Spread the nodes over more zones.",
   ]);
-  expect(lastingWarnings(planned(six, zones(six, "xxyyzz")))).toEqual([]);
+  expect(remainingWarnings(planned(six, zones(six, "xxyyzz")))).toEqual([]);
   expect(currentWarnings(changed(six, zones(six, "xxyyzz")))).toEqual([
     expect.stringMatching(/if one zone failed\. Run "covey rebalance"\.$/),
   ]);
 });
 
 test("a member that gets no replica is reported", () => {
-  expect(lastingWarnings(planned(topologyOf([..."abc"], { partitionCount: 1 }), join("d")))).toEqual([
+  expect(remainingWarnings(planned(topologyOf([..."abc"], { partitionCount: 1 }), join("d")))).toEqual([
     "No replica is placed on name-d. The cluster's partition count is 1 and cannot be changed.",
   ]);
 });

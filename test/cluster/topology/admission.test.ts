@@ -1,12 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { admissionOf, type JoinSurroundings } from "../../../cluster/topology/admission.js";
+import { admissionOf, type JoinContext } from "../../../cluster/topology/admission.js";
 import { changed, codeOf, describeMember, topologyOf } from "../../ring/topologies.js";
 
 const topology = topologyOf(["a", "b", "c", "d"]);
 
-function surroundings(
-  options: Partial<JoinSurroundings> & { readonly dead?: readonly string[] },
-): JoinSurroundings {
+function context(options: Partial<JoinContext> & { readonly dead?: readonly string[] }): JoinContext {
   const { dead = [], ...rest } = options;
   return {
     policy: { rebalance: "automatic", replace: "automatic" },
@@ -16,11 +14,8 @@ function surroundings(
   };
 }
 
-function admission(
-  member: Parameters<typeof admissionOf>[1],
-  options: Parameters<typeof surroundings>[0] = {},
-) {
-  return admissionOf(topology, member, surroundings(options));
+function admission(member: Parameters<typeof admissionOf>[1], options: Parameters<typeof context>[0] = {}) {
+  return admissionOf(topology, member, context(options));
 }
 
 describe("a node that wants to join", () => {
@@ -64,7 +59,7 @@ describe("a node that wants to join", () => {
 
   it("is refused for ever with a fenced store", () => {
     const without = changed(topology, { kind: "removeDead", nodeId: "d" });
-    const again = admissionOf(without, describeMember("e", { storeId: "store-d" }), surroundings({}));
+    const again = admissionOf(without, describeMember("e", { storeId: "store-d" }), context({}));
     expect(again).toMatchObject({ kind: "refused", code: "storeFenced" });
     expect(codeOf(without, { kind: "join", member: describeMember("e", { storeId: "store-d" }) })).toBe(
       "storeFenced",

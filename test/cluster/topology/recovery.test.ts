@@ -7,7 +7,7 @@ import { World } from "../../simulator/world/world.js";
 
 test("a survivor's bound on epochs covers a document that it has applied but not read yet (R33)", async () => {
   const world = new World(1);
-  const cluster = new TopologyCluster(world, { founders: 3, partitionCount: 8 });
+  const cluster = new TopologyCluster(world, { initialMembers: 3, partitionCount: 8 });
   for (const node of cluster.nodes) node.start();
   await world.run(3_000);
   const { disk, parts, nodeId } = cluster.serving[2]!;
@@ -20,8 +20,8 @@ test("a survivor's bound on epochs covers a document that it has applied but not
 
   let bound = 0;
   const send: Transport["send"] = (_to, message) => {
-    const answer = message.kind === "control" ? decodeRecoveryMessage(message.bytes) : undefined;
-    if (answer?.kind === "state") bound = answer.state.epochBound;
+    const reply = message.kind === "control" ? decodeRecoveryMessage(message.bytes) : undefined;
+    if (reply?.kind === "state") bound = reply.state.epochBound;
   };
   const transport = { send, sendBulk: send, isLinked: () => true, waitingBytes: () => 0 };
   const recovery = new Recovery({

@@ -7,7 +7,7 @@ import { World } from "../../simulator/world/world.js";
 
 test("a node that has not heard of a decommission yet cancels it", async () => {
   const world = new World(1);
-  const cluster = new TopologyCluster(world, { founders: 4, partitionCount: 8 });
+  const cluster = new TopologyCluster(world, { initialMembers: 4, partitionCount: 8 });
   for (const node of cluster.nodes) node.start();
   await world.run(3_000);
   const adminOf = (i: number) =>
@@ -27,7 +27,7 @@ test("a node that has not heard of a decommission yet cancels it", async () => {
 
 test("a changed zone is a warning until its plan is committed, and the plan says what it leaves open", async () => {
   const world = new World(1);
-  const cluster = new TopologyCluster(world, { founders: 3, partitionCount: 8 });
+  const cluster = new TopologyCluster(world, { initialMembers: 3, partitionCount: 8 });
   for (const node of cluster.nodes) node.start();
   await world.run(3_000);
   const admin = new TopologyAdmin(cluster.serving[0]!.parts.topology, {} as Recovery, () => []);

@@ -1,7 +1,7 @@
 /** Random DynamoDB values for property tests. They are canonical, valid, and small enough to collide often. */
 import fc from "fast-check";
 import type { AttributeValue, Item } from "../../../core/items/attribute-value.js";
-import { uniteSets, type SetType } from "../../../core/items/canonical-set.js";
+import { unionSets, type SetType } from "../../../core/items/canonical-set.js";
 import { formatDecimal } from "../../../core/items/decimal.js";
 
 const anyDecimal = fc
@@ -44,7 +44,7 @@ export const attributeName: fc.Arbitrary<string> = fc.oneof(
 function set(type: SetType, element: fc.Arbitrary<string>): fc.Arbitrary<readonly string[]> {
   return fc
     .uniqueArray(element, { minLength: 1, maxLength: 4 })
-    .map((members) => uniteSets(type, members, []));
+    .map((members) => unionSets(type, members, []));
 }
 
 /** Builds an item from own properties, as JSON.parse does, so that `__proto__` is a valid name. */

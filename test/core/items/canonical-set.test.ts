@@ -1,7 +1,7 @@
 /** The expected orders and messages were recorded from DynamoDB in mid-2026. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { sortSet, uniteSets, type SetType } from "../../../core/items/canonical-set.js";
+import { sortSet, unionSets, type SetType } from "../../../core/items/canonical-set.js";
 
 const tiny = `0.${"0".repeat(129)}1`;
 
@@ -32,6 +32,6 @@ describe("sortSet", () => {
   });
 });
 
-it("uniteSets puts the members of both in order", () => {
-  expect(uniteSets("NS", ["1", "10"], ["9", "1", "-3"])).toEqual(["-3", "1", "9", "10"]);
+it("unionSets puts the members of both in order", () => {
+  expect(unionSets("NS", ["1", "10"], ["9", "1", "-3"])).toEqual(["-3", "1", "9", "10"]);
 });

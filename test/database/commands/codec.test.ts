@@ -57,8 +57,8 @@ const itemCommand = {
   clauses,
 };
 const index = fc.integer({ min: 0, max: 2 ** 48 - 1 });
-const attachmentId = fc.integer({ min: 16, max: 0xffff });
-const position = fc.record({ era: uint32, index });
+const derivedId = fc.integer({ min: 16, max: 0xffff });
+const position = fc.record({ recoveryEpoch: uint32, index });
 const point: fc.Arbitrary<StreamPoint> = fc.record({
   position,
   number: fc.integer({ min: 0, max: 0xffff }),
@@ -71,7 +71,7 @@ const command: fc.Arbitrary<DatabaseCommand> = fc.oneof(
   fc.record({
     kind: fc.constant("expire" as const),
     key: bytes,
-    attachmentId: fc.integer({ min: 16, max: 0xffff }),
+    derivedId: fc.integer({ min: 16, max: 0xffff }),
     second: fc.integer({ min: 0, max: 2 ** 40 - 1 }),
   }),
   fc.record({ kind: fc.constant("sweep" as const), keys: fc.array(bytes) }),
@@ -79,7 +79,7 @@ const command: fc.Arbitrary<DatabaseCommand> = fc.oneof(
   fc.record({
     kind: fc.constant("retain" as const),
     tableId: uint32,
-    streamId: attachmentId,
+    streamId: derivedId,
     upTo: point,
     newestMs: index,
     isWhole: fc.boolean(),
@@ -96,9 +96,9 @@ const command: fc.Arbitrary<DatabaseCommand> = fc.oneof(
   }),
   fc.record({ kind: fc.constant("adopt" as const), tableId: uint32, revision: fc.nat() }),
   fc.record({
-    kind: fc.constant("fill" as const),
+    kind: fc.constant("backfill" as const),
     tableId: uint32,
-    attachmentId,
+    derivedId,
     purpose: fc.constantFrom("page" as const, "lastPage" as const, "repair" as const),
     items: fc.array(fc.record({ key: bytes, seen: fc.option(bytes, { nil: undefined }) })),
   }),
@@ -127,7 +127,7 @@ const request: fc.Arbitrary<ReadRequest> = fc.oneof(
   fc.record({
     kind: fc.constant("streamPage" as const),
     tableId: uint32,
-    streamId: attachmentId,
+    streamId: derivedId,
     from: point,
     limit: fc.nat(),
     bytesMax: fc.nat(),
@@ -135,10 +135,10 @@ const request: fc.Arbitrary<ReadRequest> = fc.oneof(
   fc.record({
     kind: fc.constant("streamTime" as const),
     tableId: uint32,
-    streamId: attachmentId,
+    streamId: derivedId,
     timeMs: fc.option(fc.integer({ min: 0, max: 2 ** 48 - 2 }), { nil: undefined }),
   }),
-  fc.record({ kind: fc.constant("attachment" as const), tableId: uint32, attachmentId }),
+  fc.record({ kind: fc.constant("derived" as const), tableId: uint32, derivedId }),
 );
 
 const optional = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T | undefined> =>

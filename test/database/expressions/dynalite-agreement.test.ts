@@ -153,9 +153,9 @@ function theirs(member: string, text: string): string {
 }
 
 function compare(member: string, text: string, bind: (substitutions: Substitutions) => unknown): void {
-  const answer = ours(bind);
-  if (SERVICE_DECIDES.some((pattern) => pattern.test(answer))) return;
-  expect(answer, text).toBe(theirs(member, text));
+  const response = ours(bind);
+  if (SERVICE_DECIDES.some((pattern) => pattern.test(response))) return;
+  expect(response, text).toBe(theirs(member, text));
 }
 
 describe("agreeing with dynalite", () => {

@@ -10,7 +10,7 @@ import { Expirer } from "../../../database/jobs/expirer.js";
 import type { JobContext } from "../../../database/jobs/runner/job.js";
 import { JobRunner } from "../../../database/jobs/runner/job-runner.js";
 import type { Partitions } from "../../../replication/partitions.js";
-import { attachmentsOf, withAttachments, FIRST_ATTACHMENT } from "../../../database/tables/attachments.js";
+import { derivedDataOf, withDerivedData, FIRST_DERIVED_ID } from "../../../database/tables/derived-data.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
@@ -42,7 +42,7 @@ describe("the expirer", () => {
         ...node.clock,
         monotonicMs: () => 0,
         wallMs: () => 0,
-        after: restAtOnce,
+        after: restImmediately,
         every: never,
       } as never,
       ...options,
@@ -53,7 +53,7 @@ describe("the expirer", () => {
     return Object.assign(runner, { job });
   };
   const never = () => () => undefined;
-  const restAtOnce = (_delayMs: number, callback: () => void) => {
+  const restImmediately = (_delayMs: number, callback: () => void) => {
     setImmediate(callback);
     return () => undefined;
   };
@@ -67,10 +67,10 @@ describe("the expirer", () => {
   const expiringTable = async (name: string) => {
     await createTable(node, name, "pk:S");
     await node.tables.change(name, ({ table }) =>
-      withAttachments(table, {
-        ...attachmentsOf(table),
-        lastId: FIRST_ATTACHMENT,
-        expiry: { id: FIRST_ATTACHMENT, attribute: "ttl", state: "active" },
+      withDerivedData(table, {
+        ...derivedDataOf(table),
+        lastId: FIRST_DERIVED_ID,
+        expiry: { id: FIRST_DERIVED_ID, attribute: "ttl", state: "active" },
       }),
     );
   };
@@ -190,7 +190,7 @@ describe("the expirer", () => {
     };
     const after = (delayMs: number, callback: () => void) => {
       rests.push(delayMs);
-      return restAtOnce(delayMs, callback);
+      return restImmediately(delayMs, callback);
     };
     const clock = { ...node.clock, monotonicMs: () => nowMs, wallMs: () => 0, after, every: never } as never;
     const count = await itemsIn(1);

@@ -112,13 +112,13 @@ describe("the trimmer of streams", () => {
     });
     client.node.clock.advance(24 * HOUR_MS - 1);
     await trim();
-    expect(client.node.tables.usable("Things").attachments!.streams).toHaveLength(1);
+    expect(client.node.tables.usable("Things").derived!.streams).toHaveLength(1);
     client.node.clock.advance(1);
     await trim();
-    expect(client.node.tables.usable("Things").attachments!.streams).toHaveLength(1);
-    await client.node.adoptAttachments("Things");
+    expect(client.node.tables.usable("Things").derived!.streams).toHaveLength(1);
+    await client.node.adoptDerivedData("Things");
     await trim();
-    expect(client.node.tables.usable("Things").attachments!.streams).toEqual([]);
+    expect(client.node.tables.usable("Things").derived!.streams).toEqual([]);
     const rows = await Promise.all([0, 1, 2, 3].map((partition) => client.node.partitions.rows(partition)));
     expect(rows.flat().filter(({ key }) => key[0] === RecordKind.stream)).toEqual([]);
     const { Table } = await client.node.run("DescribeTable", { TableName: "Things" });

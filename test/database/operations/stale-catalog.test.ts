@@ -179,7 +179,7 @@ test("the stream of a deleted table is not found", async () => {
 });
 
 describe("after a global index was deleted", () => {
-  const indexes = () => node.tables.usable(TableName).attachments!.globalIndexes.map(({ state }) => state);
+  const indexes = () => node.tables.usable(TableName).derived!.globalIndexes.map(({ state }) => state);
   let stale: ReturnType<typeof staleCoordinator>;
 
   beforeEach(async () => {

@@ -10,7 +10,7 @@ import {
   rowsPrefix,
   tableIdOfItemKey,
 } from "../../../database/records/record-key.js";
-import { rangesOfTable } from "../../../database/records/attachment-key.js";
+import { rangesOfTable } from "../../../database/records/derived-key.js";
 
 const uint32 = fc.integer({ min: 0, max: 0xffffffff });
 const bytes = fc.uint8Array({ maxLength: 6 });

@@ -7,36 +7,36 @@ import { decodeWriteResult } from "../../../database/commands/write-result.js";
 import { itemKey } from "../../../database/records/record-key.js";
 import { decodeStreamRecordHead } from "../../../database/records/stream-record.js";
 import {
-  attachmentsOf,
-  withAttachments,
-  FIRST_ATTACHMENT,
-  type AttachmentState,
-} from "../../../database/tables/attachments.js";
+  derivedDataOf,
+  withDerivedData,
+  FIRST_DERIVED_ID,
+  type IndexState,
+} from "../../../database/tables/derived-data.js";
 import { addressOfItem } from "../../../database/tables/table-key.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
 
 const TableName = "Things";
 const Key = { pk: { S: "a" } };
-const EXPIRY = FIRST_ATTACHMENT;
+const EXPIRY = FIRST_DERIVED_ID;
 
 describe("an expired item", () => {
   let node: SingleNode;
   let nowSecond: number;
   const put = (second: string) => node.run("PutItem", { TableName, Item: { ...Key, ttl: { N: second } } });
   const isThere = async () => (await node.run("GetItem", { TableName, Key })).Item !== undefined;
-  const attach = (state: AttachmentState) =>
+  const attach = (state: IndexState) =>
     node.tables.change(TableName, ({ table }) =>
-      withAttachments(table, {
-        ...attachmentsOf(table),
+      withDerivedData(table, {
+        ...derivedDataOf(table),
         lastId: EXPIRY + 1,
         expiry: { id: EXPIRY, attribute: "ttl", state },
         streams: [{ id: EXPIRY + 1, view: "KEYS_ONLY", createdAtMs: 0 }],
       }),
     );
-  const expire = async (second: number, attachmentId = EXPIRY) => {
+  const expire = async (second: number, derivedId = EXPIRY) => {
     const address = addressOfItem(node.tables.usable(TableName), Key);
-    const command = encodeCommand({ kind: "expire", key: itemKey(address), attachmentId, second });
+    const command = encodeCommand({ kind: "expire", key: itemKey(address), derivedId, second });
     const partition = partitionOfToken(address.token, node.partitions.partitionCount);
     return decodeWriteResult(await node.partitions.write(partition, command, {})).kind;
   };

@@ -65,10 +65,10 @@ describe("reads from memory", () => {
 
   it("a Scan adds nothing to memory", async () => {
     const node = await nodeWithItems();
-    const before = node.cache.figures;
+    const before = node.cache.stats;
     expect((await node.run("Scan", { TableName, IndexName: "global" })).Count).toBe(40);
     // The one hit is the check for whether the table is closed.
-    expect(node.cache.figures).toEqual({ ...before, hits: before.hits + 1 });
+    expect(node.cache.stats).toEqual({ ...before, hits: before.hits + 1 });
   });
 
   it("the tag covey:cache = off bypasses memory, which is not stale when the tag is removed", async () => {
@@ -77,11 +77,11 @@ describe("reads from memory", () => {
     await node.run("Query", QUERY);
     await node.run("TagResource", { ResourceArn, Tags: [{ Key: "covey:cache", Value: "off" }] });
     for (const sk of [1, 50]) await node.run("PutItem", { TableName, Item: itemOf(sk, "new") });
-    const before = node.cache.figures;
+    const before = node.cache.stats;
     const stored = await node.run("Query", QUERY);
     await node.run("GetItem", { TableName, Key: keyOf(2) });
     // The Query checks whether the table is closed.
-    expect(node.cache.figures).toEqual({ ...before, hits: before.hits + 1 });
+    expect(node.cache.stats).toEqual({ ...before, hits: before.hits + 1 });
     await node.run("UntagResource", { ResourceArn, TagKeys: ["covey:cache"] });
     expect((await node.run("GetItem", { TableName, Key: keyOf(1) })).Item).toEqual(itemOf(1, "new"));
     expect(await node.run("Query", QUERY)).toEqual(stored);

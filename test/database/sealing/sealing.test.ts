@@ -16,7 +16,7 @@ import { isCollectionKey, itemKey } from "../../../database/records/record-key.j
 import { jsonOfStored, storedItem } from "../../../database/records/stored-item.js";
 import { KeyRotation, type ResealCursor } from "../../../database/jobs/key-rotation.js";
 import { TaskRunner } from "../../../database/jobs/runner/task-runner.js";
-import { openResult, sealShown } from "../../../database/sealing/sealed-result.js";
+import { openResult, sealResultAttributes } from "../../../database/sealing/sealed-result.js";
 import { encodeWriteResult } from "../../../database/commands/write-result.js";
 import { skipLostNumbers, TableCatalog, type TableLookup } from "../../../database/tables/table-catalog.js";
 import { addressOfKey } from "../../../database/tables/table-key.js";
@@ -77,7 +77,7 @@ async function evaluate(tables: TableLookup, command: Uint8Array): Promise<strin
   const values = await view().getMany(write.keys);
   return write.evaluate({
     values,
-    position: { era: 0, index: 999 },
+    position: { recoveryEpoch: 0, index: 999 },
     agreedMs: () => 1,
     lockOf: () => undefined,
   }).kind;
@@ -197,7 +197,7 @@ describe("a node", () => {
 
     // As the coordinator, the node must not report that nothing was written.
     const command = { ...update("b"), returns: "ALL_NEW" } as const;
-    const attributes = sealShown(table(), command.key, Buffer.from("{}"));
+    const attributes = sealResultAttributes(table(), command.key, Buffer.from("{}"));
     const result = encodeWriteResult({
       kind: "written",
       oldSize: 1,

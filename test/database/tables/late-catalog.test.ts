@@ -104,7 +104,7 @@ function send(node: SimulatedNode, operation: string, input: object): Promise<un
     .get(node)!
     .database.execute(operation, input, {})
     .then(
-      (answer) => JSON.parse(Buffer.from(answer).toString() || "{}") as unknown,
+      (response) => JSON.parse(Buffer.from(response).toString() || "{}") as unknown,
       (error: CoveyError) => error.code,
     );
 }

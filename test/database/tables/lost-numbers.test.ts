@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
 import { jsonOfRow } from "../../../database/sealing/sealed-item.js";
-import { attachmentsOf } from "../../../database/tables/attachments.js";
+import { derivedDataOf } from "../../../database/tables/derived-data.js";
 import { skipLostNumbers } from "../../../database/tables/table-catalog.js";
 import { SingleNode } from "../../support/single-node.js";
 import { createTable } from "../../support/tables.js";
@@ -37,7 +37,7 @@ describe("a catalog that has lost its newest entries", () => {
     });
   const table = () => node.tables.usable("Things");
   const untilActive = () =>
-    expect.poll(() => attachmentsOf(table()).globalIndexes.map(({ state }) => state)).toEqual(["active"]);
+    expect.poll(() => derivedDataOf(table()).globalIndexes.map(({ state }) => state)).toEqual(["active"]);
 
   beforeEach(async () => {
     node = new SingleNode({ partitionCount: PARTITIONS });
@@ -60,13 +60,13 @@ describe("a catalog that has lost its newest entries", () => {
 
   it("takes writes again, and partitions adopt what it has", async () => {
     await put(11);
-    await expect.poll(() => attachmentsOf(table()).adopted).toBe(attachmentsOf(table()).revision);
+    await expect.poll(() => derivedDataOf(table()).adopted).toBe(derivedDataOf(table()).revision);
   });
 
   it("fills a new index, and shows no rows of the lost one in it", async () => {
     await createIndex("size");
     await untilActive();
-    const { id } = attachmentsOf(table()).globalIndexes[0]!;
+    const { id } = derivedDataOf(table()).globalIndexes[0]!;
     const all = await Promise.all(
       Array.from({ length: PARTITIONS }, (_, partition) => node.partitions.rows(partition)),
     );

@@ -1,7 +1,7 @@
 import { setImmediate as turn } from "node:timers/promises";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { throttled } from "../../../core/errors.js";
-import { addStream, attachmentsOf, withAttachments } from "../../../database/tables/attachments.js";
+import { addStream, derivedDataOf, withDerivedData } from "../../../database/tables/derived-data.js";
 import { TableCatalog } from "../../../database/tables/table-catalog.js";
 import { TableCloser } from "../../../database/jobs/table-closer.js";
 import { SingleNode } from "../../support/single-node.js";
@@ -64,21 +64,21 @@ describe("the table catalog", () => {
     await Promise.all(["old", "plain"].map((name) => createTable(node, name, "id:S")));
     const attach = async (name: string) => {
       const { table } = await tables.change(name, ({ table: now }) =>
-        withAttachments(
+        withDerivedData(
           now,
-          addStream(attachmentsOf(now), "KEYS_ONLY", { changedBy: now.revision + 1, nowMs: 1 }),
+          addStream(derivedDataOf(now), "KEYS_ONLY", { changedBy: now.revision + 1, nowMs: 1 }),
         ),
       );
-      return attachmentsOf(table).repaired;
+      return derivedDataOf(table).repaired;
     };
     expect(await attach("old")).toBeUndefined();
     recovery = 7;
     expect(await attach("old")).toBeUndefined();
     expect(await attach("plain")).toBe(7);
     const indexed = tables.usable("plain");
-    const attachments = { ...attachmentsOf(indexed), repaired: 0 };
-    await tables.create({ ...indexed, name: "new", attachments });
-    expect(attachmentsOf(tables.usable("new")).repaired).toBe(7);
+    const derived = { ...derivedDataOf(indexed), repaired: 0 };
+    await tables.create({ ...indexed, name: "new", derived });
+    expect(derivedDataOf(tables.usable("new")).repaired).toBe(7);
   });
 
   it("adds one table when several of a name are created at once", async () => {

@@ -285,17 +285,17 @@ describe("a real node", () => {
   it.each(CASES)("refuses %s", async (what, operation, body, error, message) => {
     // Spread the cases over all nodes.
     const endpoint = nodes().http[CASES.findIndex(([other]) => other === what) % nodes().count]!;
-    const answer = await fetch(endpoint, {
+    const response = await fetch(endpoint, {
       method: "POST",
       headers: signedRequest(operation),
       body: typeof body === "string" ? body : JSON.stringify(body),
     });
-    const text = await answer.text();
+    const text = await response.text();
     const { __type, message: lower, Message } = JSON.parse(text) as Record<string, string | undefined>;
-    expect(answer.status).toBe(400);
+    expect(response.status).toBe(400);
     expect(__type?.split("#")[1]).toBe(error);
     expect(lower ?? Message ?? "").toMatch(message);
-    expect(answer.headers.get("x-amzn-requestid")).toMatch(/^\w+/);
+    expect(response.headers.get("x-amzn-requestid")).toMatch(/^\w+/);
   });
 
   it("stored nothing of all that", async () => {

@@ -203,7 +203,7 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
     const { request, response } = conversions[operation];
     const method = databaseMethods[operation] as unknown as Method<object, object>;
     return await callUnary(client, method, request.fromJson(input)).then(
-      (answer) => response.toJson(answer),
+      (result) => response.toJson(result),
       (error: ServiceError) => failureOf(errorFromStatus(error, true)),
     );
   };
@@ -245,17 +245,17 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
   it.each(REQUESTS.map(([operation, input], i) => ({ i, operation, input })))(
     "answer request $i, a $operation, alike",
     async ({ operation, input }) => {
-      const answers: unknown[] = [];
+      const responses: unknown[] = [];
       for (const [table, send] of ways) {
         const request = JSON.parse(JSON.stringify(input).replaceAll(T, table)) as Json;
         const response = (await send(operation, request)) as Json;
         if (operation === "PutResourcePolicy") revisions.set(table, String(response["RevisionId"]));
-        let answer = JSON.stringify(response).replaceAll(table, T);
-        if (revisions.has(table)) answer = answer.replaceAll(`id ${revisions.get(table)}`, "id REVISION");
-        answers.push(comparable(JSON.parse(answer)));
+        let result = JSON.stringify(response).replaceAll(table, T);
+        if (revisions.has(table)) result = result.replaceAll(`id ${revisions.get(table)}`, "id REVISION");
+        responses.push(comparable(JSON.parse(result)));
       }
-      expect(answers[1]).toEqual(answers[0]);
-      expect(answers[2]).toEqual(answers[0]);
+      expect(responses[1]).toEqual(responses[0]);
+      expect(responses[2]).toEqual(responses[0]);
     },
   );
 });

@@ -6,7 +6,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { CoveyClient } from "../../../client/index.js";
 import { createMessageTable, putByCovey } from "../support/message-table.js";
-import { attempt, type Ending } from "../support/one-attempt.js";
+import { attempt, type RequestOutcome } from "../support/one-attempt.js";
 import { useNodes } from "../support/use-nodes.js";
 import { Writer } from "../support/writer.js";
 
@@ -92,7 +92,7 @@ function inputOf(kind: (typeof KINDS)[number], id: { readonly S: string }): obje
   return { TableName: TABLE, FilterExpression: "id = :id", ...values };
 }
 
-function shows({ answer }: Extract<Ending, { kind: "ok" }>, value: string): boolean {
-  const items = answer.Items ?? (answer.Item === undefined ? [] : [answer.Item]);
+function shows({ response }: Extract<RequestOutcome, { kind: "ok" }>, value: string): boolean {
+  const items = response.Items ?? (response.Item === undefined ? [] : [response.Item]);
   return items.some((item) => item.value?.N === value);
 }

@@ -8,7 +8,7 @@ import { StatefulPods } from "./stateful-pods.js";
 import { Timeline } from "./timeline.js";
 
 const TABLE = "messages";
-const FOUNDERS = 3;
+const INITIAL_MEMBERS = 3;
 
 export class AutoscaledCluster {
   readonly nodes: LocalNodes;
@@ -21,7 +21,7 @@ export class AutoscaledCluster {
     this.nodes = nodes;
     this.api = api;
     this.pods = new StatefulPods(api, nodes);
-    this.writer = new PacedWriter(() => nodes.http.slice(0, FOUNDERS), TABLE);
+    this.writer = new PacedWriter(() => nodes.http.slice(0, INITIAL_MEMBERS), TABLE);
     this.timeline = new Timeline(nodes.admin[0]!, api, () => this.writer.acknowledged.length);
   }
 
@@ -31,7 +31,7 @@ export class AutoscaledCluster {
   }): Promise<AutoscaledCluster> {
     const nodes = await LocalNodes.start({
       count: options.max,
-      founders: FOUNDERS,
+      initialMembers: INITIAL_MEMBERS,
       environment: { COVEY_PARTITIONS: String(options.partitions), COVEY_WHEN_REMOVED: "wait" },
     });
     await createMessageTable(nodes.http[0]!, TABLE);
@@ -39,14 +39,14 @@ export class AutoscaledCluster {
     const api = await KubernetesApi.start({
       name: "node",
       namespace: "shop",
-      replicas: FOUNDERS,
+      replicas: INITIAL_MEMBERS,
       firstOrdinal: 1,
     });
     return new AutoscaledCluster(nodes, api);
   }
 
   autoscale(...options: string[]): Program {
-    const admin = this.nodes.admin.slice(0, FOUNDERS).map((url) => url.slice("http://".length));
+    const admin = this.nodes.admin.slice(0, INITIAL_MEMBERS).map((url) => url.slice("http://".length));
     return new Program("node/main.js", [
       "autoscale",
       ...["--statefulset", "node", "--namespace", "shop", "--api-server", this.api.url],

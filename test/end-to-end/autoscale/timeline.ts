@@ -3,7 +3,7 @@ import type { KubernetesApi } from "../../support/kubernetes-api.js";
 import type { Program } from "../support/program.js";
 import { ask, type TopologyView } from "../support/topology-admin.js";
 
-const LOOK_MS = 1_000;
+const POLL_MS = 1_000;
 
 interface Line {
   readonly atMs: number;
@@ -29,7 +29,7 @@ export class Timeline {
     this.#admin = admin;
     this.#api = api;
     this.#writes = writes;
-    this.#timer = setInterval(() => void this.#look(), LOOK_MS);
+    this.#timer = setInterval(() => void this.#poll(), POLL_MS);
   }
 
   /** Whether the cluster has this many members, all active, and no partitions left to move. */
@@ -59,7 +59,7 @@ export class Timeline {
     return lines.map((line) => `${secondsOf(line)} s  ${line.text}`).join("\n");
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { replicas } = this.#api;
     if (this.replicas.at(-1) !== replicas) this.replicas.push(replicas);
     let topology: TopologyView;

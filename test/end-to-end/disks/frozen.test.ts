@@ -21,7 +21,7 @@ const OTHERS = [0, 2];
 
 interface Status {
   readonly node: { readonly nodeId: string };
-  readonly partitions: readonly { readonly proposer?: string; readonly leading: boolean }[];
+  readonly partitions: readonly { readonly leader?: string; readonly leading: boolean }[];
 }
 
 describe("a frozen disk", needs("loop disks"), () => {
@@ -54,7 +54,7 @@ describe("a frozen disk", needs("loop disks"), () => {
       await writer.more(WRITES);
       await until("the others lead", async () => {
         const each = (await Promise.all(OTHERS.map((i) => nodes().status(i)))) as Status[];
-        return each.every((status) => status.partitions.every(({ proposer }) => proposer !== node.nodeId));
+        return each.every((status) => status.partitions.every(({ leader }) => leader !== node.nodeId));
       });
       await until("it is not live", async () => (await page("livez")).status === 503);
       const readiness = await page("readyz");

@@ -30,7 +30,7 @@ describe("a replica that was away for a little", () => {
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
   it("gets the entries that it missed, and no copy", async () => {
-    const before = await figuresOf(nodes());
+    const before = await statsOf(nodes());
     const acknowledged = await writeCountWithoutIt(nodes(), 80);
     await nodes().restart(AWAY);
     const after = await untilCaughtUp(nodes());
@@ -95,12 +95,9 @@ describe.runIf(IS_LONG)(`a replica that was away for ${AWAY_SECONDS} seconds of 
       const acknowledged = await writeWithoutIt(nodes(), { filling: "x".repeat(400), until, lanes });
       const startedMs = performance.now();
       await nodes().restart(AWAY);
-      const figures = await untilCaughtUp(nodes());
-      console.log(
-        `${acknowledged.length} writes, caught up ${seconds(startedMs)} s after its start:`,
-        figures,
-      );
-      expect(figures.transfers).toBe(0);
+      const stats = await untilCaughtUp(nodes());
+      console.log(`${acknowledged.length} writes, caught up ${seconds(startedMs)} s after its start:`, stats);
+      expect(stats.transfers).toBe(0);
       await untilFoundAlone(nodes(), AWAY, TABLE, acknowledged);
     }, 600_000);
   });
@@ -113,12 +110,9 @@ describe.runIf(IS_LONG)(`a replica that was away for ${AWAY_SECONDS} seconds of 
       const acknowledged = await writeWithoutIt(nodes(), { filling: "x".repeat(400), until, lanes });
       const startedMs = performance.now();
       await nodes().restart(AWAY);
-      const figures = await untilCaughtUp(nodes());
-      console.log(
-        `${acknowledged.length} writes, caught up ${seconds(startedMs)} s after its start:`,
-        figures,
-      );
-      expect(figures.transfers).toBeGreaterThan(0);
+      const stats = await untilCaughtUp(nodes());
+      console.log(`${acknowledged.length} writes, caught up ${seconds(startedMs)} s after its start:`, stats);
+      expect(stats.transfers).toBeGreaterThan(0);
       await untilFoundAlone(nodes(), AWAY, TABLE, acknowledged);
     }, 600_000);
   });
@@ -168,7 +162,7 @@ async function writeWithoutIt(
   return writer.acknowledged;
 }
 
-interface Figures {
+interface Stats {
   readonly handedOver: number;
   /** Entries dropped for exceeding the hint limits. */
   readonly dropped: number;
@@ -177,7 +171,7 @@ interface Figures {
   readonly transferBytes: number;
 }
 
-async function figuresOf(nodes: LocalNodes): Promise<Figures> {
+async function statsOf(nodes: LocalNodes): Promise<Stats> {
   const ofOthers = async (name: string): Promise<number> => {
     const each = await Promise.all(OTHERS.map((i) => metricOf(nodes.admin[i]!, name)));
     return each.reduce((sum, value) => sum + value, 0);
@@ -193,7 +187,7 @@ async function figuresOf(nodes: LocalNodes): Promise<Figures> {
 }
 
 /** Resolves once no node holds any hints. */
-async function untilCaughtUp(nodes: LocalNodes): Promise<Figures> {
+async function untilCaughtUp(nodes: LocalNodes): Promise<Stats> {
   const kept = async (): Promise<number> => {
     const each = await Promise.all(nodes.admin.map((admin) => metricOf(admin, "covey_hints_entries")));
     return each.reduce((sum, value) => sum + value, 0);
@@ -201,12 +195,12 @@ async function untilCaughtUp(nodes: LocalNodes): Promise<Figures> {
   const waiting = (): Promise<number> => metricOf(nodes.admin[AWAY]!, "covey_partitions_incomplete");
   await untilMetric("hints kept", kept, (entries) => entries === 0);
   await untilMetric("incomplete partitions", waiting, (partitions) => partitions === 0);
-  return figuresOf(nodes);
+  return statsOf(nodes);
 }
 
 /** Keeps the node down for `count` writes, and then until its peers drop hints. It must then get a complete copy. */
 async function expectCopyAfter(count: number, nodes: LocalNodes): Promise<void> {
-  const dropped = async () => (await figuresOf(nodes)).dropped;
+  const dropped = async () => (await statsOf(nodes)).dropped;
   const acknowledged = await writeWithoutIt(nodes, {
     filling: FILLING,
     until: async (writer) => {
@@ -216,7 +210,7 @@ async function expectCopyAfter(count: number, nodes: LocalNodes): Promise<void> 
   });
   await nodes.restart(AWAY);
   // Dropped hints do not show up as a backlog, so wait until the node has noticed the gap and fetched a copy.
-  await untilMetric("copies", async () => (await figuresOf(nodes)).transfers, positive);
+  await untilMetric("copies", async () => (await statsOf(nodes)).transfers, positive);
   await untilCaughtUp(nodes);
   await untilFoundAlone(nodes, AWAY, TABLE, acknowledged);
 }

@@ -10,14 +10,14 @@ import { CoveyClient } from "../../../client/index.js";
 import { needs } from "../../harness/requirements.js";
 import { faketimeLibrary } from "../../support/faketime.js";
 import { createMessageTable } from "../support/message-table.js";
-import { attempt, type Ending } from "../support/one-attempt.js";
+import { attempt, type RequestOutcome } from "../support/one-attempt.js";
 import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "messages";
 const keyOf = (id: string) => ({ id: { S: id } });
 
 /** Retries until the request succeeds. Rejects on a permanent error. */
-async function untilDone(ask: () => Promise<Ending>): Promise<Ending> {
+async function untilDone(ask: () => Promise<RequestOutcome>): Promise<RequestOutcome> {
   for (;;) {
     const end = await ask();
     if (end.kind === "ok") return end;
@@ -29,7 +29,7 @@ async function untilDone(ask: () => Promise<Ending>): Promise<Ending> {
 async function valueOf(endpoint: string, id: string): Promise<string | undefined> {
   const input = { TableName: TABLE, Key: keyOf(id), ConsistentRead: true };
   const found = await untilDone(() => attempt(endpoint, "GetItem", input));
-  return found.kind === "ok" ? found.answer.Item?.value?.N : undefined;
+  return found.kind === "ok" ? found.response.Item?.value?.N : undefined;
 }
 
 describe("a first attempt that a frozen coordinator holds", () => {
@@ -38,7 +38,7 @@ describe("a first attempt that a frozen coordinator holds", () => {
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
   it("does not overwrite what was written after its retry", async () => {
-    const put = (i: number, value: string, invocationId: string, number: number): Promise<Ending> => {
+    const put = (i: number, value: string, invocationId: string, number: number): Promise<RequestOutcome> => {
       const Item = { ...keyOf("a"), value: { N: value } };
       return attempt(nodes().http[i]!, "PutItem", { TableName: TABLE, Item }, { invocationId, number });
     };
@@ -77,7 +77,7 @@ async function writeMany(client: CoveyClient, count: number): Promise<void> {
   await Promise.all(Array.from({ length: 8 }, lane));
 }
 
-describe("operations of a proposer whose wall clock is behind", needs("faketime"), () => {
+describe("operations of a leader whose wall clock is behind", needs("faketime"), () => {
   const COUNTERS = 24;
   const BEHIND_S = 7_000;
   const nodes = useNodes({

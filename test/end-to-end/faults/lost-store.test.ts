@@ -70,7 +70,7 @@ describe("a node whose whole data directory is an older copy", () => {
     const copy = await copyOfVictim(nodes());
     const ids = await writeWithout(nodes(), "older");
     await Promise.all([nodes().kill(SOUND), nodes().kill(VICTIM)]);
-    putBack(nodes(), copy);
+    restore(nodes(), copy);
     await expectNothingLost(nodes(), ids, /an older copy/);
   });
 
@@ -81,7 +81,7 @@ describe("a node whose whole data directory is an older copy", () => {
     await Promise.all(ids.map(putBySdk(client, TABLE)));
     client.destroy();
     await nodes().kill(VICTIM);
-    putBack(nodes(), copy);
+    restore(nodes(), copy);
     const before = nodes().log(VICTIM).length;
     nodes().launch(VICTIM);
     await untilTrusted(nodes());
@@ -97,10 +97,12 @@ describe("a cluster of one node whose store is gone", () => {
     await createMessageTable(nodes().http[0]!, TABLE);
     await nodes().kill(0);
     rmSync(join(nodes().dataDirectory(0), "store"), { recursive: true });
-    const complaint = /the store was missing.* no other node has .* run covey accept-loss/;
+    const notReadyReason = /the store was missing.* no other node has .* run covey accept-loss/;
     for (let start = 0; start < 2; start++) {
       nodes().launch(0);
-      await until("the node says what it waits for", async () => complaint.test(await readiness(nodes(), 0)));
+      await until("the node says what it waits for", async () =>
+        notReadyReason.test(await readiness(nodes(), 0)),
+      );
       await nodes().kill(0);
     }
     await acceptLoss(nodes().dataDirectory(0));
@@ -110,14 +112,16 @@ describe("a cluster of one node whose store is gone", () => {
 
   it("waits for the others of its cluster when it does not know either how that was founded", async () => {
     await nodes().kill(0);
-    for (const name of ["store", "founding.json"])
+    for (const name of ["store", "bootstrap.json"])
       rmSync(join(nodes().dataDirectory(0), name), { recursive: true });
     nodes().launch(0);
-    const complaint = /topology is missing .* no other node of cluster \w+ can be reached/;
-    await until("the node says what it waits for", async () => complaint.test(await readiness(nodes(), 0)));
+    const notReadyReason = /topology is missing .* no other node of cluster \w+ can be reached/;
+    await until("the node says what it waits for", async () =>
+      notReadyReason.test(await readiness(nodes(), 0)),
+    );
     // The node checks for a peer to ask once a second, and finds only itself.
     await sleep(1_500);
-    expect(await readiness(nodes(), 0)).toMatch(complaint);
+    expect(await readiness(nodes(), 0)).toMatch(notReadyReason);
   });
 });
 
@@ -149,7 +153,7 @@ function damageNewestRecord(directory: string): void {
   writeFileSync(path, file);
 }
 
-function putBack(nodes: LocalNodes, copy: string): void {
+function restore(nodes: LocalNodes, copy: string): void {
   rmSync(nodes.dataDirectory(VICTIM), { recursive: true });
   renameSync(copy, nodes.dataDirectory(VICTIM));
 }

@@ -69,7 +69,7 @@ describe("a network of namespaces", needs("network namespaces"), () => {
   test("cuts links in one direction, and mends them", async () => {
     await until("all are heard", () => heard.size === ALL.length);
     const before = network.dropped;
-    network.lose(1, "a", "b");
+    network.setPacketLoss(1, "a", "b");
     expect(await listen("b>a")).toEqual(ALL.filter((link) => link !== "a>b"));
     expect(network.dropped).toBeGreaterThan(before);
     network.mend();
@@ -88,7 +88,7 @@ describe("a network of namespaces", needs("network namespaces"), () => {
   });
 
   test("loses a share of the packets", async () => {
-    network.lose(0.5, "a", "b");
+    network.setPacketLoss(0.5, "a", "b");
     await listen("c>b", 400);
     expect(heard.get("a>b")!.length).toBeGreaterThan(100);
     expect(heard.get("a>b")!.length).toBeLessThan(300);

@@ -1,7 +1,7 @@
 /** A table is deleted and recreated while a node is down. The node's first responses must come from the new table. */
 import { expect, test } from "vitest";
 import { tableRequest } from "../../support/tables.js";
-import { attempt, type Ending } from "../support/one-attempt.js";
+import { attempt, type RequestOutcome } from "../support/one-attempt.js";
 import { until } from "../support/patience.js";
 import { useNodes } from "../support/use-nodes.js";
 
@@ -15,10 +15,10 @@ const succeed = (operation: string, input: object): Promise<void> =>
   until(operation, async () => (await attempt(nodes().http[0]!, operation, input)).kind === "ok");
 
 /** Returns the returning node's first response other than "unavailable". */
-async function firstResponse(operation: string, input: object): Promise<Ending> {
+async function firstResponse(operation: string, input: object): Promise<RequestOutcome> {
   for (;;) {
-    const ending = await attempt(nodes().http[AWAY]!, operation, input);
-    if (ending.kind === "ok" || ending.why.startsWith("400")) return ending;
+    const outcome = await attempt(nodes().http[AWAY]!, operation, input);
+    if (outcome.kind === "ok" || outcome.why.startsWith("400")) return outcome;
   }
 }
 
@@ -41,8 +41,8 @@ test.each(["frozen", "killed"])("a node that was %s reads the new table", async 
   if (thaw === undefined) await nodes().restart(AWAY);
   else thaw();
   expect(await responses).toMatchObject([
-    { answer: { Item } },
-    { answer: { Items: [Item] } },
-    { answer: { Responses: [{ Item }] } },
+    { response: { Item } },
+    { response: { Items: [Item] } },
+    { response: { Responses: [{ Item }] } },
   ]);
 });

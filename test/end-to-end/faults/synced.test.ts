@@ -55,11 +55,11 @@ describe.each([
     // Warm up. The first write to each partition acquires a ballot, which is always synced.
     for (let i = 0; i < 100; i++) await put(`first-${i}`);
     const wallMs = wallClock();
-    const writes: { sentMs: number; answeredMs: number }[] = [];
+    const writes: { sentMs: number; repliedMs: number }[] = [];
     for (let i = 0; i < WRITES; i++) {
       const sentMs = wallMs();
       await put(`then-${i}`);
-      writes.push({ sentMs, answeredMs: wallMs() });
+      writes.push({ sentMs, repliedMs: wallMs() });
     }
     client.destroy();
     await nodes().stopAll();
@@ -68,13 +68,13 @@ describe.each([
       const syncs = readSyncs(trace(i, nodes().directory));
       return syncs.filter(({ path }) => path.startsWith(nodes().dataDirectory(i)) && WAL.test(path));
     });
-    const isDuring = ({ startMs, endMs }: Sync, sentMs: number, answeredMs: number): boolean =>
-      startMs >= sentMs && endMs <= answeredMs;
+    const isDuring = ({ startMs, endMs }: Sync, sentMs: number, repliedMs: number): boolean =>
+      startMs >= sentMs && endMs <= repliedMs;
     const counts = writes.map(
-      ({ sentMs, answeredMs }) =>
-        syncsByNode.filter((syncs) => syncs.some((sync) => isDuring(sync, sentMs, answeredMs))).length,
+      ({ sentMs, repliedMs }) =>
+        syncsByNode.filter((syncs) => syncs.some((sync) => isDuring(sync, sentMs, repliedMs))).length,
     );
-    const [firstMs, lastMs] = [writes[0]!.sentMs, writes.at(-1)!.answeredMs];
+    const [firstMs, lastMs] = [writes[0]!.sentMs, writes.at(-1)!.repliedMs];
     holds({
       synced: counts.filter((count) => count >= 2).length,
       syncs: syncsByNode.flat().filter((sync) => isDuring(sync, firstMs, lastMs)).length,

@@ -133,7 +133,7 @@ describe("the StatefulSet", needs("network namespaces", "kubectl", "prometheus")
       expect(await cluster.pod(0).exec(["covey", "decommission", "covey-3", "--yes"])).toBe(0);
       await untilMembers(3);
     });
-    if (IS_LONG) await expectNoComplaint(4);
+    if (IS_LONG) await expectNoWarnings(4);
     await timed("scale to 3", () => cluster.scale(3));
   });
 
@@ -255,7 +255,7 @@ async function putItem(item: Record<string, AttributeValue>): Promise<void> {
  * Checks a pod whose node has left and is awaiting removal. The other nodes no longer talk to it, which must not
  * trigger an alert.
  */
-async function expectNoComplaint(ordinal: number): Promise<void> {
+async function expectNoWarnings(ordinal: number): Promise<void> {
   await sleep(BROKEN_OFF_MS);
   const metrics = await adminPage(ordinal, "/metrics");
   expect(metrics).toMatch(/^covey_topology_groups_without_majority 0$/m);

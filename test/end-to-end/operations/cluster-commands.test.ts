@@ -47,10 +47,7 @@ it("drains a node, which leads nothing, is not ready and still answers, until it
   );
   for (const time of ["first", "second"]) {
     const { exitCode, output } = await covey(0, "drain", "--timeout", "60s");
-    expect([exitCode, output], time).toEqual([
-      0,
-      "drained: other nodes are the proposers of its partitions\n",
-    ]);
+    expect([exitCode, output], time).toEqual([0, "drained: other nodes are the leaders of its partitions\n"]);
   }
   expect(await leading(0)).toBe(0);
   const readiness = await adminPage(`${nodes().admin[0]!}/readyz`);

@@ -11,7 +11,7 @@ const SECTIONS: readonly (readonly [string, RegExp])[] = [
   ["Tables", /^covey_(table|consumed|items|stream)/],
   ["Global indexes", /^covey_(outbox|index)/],
   ["Background jobs", /^covey_job_/],
-  ["Proposers and logs", /^covey_(elections|proposer|log|operations|quorum|clock|partitions_(leading|w))/],
+  ["Leaders and logs", /^covey_(elections|leader|log|operations|quorum|clock|partitions_(leading|w))/],
   ["Replicas, hints and transfers", /^covey_(partitions|hints|stand_in|catch_up|transfer)/],
   ["Scrub", /^covey_scrub/],
   ["Members and topology", /^covey_(gossip|peers|topology)/],

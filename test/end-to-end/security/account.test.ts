@@ -9,7 +9,7 @@ import { tableRequest } from "../../support/tables.js";
 it("uses the founder's region and account on every node, and warns a node that has others", async () => {
   const nodes = await LocalNodes.start({
     count: 2,
-    founders: 1,
+    initialMembers: 1,
     wrapper: (i) =>
       i === 0
         ? ["env", "COVEY_REGION=eu-west-1", "COVEY_ACCOUNT_ID=123456789012"]

@@ -176,9 +176,9 @@ async function streamedTexts(): Promise<unknown[]> {
 }
 
 /** As a control, also checks that every node has the sort key in a file with this extension. */
-function expectOnlySortKeys(ending: string): void {
+function expectOnlySortKeys(suffix: string): void {
   expect(filesWith(nodes().directory, [HIDDEN, NUMBER])).toEqual([]);
-  for (const i of ALL) expect(filesWith(nodes().dataDirectory(i), [VISIBLE]).join()).toContain(ending);
+  for (const i of ALL) expect(filesWith(nodes().dataDirectory(i), [VISIBLE]).join()).toContain(suffix);
 }
 
 /** Returns the files that contain a marker as text, as hex, or as base64 at any alignment. */

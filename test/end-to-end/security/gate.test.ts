@@ -61,14 +61,14 @@ async function user(
 ): Promise<{ accessKeyId: string; secretAccessKey: string }> {
   const iam = async (form: Record<string, string>): Promise<string> => {
     const body = String(new URLSearchParams({ UserName, ...form }));
-    const answer = await send(nodes.http[0]!, {
+    const response = await send(nodes.http[0]!, {
       body,
       type: FORM,
       credentials: nodes.credentials,
       service: "iam",
     });
-    expect(answer).toMatch(/^200/);
-    return answer;
+    expect(response).toMatch(/^200/);
+    return response;
   };
   const Condition = { Bool: { "aws:SecureTransport": "true" }, IpAddress: { "aws:SourceIp": "127.0.0.0/8" } };
   const Statement = [{ Effect: "Allow", Action: action, Resource: "*", Condition }];

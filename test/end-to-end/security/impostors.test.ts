@@ -22,7 +22,7 @@ import { frameLength } from "../../../gossip/wire/stream-frame.js";
 import { readFrame } from "../../../node/peer/frame-reader.js";
 import { PROTOCOL_VERSION } from "../../../node/peer/peer-limits.js";
 import { PEER_SERVICE } from "../../node/peer/grpc-peer-service.js";
-import { RememberedStrings } from "../../../node/peer/remembered-strings.js";
+import { StringCache } from "../../../node/peer/string-cache.js";
 import { adminPage } from "../../support/admin-page.js";
 import { useNodes } from "../support/use-nodes.js";
 
@@ -30,7 +30,12 @@ const FRAME = new protobuf.Root()
   .loadSync("proto/covey/peer/v1/peer.proto")
   .lookupType("covey.peer.v1.Frame");
 
-const nodes = useNodes({ count: 4, founders: 3, security: "none", environment: { COVEY_PARTITIONS: "8" } });
+const nodes = useNodes({
+  count: 4,
+  initialMembers: 3,
+  security: "none",
+  environment: { COVEY_PARTITIONS: "8" },
+});
 
 /** Sends one gossip message over TCP and returns the reply, if any. */
 async function say(
@@ -49,8 +54,8 @@ async function say(
   const connection = connect(nodes().gossipPort(to), "127.0.0.1");
   connection.write(frameLength(packet));
   connection.write(packet);
-  const answer = decodePacket((await buffer(connection)).subarray(4));
-  return answer.kind === "packet" ? answer.packet : undefined;
+  const response = decodePacket((await buffer(connection)).subarray(4));
+  return response.kind === "packet" ? response.packet : undefined;
 }
 
 /** Opens a peer stream posing as the node `as`, and returns the reason it was closed. */
@@ -66,12 +71,12 @@ async function greet(to: number, target: MemberRecord, as: MemberRecord): Promis
     ...{ targetNodeId: target.nodeId, targetStoreId: target.storeId },
   };
   call.write(Buffer.from(FRAME.encode(FRAME.fromObject({ hello })).finish()));
-  const answer = await new Promise<Buffer>((resolve, reject) =>
+  const response = await new Promise<Buffer>((resolve, reject) =>
     call.once("data", resolve).on("error", reject),
   );
   call.end();
   client.close();
-  const said = readFrame(answer, new RememberedStrings());
+  const said = readFrame(response, new StringCache());
   return said.kind === "frame" ? said.goodbye?.reason : said.why;
 }
 

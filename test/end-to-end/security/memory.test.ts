@@ -67,7 +67,7 @@ it(
       }
       await attacks.shown(/^every compressed request was answered$/);
       // The attackers are still connected, so the node itself must release the memory.
-      for (const share of ["messages", "answers"])
+      for (const share of ["messages", "responses"])
         await untilMetric(
           `what is held of ${share}`,
           () => metricOf(nodes().admin[0]!, "covey_memory_held_bytes", `share="${share}"`),

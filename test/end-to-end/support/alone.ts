@@ -10,14 +10,14 @@ const POLL_MS = 100;
 /**
  * Resolves once node `i` finds all these messages in its own replicas. On timeout, rejects with the last result. The
  * other nodes are frozen only after the node has no pending copies and has returned every message, because it needs
- * them to catch up. `beforeLook` runs before each check and may restart the node.
+ * them to catch up. `beforePoll` runs before each check and may restart the node.
  */
 export async function untilFoundAlone(
   nodes: LocalNodes,
   i: number,
   table: string,
   ids: readonly string[],
-  beforeLook: () => Promise<void> = () => Promise.resolve(),
+  beforePoll: () => Promise<void> = () => Promise.resolve(),
 ): Promise<void> {
   const others = Array.from({ length: nodes.count }, (_, other) => other).filter(
     (other) => other !== i && nodes.isRunning(other),
@@ -27,8 +27,8 @@ export async function untilFoundAlone(
     const absent = await missing(client, table, ids, { consistent: false });
     return absent.length === 0 ? "" : `${absent.length} of ${ids.length} are missing, such as ${absent[0]!}`;
   };
-  const look = async (): Promise<string> => {
-    await beforeLook();
+  const poll = async (): Promise<string> => {
+    await beforePoll();
     const incomplete = await metricOf(nodes.admin[i]!, "covey_partitions_incomplete");
     if (incomplete > 0) return `${incomplete} partitions wait for a copy`;
     const withOthers = await find();
@@ -45,7 +45,7 @@ export async function untilFoundAlone(
     for (;;) {
       // A read can fail waiting on a frozen peer if the node only now finds that it needs a copy. The node may also
       // exit.
-      const seen = await look().catch(String);
+      const seen = await poll().catch(String);
       if (seen === "") return;
       if (performance.now() > deadlineMs) throw new Error(`node ${i} by itself: ${seen}`);
       await delay(POLL_MS);

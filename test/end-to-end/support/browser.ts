@@ -25,7 +25,7 @@ const FOREIGN_HOST = "evil.example";
 export class Browser {
   readonly #pages: Server = createServer(
     (request, response) =>
-      void this.#answer(request).then((body) => {
+      void this.#respond(request).then((body) => {
         response.writeHead(200, { "content-type": "text/html", connection: "close" }).end(body);
       }),
   );
@@ -115,7 +115,7 @@ export class Browser {
     }
   }
 
-  async #answer(request: IncomingMessage): Promise<string> {
+  async #respond(request: IncomingMessage): Promise<string> {
     if (request.method === "POST") {
       this.#reported(JSON.parse(await text(request)));
       return "";

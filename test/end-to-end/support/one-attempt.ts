@@ -3,17 +3,17 @@
 /** Longer than any node's request timeout, so it only fires if the node is unresponsive. */
 const TIMEOUT_MS = 120_000;
 
-export type Ending =
-  | { readonly kind: "ok"; readonly answer: Answer }
+export type RequestOutcome =
+  | { readonly kind: "ok"; readonly response: ApiResponse }
   /** The connection was refused. */
   | { readonly kind: "refused"; readonly why: string }
   /**
    * The request definitely had no effect. `answer` holds the error details, such as the item that failed a condition.
    */
-  | { readonly kind: "failed"; readonly why: string; readonly answer: Answer }
+  | { readonly kind: "failed"; readonly why: string; readonly response: ApiResponse }
   | { readonly kind: "unknown"; readonly why: string };
 
-export interface Answer {
+export interface ApiResponse {
   readonly Item?: { readonly value?: { readonly N: string } };
   readonly Items?: readonly { readonly value?: { readonly N: string } }[];
   readonly Attributes?: { readonly value?: { readonly N: string } };
@@ -32,7 +32,7 @@ export async function attempt(
   input: object,
   sdk?: SdkAttempt,
   timeoutMs: number = TIMEOUT_MS,
-): Promise<Ending> {
+): Promise<RequestOutcome> {
   try {
     const response = await fetch(endpoint, {
       method: "POST",
@@ -50,10 +50,10 @@ export async function attempt(
       body: JSON.stringify(input),
       signal: AbortSignal.timeout(timeoutMs),
     });
-    const answer = (await response.json()) as Answer & { __type?: string };
-    if (response.ok) return { kind: "ok", answer };
-    const why = `${response.status} ${answer.__type ?? ""}`;
-    return response.status === 500 ? { kind: "unknown", why } : { kind: "failed", why, answer };
+    const result = (await response.json()) as ApiResponse & { __type?: string };
+    if (response.ok) return { kind: "ok", response: result };
+    const why = `${response.status} ${result.__type ?? ""}`;
+    return response.status === 500 ? { kind: "unknown", why } : { kind: "failed", why, response: result };
   } catch (error) {
     // If the connection broke or timed out, the request may have been executed.
     const { name, cause } = error as Error & { cause?: { code?: string } };

@@ -42,12 +42,12 @@ export async function ask<T>(admin: string, path: string, body?: object): Promis
       ? {}
       : { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) }),
   });
-  const answer = (await response.json()) as T & { error?: { code: string; message: string } };
-  if (!response.ok) throw new Refusal(response.status, answer.error!.code, answer.error!.message);
+  const result = (await response.json()) as T & { error?: { code: string; message: string } };
+  if (!response.ok) throw new Refusal(response.status, result.error!.code, result.error!.message);
   const { output } = Object.values(ADMIN_ROUTES).find((route) => route.path === path)!;
   // Parsing drops unknown fields, so this also finds fields that the reference does not describe.
-  deepStrictEqual(output.parse(answer), answer);
-  return answer;
+  deepStrictEqual(output.parse(result), result);
+  return result;
 }
 
 /** Returns the node's error message. Rejects if the request succeeds. */
@@ -97,7 +97,7 @@ async function untilDecided(task: () => Promise<unknown>): Promise<void> {
       return;
     } catch (error) {
       const isOld = error instanceof Refusal && error.code === "stale";
-      if (!isOld && !isPassing(error)) throw error;
+      if (!isOld && !isTransient(error)) throw error;
       if (performance.now() > deadlineMs) throw error;
       await delay(POLL_MS);
     }
@@ -105,7 +105,7 @@ async function untilDecided(task: () => Promise<unknown>): Promise<void> {
 }
 
 /** An unreachable node or a timeout also counts as transient. */
-function isPassing(error: unknown): boolean {
+function isTransient(error: unknown): boolean {
   if (error instanceof Refusal) return error.passes;
   return error instanceof TypeError || (error as Error).name === "TimeoutError";
 }
@@ -129,7 +129,7 @@ export async function untilAtRest(
 /** Returns a node's topology, or the text of a transient error. */
 async function viewOf(admin: string): Promise<TopologyView | string> {
   return ask<TopologyView>(admin, "/topology").catch((error: unknown) => {
-    if (isPassing(error)) return String(error);
+    if (isTransient(error)) return String(error);
     throw error;
   });
 }

@@ -12,7 +12,7 @@ import { checkOneMajority, type ConfigurationsByNode } from "../../checkers/one-
 import { InvariantViolation } from "../../checkers/violation.js";
 
 const SWEEP_MS = 20;
-const ANSWER_MS = 1_000;
+const RESPONSE_MS = 1_000;
 
 export interface NodeView {
   readonly nodeId: string;
@@ -142,7 +142,7 @@ function configurationsOf(sweep: Sweep): ConfigurationsByNode {
 
 async function viewOf(admin: string): Promise<NodeView | undefined> {
   try {
-    const response = await fetch(`${admin}/topology`, { signal: AbortSignal.timeout(ANSWER_MS) });
+    const response = await fetch(`${admin}/topology`, { signal: AbortSignal.timeout(RESPONSE_MS) });
     return response.ok ? ((await response.json()) as NodeView) : undefined;
   } catch {
     return undefined; // The node is down or still starting.

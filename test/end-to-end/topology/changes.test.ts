@@ -16,7 +16,7 @@ import { useNodes } from "../support/use-nodes.js";
 
 const TABLE = "registers";
 const PARTITIONS = 16;
-const LOOKS_MAX = 100;
+const POLLS_MAX = 100;
 
 interface Plan {
   readonly partitions: number;
@@ -27,7 +27,7 @@ interface Plan {
 describe("an operator", () => {
   const nodes = useNodes({
     count: 5,
-    founders: 3,
+    initialMembers: 3,
     environment: {
       COVEY_PARTITIONS: String(PARTITIONS),
       COVEY_JOIN_POLICY: "manual",
@@ -76,8 +76,8 @@ describe("an operator", () => {
     watch.ignore(target);
     try {
       await carryOut(admin(0), request);
-      let looks = 0;
-      await until("moves begin, if they can", async () => (await learns()) || ++looks === LOOKS_MAX);
+      let polls = 0;
+      await until("moves begin, if they can", async () => (await learns()) || ++polls === POLLS_MAX);
       if (!(await learns())) {
         // The target was frozen long enough to be considered unreachable, so no move to it will start.
         thaw();

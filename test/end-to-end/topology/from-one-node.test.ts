@@ -17,7 +17,7 @@ const WRITES = 30;
 
 /** Each node's zone, applied on its next start. */
 const zones = ["a", "b", "c", "c"];
-const nodes = useNodes({ count: 4, founders: 1, wrapper: (i) => ["env", `COVEY_ZONE=${zones[i]!}`] });
+const nodes = useNodes({ count: 4, initialMembers: 1, wrapper: (i) => ["env", `COVEY_ZONE=${zones[i]!}`] });
 
 async function covey(i: number, ...args: string[]): Promise<string> {
   const program = new Program(MAIN, [...args, "--admin", nodes().admin[i]!.slice("http://".length)]);

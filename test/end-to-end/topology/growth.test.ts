@@ -42,7 +42,7 @@ const SIZE = IS_LONG ? LONG : SHORT;
 
 describe("a cluster under load", () => {
   const environment = { COVEY_PARTITIONS: String(SIZE.partitions) };
-  const nodes = useNodes({ count: 5, founders: 3, environment });
+  const nodes = useNodes({ count: 5, initialMembers: 3, environment });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
   it("grows from 3 to 5 nodes, gives one away, replaces one and shrinks to 3, and loses nothing", async () => {
@@ -52,43 +52,43 @@ describe("a cluster under load", () => {
       table: TABLE,
       ...SIZE.load,
     });
-    const { figures } = load;
+    const { stats } = load;
     const settle = async (members: readonly number[]): Promise<void> => {
       const admins = members.map((i) => nodes().admin[i]!);
       const names = members.map((i) => `node-${i + 1}`);
       await untilAtRest(admins, names);
       used = [...members];
-      figures.beginStep(`${members.length} nodes, at rest`);
+      stats.beginStep(`${members.length} nodes, at rest`);
       await delay(SIZE.steadyMs);
     };
-    if (SIZE.warmUpMs > 0) figures.beginStep("first data");
+    if (SIZE.warmUpMs > 0) stats.beginStep("first data");
     await delay(SIZE.warmUpMs);
     await settle(used);
 
-    figures.beginStep("3 nodes grow to 5");
+    stats.beginStep("3 nodes grow to 5");
     await Promise.all([nodes().restart(3), nodes().restart(4)]);
     await settle([0, 1, 2, 3, 4]);
 
-    figures.beginStep("node-2 decommissioned");
+    stats.beginStep("node-2 decommissioned");
     await carryOut(nodes().admin[0]!, { change: "decommission", node: "node-2" });
     await settle([0, 2, 3, 4]);
     expect(await nodes().ended(1)).toBe("exit code 0");
 
-    figures.beginStep("node-1 killed and replaced");
+    stats.beginStep("node-1 killed and replaced");
     await nodes().kill(0);
     rmSync(nodes().dataDirectory(0), { recursive: true });
     await nodes().restart(0);
     await settle([0, 2, 3, 4]);
 
-    figures.beginStep("node-4 decommissioned");
+    stats.beginStep("node-4 decommissioned");
     await carryOut(nodes().admin[2]!, { change: "decommission", node: "node-4" });
     await settle([0, 2, 4]);
     expect(await nodes().ended(3)).toBe("exit code 0");
 
     await load.stop();
-    console.log(`${figures.table()}\nreasons: ${JSON.stringify(Object.fromEntries(figures.reasons))}`);
+    console.log(`${stats.table()}\nreasons: ${JSON.stringify(Object.fromEntries(stats.reasons))}`);
     expect(load.history.counts.ok).toBeGreaterThan(500);
-    expect(figures.errorRate).toBeLessThan(0.1);
+    expect(stats.errorRate).toBeLessThan(0.1);
     console.log(await load.check(nodes().http[0]!));
   }, 900_000);
 });

@@ -9,8 +9,8 @@ import { nextInteger, SeededRandom } from "../../../core/random.js";
 import { checkLinearizable } from "../../checkers/linearizability.js";
 import { SEED } from "../../harness/mode.js";
 import { History, printHistory } from "../../simulator/history.js";
-import { LoadFigures } from "./load-figures.js";
-import { attempt, type Ending } from "../support/one-attempt.js";
+import { LoadStats } from "./load-stats.js";
+import { attempt, type RequestOutcome } from "../support/one-attempt.js";
 
 const random = new SeededRandom(SEED);
 
@@ -38,7 +38,7 @@ export interface RegisterLoadOptions {
 
 export class RegisterLoad {
   readonly history = new History();
-  readonly figures = new LoadFigures();
+  readonly stats = new LoadStats();
   /** Ids of the acknowledged write-once items. */
   readonly #written: string[] = [];
   readonly #options: RegisterLoadOptions;
@@ -102,7 +102,7 @@ export class RegisterLoad {
     }
   }
 
-  async #turn(kind: number, endpoint: string, item: number): Promise<Ending["kind"]> {
+  async #turn(kind: number, endpoint: string, item: number): Promise<RequestOutcome["kind"]> {
     switch (kind) {
       case 0:
         return this.#read(endpoint, `k${item}`);
@@ -115,7 +115,7 @@ export class RegisterLoad {
     }
   }
 
-  async #put(endpoint: string, key: string): Promise<Ending["kind"]> {
+  async #put(endpoint: string, key: string): Promise<RequestOutcome["kind"]> {
     const value = ++this.#value;
     const calledMs = performance.now();
     const item = { id: { S: key }, value: { N: String(value) } };
@@ -127,7 +127,7 @@ export class RegisterLoad {
     return end.kind;
   }
 
-  async #increment(endpoint: string, key: string): Promise<Ending["kind"]> {
+  async #increment(endpoint: string, key: string): Promise<RequestOutcome["kind"]> {
     const { kind } = await this.#send(endpoint, "UpdateItem", {
       Key: { id: { S: key } },
       UpdateExpression: "ADD #value :one",
@@ -138,7 +138,7 @@ export class RegisterLoad {
     return kind;
   }
 
-  async #write(endpoint: string): Promise<Ending["kind"]> {
+  async #write(endpoint: string): Promise<RequestOutcome["kind"]> {
     const id = randomUUID();
     const item = { id: { S: id }, text: { S: this.#text } };
     const { kind } = await this.#send(endpoint, "PutItem", { Item: item });
@@ -146,11 +146,11 @@ export class RegisterLoad {
     return kind;
   }
 
-  async #read(endpoint: string, key: string): Promise<Ending["kind"]> {
+  async #read(endpoint: string, key: string): Promise<RequestOutcome["kind"]> {
     const calledMs = performance.now();
     const end = await this.#send(endpoint, "GetItem", { Key: { id: { S: key } }, ConsistentRead: true });
     if (end.kind !== "ok") return end.kind;
-    const number = end.answer.Item?.value?.N;
+    const number = end.response.Item?.value?.N;
     const value = number === undefined ? null : Number(number);
     const returnedMs = performance.now();
     const operation = { kind: "read" } as const;
@@ -158,10 +158,10 @@ export class RegisterLoad {
     return end.kind;
   }
 
-  async #send(endpoint: string, operation: string, input: object): Promise<Ending> {
+  async #send(endpoint: string, operation: string, input: object): Promise<RequestOutcome> {
     const calledMs = performance.now();
     const end = await attempt(endpoint, operation, { TableName: this.#options.table, ...input });
-    this.figures.attemptEnded(end, calledMs, performance.now());
+    this.stats.attemptEnded(end, calledMs, performance.now());
     this.history.counts[end.kind === "refused" ? "failed" : end.kind]++;
     return end;
   }
@@ -189,7 +189,7 @@ export class RegisterLoad {
     for (let tries = 1; ; tries++) {
       const input = { TableName: this.#options.table, Key: { id: { S: id } }, ConsistentRead: true };
       const end = await attempt(endpoint, "GetItem", input);
-      if (end.kind === "ok") return end.answer.Item !== undefined;
+      if (end.kind === "ok") return end.response.Item !== undefined;
       if (tries === FINAL_ATTEMPTS_MAX) throw new Error(`${id} cannot be read at the end: ${end.why}`);
       await delay(FINAL_PAUSE_MS);
     }

@@ -139,15 +139,15 @@ async function untilRefused(endpoint: string): Promise<void> {
   const client = sdkClient(endpoint, { maxAttempts: 1 });
   const item = { id: { S: "refused" } };
   await until("the answer says what is missing", async () => {
-    const answer = await client.send(new PutItemCommand({ TableName: TABLE, Item: item })).then(
+    const response = await client.send(new PutItemCommand({ TableName: TABLE, Item: item })).then(
       () => undefined,
       (error: ServiceException) => error,
     );
-    if (answer === undefined) throw new Error("a write was acknowledged without a majority");
+    if (response === undefined) throw new Error("a write was acknowledged without a majority");
     return (
-      answer.name === "ServiceUnavailable" &&
-      answer.$metadata.httpStatusCode === 503 &&
-      /has lost its majority: it needs 2 replicas and can reach 1/.test(answer.message)
+      response.name === "ServiceUnavailable" &&
+      response.$metadata.httpStatusCode === 503 &&
+      /has lost its majority: it needs 2 replicas and can reach 1/.test(response.message)
     );
   });
   client.destroy();

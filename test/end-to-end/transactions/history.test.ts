@@ -29,11 +29,12 @@ describe("transactions and single-item operations", () => {
   async function send({ operation, input, operationId, retry }: Call, random: Random): Promise<Reply> {
     const endpoint = nodes().http[nextInteger(random, nodes().count)]!;
     const sdk = operationId === undefined ? undefined : { invocationId: operationId, number: retry ? 2 : 1 };
-    const ending = await attempt(endpoint, operation, input, sdk, TIMEOUT_MS);
-    if (ending.kind === "ok") return { end: "ok", body: ending.answer };
-    if (ending.kind !== "failed") return { end: ending.kind === "refused" && !retry ? "failed" : "unknown" };
-    const code = ending.why.split("#").at(-1);
-    return { end: "failed", code, body: ending.answer };
+    const outcome = await attempt(endpoint, operation, input, sdk, TIMEOUT_MS);
+    if (outcome.kind === "ok") return { end: "ok", body: outcome.response };
+    if (outcome.kind !== "failed")
+      return { end: outcome.kind === "refused" && !retry ? "failed" : "unknown" };
+    const code = outcome.why.split("#").at(-1);
+    return { end: "failed", code, body: outcome.response };
   }
 
   it("have one order while coordinators freeze and die and partitions move", async () => {

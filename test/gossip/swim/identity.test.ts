@@ -53,18 +53,18 @@ const otherLife = {
 
 test("an earlier life elsewhere that answers this one is still there: this one is a copy and yields", () => {
   const identity = new Identity(own);
-  const answers = claimOf(recordOf(1, { bootCount: 2, incarnation: own.incarnation + 1, port: 9 }));
-  expect(identity.weigh(answers, unasked, true)).toBe("askTeller");
-  expect(identity.weigh(answers, member, true)).toBe("askOtherLife");
-  expect(identity.weigh(answers, otherLife, true)).toBe("yield");
+  const replies = claimOf(recordOf(1, { bootCount: 2, incarnation: own.incarnation + 1, port: 9 }));
+  expect(identity.evaluateClaim(replies, unasked, true)).toBe("askTeller");
+  expect(identity.evaluateClaim(replies, member, true)).toBe("syncWithDuplicate");
+  expect(identity.evaluateClaim(replies, otherLife, true)).toBe("yield");
   expect(identity.record).toEqual(own);
 });
 
 test("an earlier life elsewhere that has not heard of this one is asked, if a member or a seed tells of it", () => {
   const identity = new Identity(own);
   const before = claimOf(recordOf(1, { bootCount: 2, incarnation: startIncarnation(2) + 7, port: 9 }));
-  expect(identity.weigh(before, member, false)).toBe("askOtherLife");
-  expect(identity.weigh(before, unasked, false)).toBe("defend");
+  expect(identity.evaluateClaim(before, member, false)).toBe("syncWithDuplicate");
+  expect(identity.evaluateClaim(before, unasked, false)).toBe("defend");
   expect(identity.defend(before)).toEqual({ kind: "content" });
 });
 
@@ -72,19 +72,19 @@ test("the same life somewhere else: whoever hears of the other one's later recor
   const identity = new Identity(own);
   for (const ahead of [0, 5]) {
     const later = claimOf(recordOf(1, { bootCount: 3, incarnation: own.incarnation + ahead, port: 9 }));
-    expect(identity.weigh(later, unasked, true)).toBe("askTeller");
-    expect(identity.weigh(later, member, true)).toBe("askOtherLife");
-    expect(identity.weigh(later, otherLife, true)).toBe("yield");
+    expect(identity.evaluateClaim(later, unasked, true)).toBe("askTeller");
+    expect(identity.evaluateClaim(later, member, true)).toBe("syncWithDuplicate");
+    expect(identity.evaluateClaim(later, otherLife, true)).toBe("yield");
   }
-  expect(identity.weigh(claimOf(own), member, true)).toBe("defend");
+  expect(identity.evaluateClaim(claimOf(own), member, true)).toBe("defend");
 });
 
 test("the same life somewhere else makes a node yield before it is known, though that one may be gone", () => {
   const gone = claimOf(recordOf(1, { bootCount: 3, incarnation: own.incarnation, port: 9 }), {
     state: "dead",
   });
-  expect(new Identity(own).weigh(gone, unasked, false)).toBe("askTeller");
-  expect(new Identity(own).weigh(gone, member, false)).toBe("yield");
+  expect(new Identity(own).evaluateClaim(gone, unasked, false)).toBe("askTeller");
+  expect(new Identity(own).evaluateClaim(gone, member, false)).toBe("yield");
 });
 
 test("once a node is known, another life that is dead is no reason to yield", () => {
@@ -92,7 +92,7 @@ test("once a node is known, another life that is dead is no reason to yield", ()
     state: "dead",
   });
   const identity = new Identity(own);
-  expect(identity.weigh(gone, member, true)).toBe("defend");
+  expect(identity.evaluateClaim(gone, member, true)).toBe("defend");
   identity.defend(gone);
   expect(identity.record.incarnation).toBe(own.incarnation + 6);
 });
@@ -100,8 +100,8 @@ test("once a node is known, another life that is dead is no reason to yield", ()
 test("a later life than this one: a twin for a node that its cluster knows, else this one's data are older", () => {
   const later = claimOf(recordOf(1, { bootCount: 4, incarnation: startIncarnation(4), port: 9 }));
   const identity = new Identity(own);
-  expect(identity.weigh(later, unasked, false)).toBe("askTeller");
-  expect(identity.weigh(later, member, false)).toBe("yield");
-  expect(identity.weigh(later, member, true)).toBe("defend");
+  expect(identity.evaluateClaim(later, unasked, false)).toBe("askTeller");
+  expect(identity.evaluateClaim(later, member, false)).toBe("yield");
+  expect(identity.evaluateClaim(later, member, true)).toBe("defend");
   expect(identity.defend(later)).toEqual({ kind: "refuted", twin: true });
 });

@@ -42,8 +42,8 @@ test("a member that changes its name sets the old one free", () => {
   const table = tableOf();
   table.admit(claimOf(recordOf(1)), "", 0);
   table.admit(claimOf(recordOf(1, { name: "other", incarnation: 2 })), "", 0);
-  expect(table.bearer("node-1")).toBeUndefined();
-  expect(table.bearer("other")?.nodeId).toBe(recordOf(1).nodeId);
+  expect(table.liveMemberNamed("node-1")).toBeUndefined();
+  expect(table.liveMemberNamed("other")?.nodeId).toBe(recordOf(1).nodeId);
   expect(table.liveCount).toBe(1);
 });
 

@@ -54,8 +54,8 @@ test("a hastened member is next, and keeps its turn in the round", () => {
   const order = new ProbeOrder(new SeededRandom(2));
   for (const id of ["a", "b", "c"]) order.add(id);
   order.next();
-  order.hasten("b");
-  order.hasten("unknown");
+  order.prioritize("b");
+  order.prioritize("unknown");
   expect(order.next()).toBe("b");
 });
 

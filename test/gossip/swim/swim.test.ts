@@ -36,7 +36,7 @@ function source(of: MemberRecord, transport: Source["transport"] = "datagram"): 
 }
 
 /** Returns the source of a reply to a request that we sent to this member, or to its address as a seed. */
-function answerOf(of: MemberRecord, as: "member" | "seed" = "member"): Source {
+function responseOf(of: MemberRecord, as: "member" | "seed" = "member"): Source {
   const { nodeId, host, port } = of;
   return { ...source(of, "stream"), asked: as === "seed" ? { host, port } : { nodeId, host, port } };
 }
@@ -120,7 +120,7 @@ describe("a node with a fenced store", () => {
       const hinted = swim.receive(refusal, { ...source(PEER, transport), port: 9 }, 0);
       expect(events(hinted)).toEqual([]);
       expect(sent(hinted, "syncRequest")).toMatchObject([{ to: PEER.port }]);
-      const told = swim.receive(refusal, answerOf(PEER), 0);
+      const told = swim.receive(refusal, responseOf(PEER), 0);
       expect(events(told)).toMatchObject([
         { kind: "storeFenced", refusedSelf: true, nodeId: PEER.nodeId, bySeed: false },
       ]);
@@ -129,9 +129,9 @@ describe("a node with a fenced store", () => {
 
   test("says whether it was a seed that refused it, and hears no node but the one that it asked", () => {
     const refusal = { kind: "refusal", reason: "storeFenced", holder: PEER } as const;
-    const bySeed = swimOf().receive(packetFrom(PEER, refusal), answerOf(PEER, "seed"), 0);
+    const bySeed = swimOf().receive(packetFrom(PEER, refusal), responseOf(PEER, "seed"), 0);
     expect(events(bySeed)).toMatchObject([{ kind: "storeFenced", refusedSelf: true, bySeed: true }]);
-    expect(events(swimOf().receive(packetFrom(recordOf(3), refusal), answerOf(PEER), 0))).toEqual([]);
+    expect(events(swimOf().receive(packetFrom(recordOf(3), refusal), responseOf(PEER), 0))).toEqual([]);
   });
 
   test("is never this node itself in its own eyes", () => {
@@ -337,17 +337,17 @@ describe("clusters and names", () => {
   test("a node that its cluster knows yields to another process under its id only when that one answers", () => {
     const twin = recordOf(1, { incarnation: 50, port: 9 });
     const swim = swimOf();
-    swim.receive(packetFrom(PEER, { kind: "syncAnswer" }, [claimOf(PEER)]), answerOf(PEER, "seed"), 0);
+    swim.receive(packetFrom(PEER, { kind: "syncReply" }, [claimOf(PEER)]), responseOf(PEER, "seed"), 0);
     const unasked = packetFrom(PEER, { kind: "gossip" }, [claimOf(twin)]);
     const heard = swim.receive(unasked, { ...source(PEER, "stream"), port: 9 }, 0);
     expect(events(heard)).toEqual([]);
     expect(sent(heard, "syncRequest")).toMatchObject([{ to: PEER.port }]);
-    const answer = packetFrom(PEER, { kind: "syncAnswer" }, [claimOf(twin)]);
-    const told = swim.receive(answer, answerOf(PEER), 0);
+    const reply = packetFrom(PEER, { kind: "syncReply" }, [claimOf(twin)]);
+    const told = swim.receive(reply, responseOf(PEER), 0);
     expect(events(told)).toEqual([]);
     expect(sent(told, "syncRequest")).toMatchObject([{ to: 9 }]);
-    const there = packetFrom(twin, { kind: "syncAnswer" }, [claimOf(twin)]);
-    expect(events(swim.receive(there, answerOf(twin), 0))).toMatchObject([
+    const there = packetFrom(twin, { kind: "syncReply" }, [claimOf(twin)]);
+    expect(events(swim.receive(there, responseOf(twin), 0))).toMatchObject([
       { kind: "identityConflict", refusedSelf: true, address: { port: 9 } },
     ]);
     expect(packets(swim.leave(0))).toEqual([]);
@@ -368,11 +368,11 @@ describe("a node with a key", () => {
     const elsewhere = recordOf(1, { nodeId: key.nodeId, bootCount: 9, incarnation: 2 ** 40, port: 9 });
     const forged = how === "no key" ? claimOf(elsewhere) : signed(elsewhere, NodeKey.create());
     const swim = keyedSwim();
-    const told = swim.receive(packetFrom(PEER, { kind: "syncAnswer" }, [forged]), answerOf(PEER, "seed"), 0);
+    const told = swim.receive(packetFrom(PEER, { kind: "syncReply" }, [forged]), responseOf(PEER, "seed"), 0);
     expect(events(told)).toMatchObject([{ kind: "packetRefused", reason: "forged" }]);
     expect(swim.self.incarnation).toBe(self.incarnation);
-    const genuine = packetFrom(PEER, { kind: "syncAnswer" }, [signed(elsewhere, key)]);
-    expect(events(keyedSwim().receive(genuine, answerOf(PEER, "seed"), 0))).toMatchObject([
+    const genuine = packetFrom(PEER, { kind: "syncReply" }, [signed(elsewhere, key)]);
+    expect(events(keyedSwim().receive(genuine, responseOf(PEER, "seed"), 0))).toMatchObject([
       { kind: "identityConflict", refusedSelf: true, bootCount: 9 },
     ]);
   });
@@ -396,8 +396,8 @@ describe("a full exchange of state", () => {
     hear(swim, PEER, { kind: "gossip" }, [claimOf(PEER, { state: "dead" })]);
     const asker = recordOf(3);
     const bytes = packetFrom(asker, { kind: "syncRequest" }, [claimOf(asker)]);
-    const [answer] = sent(swim.receive(bytes, source(asker, "stream"), 0), "syncAnswer");
-    expect(answer!.packet.claims.map(({ record, state }) => [record.name, state])).toEqual([
+    const [reply] = sent(swim.receive(bytes, source(asker, "stream"), 0), "syncReply");
+    expect(reply!.packet.claims.map(({ record, state }) => [record.name, state])).toEqual([
       ["node-1", "alive"],
       ["node-2", "dead"],
       ["node-3", "alive"],
@@ -405,8 +405,8 @@ describe("a full exchange of state", () => {
     const newcomer = swimOf(asker);
     expect(newcomer.hasJoined).toBe(false);
     newcomer.receive(
-      packetFrom(SELF, { kind: "syncAnswer" }, answer!.packet.claims),
-      answerOf(SELF, "seed"),
+      packetFrom(SELF, { kind: "syncReply" }, reply!.packet.claims),
+      responseOf(SELF, "seed"),
       0,
     );
     expect(newcomer.hasJoined).toBe(true);

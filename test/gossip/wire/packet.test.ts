@@ -61,7 +61,7 @@ const sequence = fc.nat({ max: 0xffffffff });
 const message: fc.Arbitrary<Message> = fc.oneof(
   fc.record({ kind: fc.constantFrom("ping", "pingRequest"), sequence, target: id }),
   fc.record({ kind: fc.constantFrom("ack", "nack"), sequence }),
-  fc.record({ kind: fc.constantFrom("gossip", "syncRequest", "syncAnswer") }),
+  fc.record({ kind: fc.constantFrom("gossip", "syncRequest", "syncReply") }),
   fc.record({
     kind: fc.constant("refusal" as const),
     reason: fc.constantFrom("foreignCluster" as const, "nameConflict" as const, "storeFenced" as const),

@@ -24,8 +24,8 @@ beforeEach(async () => {
 async function ask(method: string, path: string, headers: Record<string, string>): Promise<IncomingMessage> {
   const asked = request({ host: "127.0.0.1", port, method, path, headers, agent: false });
   asked.end(method === "POST" ? "{}" : undefined);
-  const [answer] = (await once(asked, "response")) as [IncomingMessage];
-  return answer;
+  const [response] = (await once(asked, "response")) as [IncomingMessage];
+  return response;
 }
 
 const CANCEL = ["POST", "/topology/cancel", { "content-type": "application/json" }] as const;
@@ -36,9 +36,9 @@ it.each([
   ["a host name pointed at this node", { host: "evil.example:8080" }, /allowedHosts/],
 ])("a page of %s changes no topology and reads none", async (_, headers, message) => {
   const [method, path, type] = CANCEL;
-  const answer = await ask(method, path, { ...type, ...headers });
-  expect(answer.statusCode).toBe(403);
-  expect(await json(answer)).toEqual({
+  const response = await ask(method, path, { ...type, ...headers });
+  expect(response.statusCode).toBe(403);
+  expect(await json(response)).toEqual({
     error: { code: "AccessDeniedException", message: expect.stringMatching(message) as string },
   });
   expect(cancelled).toBe(0);
@@ -53,25 +53,25 @@ it.each(["10.1.2.3:8080", "[fd00::1]:8080", "node-1:8080", "covey-0.covey.svc"])
   "operators and scrapers that ask for %s are served",
   async (host) => {
     const [method, path, type] = CANCEL;
-    for (const answer of [
+    for (const response of [
       await ask(method, path, { ...type, host }),
       await ask("GET", "/metrics", { host }),
     ]) {
-      answer.resume();
-      expect(answer.statusCode).toBe(200);
+      response.resume();
+      expect(response.statusCode).toBe(200);
     }
   },
 );
 
 it("a link on another site leads its reader to a page", async () => {
   const headers = { "sec-fetch-site": "cross-site", "sec-fetch-mode": "navigate" };
-  const answer = await ask("GET", "/topology", headers);
-  answer.resume();
-  expect(answer.statusCode).toBe(200);
+  const response = await ask("GET", "/topology", headers);
+  response.resume();
+  expect(response.statusCode).toBe(200);
 });
 
 it.each(["/livez", "/readyz"])("%s answers probes under any host name", async (path) => {
-  const answer = await ask("GET", path, { host: "balancer.example" });
-  answer.resume();
-  expect(answer.statusCode).toBe(200);
+  const response = await ask("GET", path, { host: "balancer.example" });
+  response.resume();
+  expect(response.statusCode).toBe(200);
 });

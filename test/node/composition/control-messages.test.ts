@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { ControlMessages } from "../../../node/composition/control-messages.js";
 import { decodeRecoveryMessage } from "../../../cluster/topology/recovery-message.js";
 import { decodeTopologyMessage } from "../../../cluster/topology/topology-message.js";
-import { decodeBootstrapMessage } from "../../../cluster/founding/bootstrap-codec.js";
+import { decodeBootstrapMessage } from "../../../cluster/bootstrap/bootstrap-codec.js";
 import { SystemClock } from "../../../core/system.js";
 
 const MALFORMED = [
@@ -37,20 +37,20 @@ it("are refused when they cannot be read, with one line for each sender, topic a
   const messages = new ControlMessages(
     { clock, logger, isMember: () => true },
     {
-      founding: (_from, bytes) => void decodeBootstrapMessage(bytes),
+      bootstrap: (_from, bytes) => void decodeBootstrapMessage(bytes),
       topology: (_from, bytes) => void decodeTopologyMessage(bytes),
       recovery: (_from, bytes) => void decodeRecoveryMessage(bytes),
     },
   );
   const sendAll = (from: string): void => {
-    for (const topic of ["founding", "topology", "recovery"])
+    for (const topic of ["bootstrap", "topology", "recovery"])
       for (const text of MALFORMED) messages.receive(from, control(topic, text));
   };
   sendAll("a");
   expect(lines.map((line) => JSON.parse(line) as unknown)).toMatchObject([
     {
       peer: "a",
-      topic: "founding",
+      topic: "bootstrap",
       bytes: 0,
       msg: "unreadable control message ignored",
     },

@@ -2,20 +2,20 @@ import { expect, it } from "vitest";
 import { DiskWatch } from "../../../node/composition/disk-watch.js";
 
 it.each([
-  { silentMs: 0, stalled: false, hung: false, complaint: "" },
-  { silentMs: 2_999, stalled: false, hung: false, complaint: "" },
+  { silentMs: 0, stalled: false, hung: false, notReadyReason: "" },
+  { silentMs: 2_999, stalled: false, hung: false, notReadyReason: "" },
   {
     silentMs: 3_000.4,
     stalled: true,
     hung: false,
-    complaint: "the disk has not responded for 3000 ms",
+    notReadyReason: "the disk has not responded for 3000 ms",
   },
-  { silentMs: 60_000, stalled: true, hung: true, complaint: "the disk has not responded for 60000 ms" },
+  { silentMs: 60_000, stalled: true, hung: true, notReadyReason: "the disk has not responded for 60000 ms" },
 ])(
   "a disk silent for $silentMs ms: stalled $stalled, hung $hung",
-  ({ silentMs, stalled, hung, complaint }) => {
+  ({ silentMs, stalled, hung, notReadyReason }) => {
     const watch = new DiskWatch({ silentMs }, { diskStallMs: 3_000, diskHangMs: 60_000 });
-    expect(watch).toMatchObject({ stalled, hung, complaint });
+    expect(watch).toMatchObject({ stalled, hung, notReadyReason });
   },
 );
 

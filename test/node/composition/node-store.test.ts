@@ -25,13 +25,13 @@ it("another node's store is set aside, with all that is in it, and the node has 
   await rename(join(parent, "theirs", "store"), join(parent, "mine", "store"));
 
   const mine = await start("mine", 4);
-  expect(mine.nodeStore.complaint).toMatch(/the store belonged to another node/);
+  expect(mine.nodeStore.notReadyReason).toMatch(/the store belonged to another node/);
   expect(await mine.store.get(0, KEY)).toBeUndefined();
   await mine.stop();
 
   await rename(join(parent, "mine", "store", "foreign-2"), join(parent, "theirs", "store"));
   const again = await start("theirs", 4);
-  expect(again.nodeStore.complaint).toBe("");
+  expect(again.nodeStore.notReadyReason).toBe("");
   expect(await again.store.get(0, KEY)).toEqual(KEY);
   await again.stop();
 });
@@ -70,7 +70,7 @@ async function start(name: string, partitionCount: number) {
     clock: stillClock,
     random: systemRandom(),
     openFilesMax: 256,
-    tell: () => undefined,
+    notifyPeer: () => undefined,
     logger: pino({ enabled: false }),
     onFailure: (cause) => {
       throw cause;

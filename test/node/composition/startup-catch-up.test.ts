@@ -9,7 +9,7 @@ const members = ["a", "b", "c"].map((nodeId) => ({
   zone: "",
   weight: 1,
 }));
-const founded = initialTopology({ clusterId: "x", members, partitionCount: 1, replicationFactor: 3 });
+const bootstrapped = initialTopology({ clusterId: "x", members, partitionCount: 1, replicationFactor: 3 });
 
 /** Node a with one replica, which has caught up with the nodes in `hasCaughtUpWith`. */
 class World {
@@ -17,7 +17,7 @@ class World {
   readonly live = new Set(["b", "c"]);
   readonly linked = new Set(["b", "c"]);
   readonly hasCaughtUpWith = new Set<string>();
-  topology: Topology = founded;
+  topology: Topology = bootstrapped;
   readonly catchUp = new StartupCatchUp({
     self: "a",
     clock: { monotonicMs: () => this.nowMs },
@@ -36,36 +36,36 @@ class World {
 
 it("holds a node back until it has what every other replica had, and never again", () => {
   const world = new World();
-  expect(world.catchUp.complaint).toBe("catching up with 1 partitions");
+  expect(world.catchUp.notReadyReason).toBe("catching up with 1 partitions");
   world.hasCaughtUpWith.add("b");
-  expect(world.catchUp.complaint).not.toBe("");
+  expect(world.catchUp.notReadyReason).not.toBe("");
   world.hasCaughtUpWith.add("c");
-  expect(world.catchUp.complaint).toBe("");
+  expect(world.catchUp.notReadyReason).toBe("");
   world.hasCaughtUpWith.clear();
-  expect(world.catchUp.complaint).toBe("");
+  expect(world.catchUp.notReadyReason).toBe("");
 });
 
 it("waits a while for links to nodes that are alive, and not for dead ones", () => {
   const world = new World();
   world.linked.clear();
-  expect(world.catchUp.complaint).not.toBe("");
+  expect(world.catchUp.notReadyReason).not.toBe("");
   world.nowMs = 10_000;
-  expect(world.catchUp.complaint).toBe("");
+  expect(world.catchUp.notReadyReason).toBe("");
 
   const alone = new World();
   alone.linked.clear();
   alone.live.clear();
-  expect(alone.catchUp.complaint).toBe("");
+  expect(alone.catchUp.notReadyReason).toBe("");
 });
 
 it("holds a node back until it has taken the place of the one that it replaces", () => {
   const world = new World();
   world.hasCaughtUpWith.add("b").add("c");
-  const replacing = founded.members.map((member) =>
+  const replacing = bootstrapped.members.map((member) =>
     member.nodeId === "a" ? { ...member, replaces: "z" } : member,
   );
-  world.topology = { ...founded, members: replacing };
-  expect(world.catchUp.complaint).toBe("copying the partitions of z, which this node replaces");
-  world.topology = founded;
-  expect(world.catchUp.complaint).toBe("");
+  world.topology = { ...bootstrapped, members: replacing };
+  expect(world.catchUp.notReadyReason).toBe("copying the partitions of z, which this node replaces");
+  world.topology = bootstrapped;
+  expect(world.catchUp.notReadyReason).toBe("");
 });

@@ -13,14 +13,14 @@ describe("covey.v1.Cluster", () => {
   });
   afterEach(() => fixture.stop());
 
-  it("tells the topology with nodes, replicas and proposers", async () => {
+  it("tells the topology with nodes, replicas and leaders", async () => {
     fixture.cluster.topologyView = {
       clusterId: "c1",
       epoch: 7,
       nodes: [nodeView("a", "h:1"), { ...nodeView("b", "h:2"), state: "dead" }],
       partitions: [
-        { replicas: ["a", "b"], proposer: "b" },
-        { replicas: ["b", "a"], proposer: undefined },
+        { replicas: ["a", "b"], leader: "b" },
+        { replicas: ["b", "a"], leader: undefined },
       ],
     };
     const { topology } = await callUnary(fixture.client, clusterService.GetTopology, {});
@@ -32,8 +32,8 @@ describe("covey.v1.Cluster", () => {
         { nodeId: "b", state: NODE_STATE_DEAD },
       ],
       partitions: [
-        { replicaNodeIds: ["a", "b"], proposerNodeId: "b" },
-        { replicaNodeIds: ["b", "a"], proposerNodeId: "" },
+        { replicaNodeIds: ["a", "b"], leaderNodeId: "b" },
+        { replicaNodeIds: ["b", "a"], leaderNodeId: "" },
       ],
     });
   });

@@ -23,12 +23,12 @@ export async function startDatabaseFixture(): Promise<DatabaseFixture> {
     nodes: [nodeView("a", fixture.address)],
     partitions: Array.from({ length: node.partitions.partitionCount }, () => ({
       replicas: ["a"],
-      proposer: "a",
+      leader: "a",
     })),
   };
   // Drop the deadline, because the node has its own clock.
   const execute = ({ operation, input, context: { operationId, retry } }: Execution): Promise<unknown> =>
     node.run(operation, input, { operationId, retry: retry === true });
-  fixture.database.answer = execute;
+  fixture.database.respond = execute;
   return { ...fixture, execute };
 }

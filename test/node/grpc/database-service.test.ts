@@ -57,7 +57,7 @@ describe("covey.v1.Database", () => {
       Projection: { ProjectionType: "KEYS_ONLY" },
       OnDemandThroughput: { MaxReadRequestUnits: 5 },
     };
-    fixture.database.answer = () => ({
+    fixture.database.respond = () => ({
       TableDescription: {
         GlobalSecondaryIndexes: [{ ...index, IndexStatus: "CREATING", Backfilling: false, ItemCount: 3 }],
       },
@@ -91,7 +91,7 @@ describe("covey.v1.Database", () => {
   });
 
   it("turns stream records into typed ones, whose names begin with small letters in JSON", async () => {
-    fixture.database.answer = () => ({
+    fixture.database.respond = () => ({
       Records: [
         {
           eventID: "e1",
@@ -136,7 +136,7 @@ describe("covey.v1.Database", () => {
   });
 
   it("turns the answer into a typed response", async () => {
-    fixture.database.answer = () => ({
+    fixture.database.respond = () => ({
       Items: [{ id: { S: "x" }, list: { L: [{ NULL: true }, { BOOL: false }] } }],
       Count: 1,
       ScannedCount: 2,
@@ -161,7 +161,7 @@ describe("covey.v1.Database", () => {
   });
 
   it("tells an item without attributes from no item", async () => {
-    fixture.database.answer = ({ input }) => (input["ConsistentRead"] === true ? { Item: {} } : {});
+    fixture.database.respond = ({ input }) => (input["ConsistentRead"] === true ? { Item: {} } : {});
     const get = (consistentRead: boolean) =>
       callUnary(fixture.client, databaseMethods.GetItem, { tableName: "t", key, consistentRead });
     expect((await get(true)).item).not.toBeNull();
@@ -185,7 +185,7 @@ describe("covey.v1.Database", () => {
   });
 
   it("ends a failed call with the status of its code, and the error in the metadata", async () => {
-    fixture.database.answer = () => {
+    fixture.database.respond = () => {
       throw new CoveyError("ConditionalCheckFailedException", "no: é", {
         details: { Item: { a: { S: "ü" } } },
       });
@@ -205,7 +205,7 @@ describe("covey.v1.Database", () => {
   });
 
   it("gives an unknown outcome a status that no client repeats by itself", async () => {
-    fixture.database.answer = () => {
+    fixture.database.respond = () => {
       throw new CoveyError("ServiceUnavailable", "lost", { outcome: "unknown" });
     };
     const call = callUnary(fixture.client, databaseMethods.PutItem, { tableName: "t" });
@@ -213,7 +213,7 @@ describe("covey.v1.Database", () => {
   });
 
   it("answers our own mistakes without their details", async () => {
-    fixture.database.answer = () => {
+    fixture.database.respond = () => {
       throw new TypeError("secret");
     };
     const call = callUnary(fixture.client, databaseMethods.PutItem, { tableName: "t" });
@@ -244,7 +244,7 @@ describe("covey.v1.Database", () => {
     fixture = await startFixture({ runner: { requestsInFlightMax: 1 } });
     let release = () => {};
     const held = new Promise<void>((resolve) => (release = resolve));
-    fixture.database.answer = () => held.then(() => ({}));
+    fixture.database.respond = () => held.then(() => ({}));
     const first = callUnary(fixture.client, databaseMethods.PutItem, { tableName: "t" });
     await expect.poll(() => fixture.database.executions.length).toBe(1);
     const second = callUnary(fixture.client, databaseMethods.PutItem, { tableName: "t" });

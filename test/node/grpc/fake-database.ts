@@ -17,7 +17,7 @@ export class FakeDatabase implements Pick<Database, "operations" | "execute"> {
   readonly operations: ReadonlySet<string>;
   readonly executions: Execution[] = [];
   /** Produces the result of `execute`. If it throws, `execute` rejects. */
-  answer: (execution: Execution) => unknown = () => ({});
+  respond: (execution: Execution) => unknown = () => ({});
 
   constructor(operations = Object.keys(databaseMethods)) {
     this.operations = new Set(operations);
@@ -26,7 +26,7 @@ export class FakeDatabase implements Pick<Database, "operations" | "execute"> {
   async execute(operation: string, input: unknown, context: RequestContext): Promise<Uint8Array> {
     const execution = { operation, input: input as Record<string, unknown>, context };
     this.executions.push(execution);
-    return Buffer.from(JSON.stringify(await this.answer(execution)));
+    return Buffer.from(JSON.stringify(await this.respond(execution)));
   }
 }
 

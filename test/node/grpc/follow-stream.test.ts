@@ -13,14 +13,14 @@ it("polls idle shards less often while a principal follows very many", async () 
   vi.spyOn(clock, "monotonicMs").mockReturnValue(0);
   const database = new FakeDatabase();
   const Shards = Array.from({ length: 512 }, (_, i) => ({ ShardId: `s${i}` }));
-  database.answer = ({ operation }) =>
+  database.respond = ({ operation }) =>
     operation === "DescribeStream"
       ? { StreamDescription: { Shards } }
       : { ShardIterator: "i", Records: [], NextShardIterator: "i" };
   const followers = new StreamFollowers({
     runner: runnerFor(database),
     clock,
-    answers: new MemoryShare("answers", 1),
+    responses: new MemoryShare("responses", 1),
   });
   /** Starts a call and resolves to the length of its first pause. */
   const follow = () =>
@@ -44,7 +44,7 @@ it("reads an idle shard only when its partition has changed, or after long", asy
   clock.monotonicMs = () => Date.now();
   const database = new FakeDatabase();
   const iterator = encodeShardIterator({ arn: "a", partition: 7, from: STREAM_START }, 0);
-  database.answer = () => ({
+  database.respond = () => ({
     StreamDescription: { Shards: [{ ShardId: "s" }] },
     ShardIterator: iterator,
     Records: [],
@@ -54,7 +54,7 @@ it("reads an idle shard only when its partition has changed, or after long", asy
   const followers = new StreamFollowers({
     runner: runnerFor(database),
     clock,
-    answers: new MemoryShare("answers", 1),
+    responses: new MemoryShare("responses", 1),
     versionOf: (partition) => versions.get(partition),
   });
   const readsIn = async (ms: number): Promise<number> => {

@@ -17,15 +17,15 @@ import { FakeDatabase, runnerFor } from "./fake-database.js";
 export class FakeClusterView implements ClusterView {
   readonly nodeId: string;
   epoch = 1;
-  proposer: string | undefined;
+  leader: string | undefined;
   topologyView: TopologyView | undefined;
 
   constructor(nodeId = "node-a") {
     this.nodeId = nodeId;
   }
 
-  proposerOf(partition: number): string | undefined {
-    return this.topologyView?.partitions[partition]?.proposer ?? this.proposer;
+  leaderOf(partition: number): string | undefined {
+    return this.topologyView?.partitions[partition]?.leader ?? this.leader;
   }
 
   topology(): TopologyView | undefined {
@@ -77,7 +77,7 @@ export async function startFixture(
     /** Defaults to all operations. */
     operations?: string[];
     /** Defaults to none, as on a node that has no cluster. */
-    gate?: Omit<GrpcGateOptions, "strangers">;
+    gate?: Omit<GrpcGateOptions, "unauthenticated">;
     tls?: GrpcServerOptions["tls"];
     /** Services to add to the standard ones. */
     services?: GrpcServerOptions["services"];
@@ -104,11 +104,11 @@ export async function startFixture(
     host: "127.0.0.1",
     port: 0,
     services: [
-      createDatabaseService({ runner, pipeline, clock, answers: memory.answers }),
+      createDatabaseService({ runner, pipeline, clock, responses: memory.responses }),
       createClusterService(cluster),
       ...(options.services ?? []),
     ],
-    gate: options.gate && gateInterceptor({ ...options.gate, strangers: intake.strangers }),
+    gate: options.gate && gateInterceptor({ ...options.gate, unauthenticated: intake.unauthenticated }),
     tls: options.tls,
     intake,
     clock,

@@ -13,13 +13,13 @@ const RESOURCE_EXHAUSTED = "8";
 const UNIMPLEMENTED = "12";
 
 let fixture: Fixture;
-const endings: (() => void)[] = [];
+const cleanups: (() => void)[] = [];
 
 afterEach(async () => {
-  for (const end of endings.splice(0)) end();
+  for (const end of cleanups.splice(0)) end();
   await fixture.stop();
   expect(fixture.memory.messages.bytes).toBe(0);
-  expect(fixture.memory.answers.bytes).toBe(0);
+  expect(fixture.memory.responses.bytes).toBe(0);
 });
 
 /** Opens a stream. `ended` resolves to its final status or to how it was reset. */
@@ -29,7 +29,7 @@ function open(
 ): { readonly stream: ClientHttp2Stream; readonly ended: Promise<string> } {
   const session = connect(`http://${fixture.address}`);
   session.on("error", () => undefined);
-  endings.push(() => session.destroy());
+  cleanups.push(() => session.destroy());
   const stream = session.request({
     ":method": "POST",
     ":path": path,
@@ -123,13 +123,13 @@ it("a pipeline whose messages arrive in time goes on, wherever their bytes are c
 
 it("an answer that is not taken in time is given up", async () => {
   fixture = await startFixture({ intake: { sendTimeoutMs: 100 } });
-  fixture.database.answer = () => ({ Item: { text: { S: "x".repeat(8 * 1024 * 1024) } } });
+  fixture.database.respond = () => ({ Item: { text: { S: "x".repeat(8 * 1024 * 1024) } } });
   const { stream } = open("/covey.v1.Database/GetItem");
   const closed = new Promise((resolve) => stream.once("close", resolve));
   stream.pause();
   stream.end(begun(0, 0));
-  await expect.poll(() => fixture.memory.answers.bytes).toBeGreaterThan(8 * 1024 * 1024);
-  await expect.poll(() => fixture.memory.answers.bytes).toBe(0);
+  await expect.poll(() => fixture.memory.responses.bytes).toBeGreaterThan(8 * 1024 * 1024);
+  await expect.poll(() => fixture.memory.responses.bytes).toBe(0);
   stream.resume();
   await closed;
 });
@@ -142,7 +142,7 @@ it("connections without a call make room for newcomers, oldest first", async () 
     const session = connect(`http://${fixture.address}`);
     session.on("error", () => undefined);
     session.once("close", () => closed.push(i));
-    endings.push(() => session.destroy());
+    cleanups.push(() => session.destroy());
     await new Promise((resolve) => session.once("remoteSettings", resolve));
   }
   await expect.poll(() => closed).toEqual([0, 1, 2, 3, 4]);

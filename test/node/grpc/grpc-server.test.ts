@@ -37,7 +37,7 @@ describe("the gRPC server", () => {
     fixture = await startFixture();
     let release = () => {};
     const held = new Promise<void>((resolve) => (release = resolve));
-    fixture.database.answer = () => held.then(() => ({ TableNames: ["a"] }));
+    fixture.database.respond = () => held.then(() => ({ TableNames: ["a"] }));
     const call = callUnary(fixture.client, databaseMethods.ListTables, {});
     await expect.poll(() => fixture.database.executions.length).toBe(1);
     const stopped = fixture.server.stop();
@@ -48,7 +48,7 @@ describe("the gRPC server", () => {
 
   it("cuts what does not finish within its grace", async () => {
     fixture = await startFixture({ shutdownGraceMs: 50 });
-    fixture.database.answer = () => new Promise(() => {});
+    fixture.database.respond = () => new Promise(() => {});
     const call = callUnary(fixture.client, databaseMethods.ListTables, {}).catch((error: unknown) => error);
     const stream = openPipeline(fixture.client);
     const cut = new Promise((resolve) => stream.on("error", resolve));

@@ -12,10 +12,10 @@ import { CLUSTER, linked, numbered, PeerNode, until } from "../peer/peer-node.js
 const SHARE_BYTES = 1024 * 1024;
 
 let memory: MemoryShare;
-const endings: (() => unknown)[] = [];
+const cleanups: (() => unknown)[] = [];
 
 afterEach(async () => {
-  for (const end of endings.splice(0).reverse()) await end();
+  for (const end of cleanups.splice(0).reverse()) await end();
   expect(memory.bytes).toBe(0);
 });
 
@@ -36,7 +36,7 @@ async function startNode(
       isMember: (remote) => members.has(transport.peerFrom(remote) ?? ""),
     });
   const node = await PeerNode.start(nodeId, { intake });
-  endings.push(() => node.stop());
+  cleanups.push(() => node.stop());
   return node;
 }
 
@@ -49,7 +49,7 @@ function framed(message: Buffer, lengthBytes = message.length): Buffer {
 function openExchange(node: PeerNode): ClientHttp2Stream {
   const session = connect(`http://${node.address}`);
   session.on("error", () => undefined);
-  endings.push(() => session.destroy());
+  cleanups.push(() => session.destroy());
   const stream = session.request({
     ":method": "POST",
     ":path": "/covey.peer.v1.Peer/Exchange",
@@ -76,7 +76,7 @@ function greet(node: PeerNode, nodeId: string): ClientHttp2Stream {
     capabilities: [],
     certificate: new Uint8Array(0),
     startId: "s",
-    startEdition: 1,
+    startGeneration: 1,
   };
   frame.hello(signHello(hello, undefined));
   stream.write(framed(frame.take()));
@@ -99,7 +99,7 @@ it("unfinished frames of a newcomer count as held, and are refused when they do 
 it("frames of a member are taken however full the memory is", async () => {
   const node = await startNode("b", new Set(["a"]));
   const member = await PeerNode.start("a");
-  endings.push(() => member.stop());
+  cleanups.push(() => member.stop());
   node.setPeers([member]);
   member.setPeers([node]);
   await linked(member, node);
@@ -113,7 +113,7 @@ it("frames of a member are taken however full the memory is", async () => {
 it("a newcomer's connection makes room where there is no other, a member's never", async () => {
   const node = await startNode("z", new Set(["a"]), 2);
   const member = await PeerNode.start("a");
-  endings.push(() => member.stop());
+  cleanups.push(() => member.stop());
   const peers = [member.nodeId, "c"].map((nodeId) => [nodeId, { address: "127.0.0.1:1" }] as const);
   node.transport.setPeers(new Map(peers));
   member.setPeers([node]);
@@ -123,7 +123,7 @@ it("a newcomer's connection makes room where there is no other, a member's never
   for (let i = 0; i < 3; i++) {
     const session = connect(`http://${node.address}`);
     session.on("error", () => undefined);
-    endings.push(() => session.destroy());
+    cleanups.push(() => session.destroy());
     await new Promise((resolve) => session.once("remoteSettings", resolve));
   }
   await until(() => newcomer.closed);

@@ -20,7 +20,7 @@ describe("Database.Pipeline", () => {
   it("answers the calls of a frame that are ready together in one frame", async () => {
     fixture = await startFixture();
     fixture.cluster.epoch = 7;
-    fixture.database.answer = ({ input }) => ({ Item: input["Key"] });
+    fixture.database.respond = ({ input }) => ({ Item: input["Key"] });
     const stream = openPipeline(fixture.client);
     const frames = collectFrames(stream, 50);
     stream.write({ calls: Array.from({ length: 50 }, (_, i) => call(i, { Key: { k: { S: `${i}` } } })) });
@@ -64,7 +64,7 @@ describe("Database.Pipeline", () => {
 
   it("carries code, message, outcome and details of an error, and goes on with the other calls", async () => {
     fixture = await startFixture();
-    fixture.database.answer = ({ input }) => {
+    fixture.database.respond = ({ input }) => {
       if (input["fail"] === "condition") {
         throw new CoveyError("ConditionalCheckFailedException", "no", {
           details: { Item: { k: { S: "é" } } },
@@ -112,7 +112,7 @@ describe("Database.Pipeline", () => {
     fixture = await startFixture({ callsInFlightMax: 2 });
     let release = () => {};
     const held = new Promise<void>((resolve) => (release = resolve));
-    fixture.database.answer = () => held.then(() => ({}));
+    fixture.database.respond = () => held.then(() => ({}));
     const stream = openPipeline(fixture.client);
     const refused = collectFrames(stream, 1);
     stream.write({ calls: [call(1), call(2), call(3)] });
@@ -144,25 +144,25 @@ describe("Database.Pipeline", () => {
     }
   });
 
-  it("names the proposer to a client that took this node for it", async () => {
+  it("names the leader to a client that took this node for it", async () => {
     fixture = await startFixture();
     const stream = openPipeline(fixture.client);
     const ask = async (more: covey.v1.Call.$Properties) => {
       const frames = collectFrames(stream, 1);
       stream.write({ calls: [call(1, {}, more)] });
-      return (await frames)[0]!.replies![0]!.proposerNodeId;
+      return (await frames)[0]!.replies![0]!.leaderNodeId;
     };
-    fixture.cluster.proposer = "node-b";
-    expect(await ask({ proposerOfPartition: 0 })).toBe("node-b");
+    fixture.cluster.leader = "node-b";
+    expect(await ask({ leaderOfPartition: 0 })).toBe("node-b");
     expect(await ask({})).toBe("");
-    fixture.cluster.proposer = "node-a";
-    expect(await ask({ proposerOfPartition: 0 })).toBe("");
+    fixture.cluster.leader = "node-a";
+    expect(await ask({ leaderOfPartition: 0 })).toBe("");
     stream.end();
   });
 
   it("splits replies that together are too large for one frame", async () => {
     fixture = await startFixture();
-    fixture.database.answer = () => ({ Item: "x".repeat(300_000) });
+    fixture.database.respond = () => ({ Item: "x".repeat(300_000) });
     const stream = openPipeline(fixture.client);
     const frames = collectFrames(stream, 10);
     stream.write({ calls: Array.from({ length: 10 }, (_, i) => call(i)) });
@@ -172,7 +172,7 @@ describe("Database.Pipeline", () => {
 
   it("delivers everything to a client that reads late", async () => {
     fixture = await startFixture();
-    fixture.database.answer = () => ({ Item: "x".repeat(200_000) });
+    fixture.database.respond = () => ({ Item: "x".repeat(200_000) });
     const stream = openPipeline(fixture.client);
     stream.pause();
     for (let i = 0; i < 100; i++) stream.write({ calls: [call(i)] });
@@ -200,7 +200,7 @@ describe("Database.Pipeline", () => {
     const held = new Promise<void>((resolve) => (release = resolve));
     let began = () => {};
     const begun = new Promise<void>((resolve) => (began = resolve));
-    fixture.database.answer = () => {
+    fixture.database.respond = () => {
       began();
       return held.then(() => ({}));
     };
@@ -213,9 +213,9 @@ describe("Database.Pipeline", () => {
     stream.write({ calls: [call(2)] });
     const [reply] = (await refused)[0]!.replies!;
     expect(reply).toMatchObject({ id: 2, error: { code: "ServiceUnavailable", outcome: OUTCOME_NONE } });
-    const answered = collectFrames(stream, 1);
+    const responded = collectFrames(stream, 1);
     release();
-    expect((await answered)[0]!.replies![0]).toMatchObject({ id: 1 });
+    expect((await responded)[0]!.replies![0]).toMatchObject({ id: 1 });
     await ended;
     stream.end();
     fixture.client.close();

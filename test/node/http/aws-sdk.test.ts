@@ -23,15 +23,15 @@ afterEach(async () => {
 const get = new GetItemCommand({ TableName: "chat", Key: { chat_id: { S: "1" } } });
 
 it("a stock SDK reads an answer and its request id", async () => {
-  endpoint.database.answer = () => ({ Item: { text: { S: "naïve ☃" } } });
-  const answer = await client.send(get);
-  expect(answer.Item).toEqual({ text: { S: "naïve ☃" } });
-  expect(answer.$metadata.requestId).toMatch(/^[0-9A-Z]{52}$/);
+  endpoint.database.respond = () => ({ Item: { text: { S: "naïve ☃" } } });
+  const response = await client.send(get);
+  expect(response.Item).toEqual({ text: { S: "naïve ☃" } });
+  expect(response.$metadata.requestId).toMatch(/^[0-9A-Z]{52}$/);
 });
 
 it("a stock SDK throws its own class for an error, with its message and members", async () => {
   const Item = { text: { S: "old" } };
-  endpoint.database.answer = () => {
+  endpoint.database.respond = () => {
     throw new CoveyError("ConditionalCheckFailedException", "The conditional request failed", {
       details: { Item },
     });
@@ -46,7 +46,7 @@ it("a stock SDK throws its own class for an error, with its message and members"
 });
 
 it("a stock SDK repeats what it may, as the same operation", async () => {
-  endpoint.database.answer = () => {
+  endpoint.database.respond = () => {
     if (endpoint.database.calls.length === 1) throw new CoveyError("ServiceUnavailable", "no majority");
     return {};
   };

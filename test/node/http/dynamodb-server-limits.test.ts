@@ -38,9 +38,9 @@ describe.each(WAYS)("by %s", (way) => {
     it("a declared length far over the limit is refused before the body comes", async () => {
       const socket = connect(endpoint.port, "127.0.0.1");
       socket.write("POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 999999999\r\n\r\n");
-      const [answer] = (await once(socket, "data")) as [Buffer];
-      expect(answer.toString()).toMatch(/^HTTP\/1.1 413 /);
-      expect(answer.toString()).toMatch(/Connection: close/);
+      const [response] = (await once(socket, "data")) as [Buffer];
+      expect(response.toString()).toMatch(/^HTTP\/1.1 413 /);
+      expect(response.toString()).toMatch(/Connection: close/);
       await once(socket, "close");
     });
 
@@ -65,8 +65,8 @@ describe.each(WAYS)("by %s", (way) => {
       }).start();
       const socket = connect(strict.port, "127.0.0.1");
       socket.write("POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 10\r\n\r\n1");
-      const [answer] = (await once(socket, "data")) as [Buffer];
-      expect(answer.toString()).toMatch(/^HTTP\/1.1 408 /);
+      const [response] = (await once(socket, "data")) as [Buffer];
+      expect(response.toString()).toMatch(/^HTTP\/1.1 408 /);
       await strict.stop();
     });
 
@@ -85,7 +85,7 @@ describe.each(WAYS)("by %s", (way) => {
       const strict = await new Endpoint({ way, limits: { requestsInFlightMax: 1 } }).start();
       let finish: () => void = () => undefined;
       const held = new Promise<void>((resolve) => {
-        strict.database.answer = () => {
+        strict.database.respond = () => {
           resolve();
           return new Promise<object>((done) => (finish = () => done({})));
         };
@@ -136,25 +136,25 @@ describe.each(WAYS)("by %s", (way) => {
 
     it("a client that does not take an answer in time is cut off, and the answer is no longer held", async () => {
       const strict = await new Endpoint({ way, limits: { httpSendTimeoutMs: 100 } }).start();
-      strict.database.answer = () => ({ text: "x".repeat(16 * 1024 * 1024) });
+      strict.database.respond = () => ({ text: "x".repeat(16 * 1024 * 1024) });
       const socket = connect(strict.port, "127.0.0.1");
       socket.pause();
       const connection = way === "fast path" ? "keep-alive" : "close";
       socket.write(rawRequest("{}", { connection }));
-      await expect.poll(() => strict.memory.answers.bytes).toBeGreaterThan(0);
-      await expect.poll(() => strict.memory.answers.bytes).toBe(0);
-      await expect.poll(() => strict.figure("covey_http_connections")).toBe(0);
+      await expect.poll(() => strict.memory.responses.bytes).toBeGreaterThan(0);
+      await expect.poll(() => strict.memory.responses.bytes).toBe(0);
+      await expect.poll(() => strict.stat("covey_http_connections")).toBe(0);
       socket.destroy();
       await strict.stop();
     });
 
     it("a read whose answer finds no room is throttled, and a write's answer always leaves", async () => {
       const strict = await new Endpoint({ way, memoryBytesMax: 160_000 }).start();
-      strict.database.answer = () => ({ text: "x".repeat(30_000) });
+      strict.database.respond = () => ({ text: "x".repeat(30_000) });
       const throttled = "com.amazon.coral.availability#ThrottlingException";
-      expectError(await strict.call("GetItem", {}), 400, throttled, /limit: memory for answers/);
+      expectError(await strict.call("GetItem", {}), 400, throttled, /limit: memory for responses/);
       expect((await strict.call("PutItem", {})).status).toBe(200);
-      await expect.poll(() => strict.memory.answers.bytes).toBe(0);
+      await expect.poll(() => strict.memory.responses.bytes).toBe(0);
       await strict.stop();
     });
 
@@ -174,7 +174,7 @@ describe.each(WAYS)("by %s", (way) => {
     it("a client that goes away before its answer harms nobody", async () => {
       let finish: () => void = () => undefined;
       const asked = new Promise<void>((resolve) => {
-        endpoint.database.answer = () => {
+        endpoint.database.respond = () => {
           resolve();
           return new Promise<object>((done) => (finish = () => done({})));
         };
@@ -186,7 +186,7 @@ describe.each(WAYS)("by %s", (way) => {
       socket.destroy();
       await expect.poll(() => endpoint.metrics.registry.metrics()).toMatch(/^covey_http_connections 0$/m);
       finish();
-      endpoint.database.answer = () => ({});
+      endpoint.database.respond = () => ({});
       expect((await endpoint.call("GetItem", {})).status).toBe(200);
     });
   });

@@ -146,7 +146,7 @@ describe.each(WAYS)("by %s", (way) => {
       ["ServiceUnavailable", 503, dynamoDb, "message"],
       ["InternalServerError", 500, dynamoDb, "message"],
     ])("%s is HTTP %d with the prefix %s", async (code, status, prefix, member) => {
-      endpoint.database.answer = () => {
+      endpoint.database.respond = () => {
         throw new CoveyError(code, "what went wrong");
       };
       expectError(await endpoint.call("GetItem", {}), status, prefix + code, "what went wrong", member);
@@ -154,14 +154,14 @@ describe.each(WAYS)("by %s", (way) => {
 
     it("carry their further members", async () => {
       const Item = { id: { S: "1" } };
-      endpoint.database.answer = () => {
+      endpoint.database.respond = () => {
         throw new CoveyError("ConditionalCheckFailedException", "no", { details: { Item } });
       };
       expect(JSON.parse((await endpoint.call("PutItem", {})).text).Item).toEqual(Item);
     });
 
     it("that are bugs stay in the log, and the client gets the request id", async () => {
-      endpoint.database.answer = () => {
+      endpoint.database.respond = () => {
         throw new Error("secret detail");
       };
       const reply = await endpoint.call("PutItem", {});

@@ -32,7 +32,7 @@ describe.each(WAYS)("by %s", (way) => {
     });
 
     it("is answered with the database's bytes, their CRC32 and a request id of its own", async () => {
-      endpoint.database.answer = () => ({ Item: { text: { S: "naïve ☃ 😀" } } });
+      endpoint.database.respond = () => ({ Item: { text: { S: "naïve ☃ 😀" } } });
       const replies = [await endpoint.call("GetItem", {}), await endpoint.call("GetItem", {})];
       for (const reply of replies) {
         expect(reply.status).toBe(200);
@@ -66,7 +66,7 @@ describe.each(WAYS)("by %s", (way) => {
 
     it("may be longer than one packet, in both directions", async () => {
       const text = "é".repeat(20_000);
-      endpoint.database.answer = ({ input }) => input;
+      endpoint.database.respond = ({ input }) => input;
       const reply = await endpoint.call("PutItem", { text });
       expect(JSON.parse(reply.text)).toEqual({ text });
     });
@@ -76,10 +76,10 @@ describe.each(WAYS)("by %s", (way) => {
       ["application/x-amz-json-1.1", "application/x-amz-json-1.1"],
       ["application/json", "application/json"],
       ["Application/X-Amz-Json-1.0; charset=utf-8", "application/x-amz-json-1.0"],
-    ])("of type %s is answered with type %s", async (asked, answered) => {
+    ])("of type %s is answered with type %s", async (asked, responded) => {
       const reply = await endpoint.call("GetItem", {}, { "content-type": asked });
       expect(reply.status).toBe(200);
-      expect(reply.headers["content-type"]).toBe(answered);
+      expect(reply.headers["content-type"]).toBe(responded);
     });
 
     it("finds the operations of streams under their own prefix", async () => {
@@ -106,7 +106,7 @@ describe.each(WAYS)("by %s", (way) => {
     ])(
       "packs a long answer by %s when the client takes it, with the CRC32 of what is sent",
       async (coding, unpack) => {
-        endpoint.database.answer = () => long;
+        endpoint.database.respond = () => long;
         const reply = await endpoint.call("GetItem", {}, { "accept-encoding": coding });
         expect(reply.headers["content-encoding"]).toBe(coding);
         expect(reply.headers["x-amz-crc32"]).toBe(String(crc32(reply.body)));
@@ -115,7 +115,7 @@ describe.each(WAYS)("by %s", (way) => {
     );
 
     it("takes several Accept-Encoding headers for one list", async () => {
-      endpoint.database.answer = () => long;
+      endpoint.database.respond = () => long;
       const headers = {
         ...signedRequest("GetItem"),
         "accept-encoding": ["identity", "deflate;q=0.5", "gzip"],
@@ -125,7 +125,7 @@ describe.each(WAYS)("by %s", (way) => {
     });
 
     it.each(["identity", "gzip;q=0", "br"])("leaves a long answer as it is for %s", async (accepted) => {
-      endpoint.database.answer = () => long;
+      endpoint.database.respond = () => long;
       const reply = await endpoint.call("GetItem", {}, { "accept-encoding": accepted });
       expect(reply.headers["content-encoding"]).toBeUndefined();
       expect(JSON.parse(reply.text)).toEqual(long);
@@ -213,7 +213,7 @@ describe.each(WAYS)("by %s", (way) => {
     });
   });
 
-  describe("figures", () => {
+  describe("stats", () => {
     it("count requests and errors by operation", async () => {
       await endpoint.call("GetItem", {});
       await endpoint.call("PutItem", "{");
@@ -251,7 +251,7 @@ describe.each(WAYS)("by %s", (way) => {
       const stopping = await new Endpoint({ way }).start();
       let finish: () => void = () => undefined;
       const asked = new Promise<void>((resolve) => {
-        stopping.database.answer = () => {
+        stopping.database.respond = () => {
           resolve();
           return new Promise<object>((done) => (finish = () => done({ done: true })));
         };
@@ -276,7 +276,7 @@ describe.each(WAYS)("by %s", (way) => {
     it("a stop does not wait for ever for a request that never ends", async () => {
       const stopping = await new Endpoint({ way, limits: { shutdownGraceMs: 20 } }).start();
       const asked = new Promise<void>((resolve) => {
-        stopping.database.answer = () => {
+        stopping.database.respond = () => {
           resolve();
           return new Promise<never>(() => undefined);
         };

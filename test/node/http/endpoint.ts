@@ -45,7 +45,7 @@ export interface Call {
   readonly context: RequestContext;
 }
 
-/** Responds to every operation with the result of `answer`, and records the calls. */
+/** Responds to every operation with the result of `respond`, and records the calls. */
 export class ScriptedDatabase implements Pick<Database, "operations" | "execute"> {
   readonly operations = new Set([
     "GetItem",
@@ -58,12 +58,12 @@ export class ScriptedDatabase implements Pick<Database, "operations" | "execute"
     "ExecuteTransaction",
   ]);
   readonly calls: Call[] = [];
-  answer: (call: Call) => unknown = () => ({});
+  respond: (call: Call) => unknown = () => ({});
 
   async execute(operation: string, input: unknown, context: RequestContext): Promise<Uint8Array> {
     const call = { operation, input, context };
     this.calls.push(call);
-    return Buffer.from(JSON.stringify(await this.answer(call)));
+    return Buffer.from(JSON.stringify(await this.respond(call)));
   }
 }
 
@@ -130,14 +130,14 @@ export class Endpoint {
   }
 
   /** Returns the value of an unlabeled metric. */
-  async figure(name: string): Promise<number> {
+  async stat(name: string): Promise<number> {
     const metric = await this.metrics.registry.getSingleMetric(name)!.get();
     return metric.values[0]!.value;
   }
 
   /** Returns the number of connections handed over to `node:http`. */
   handedOver(): Promise<number> {
-    return this.figure("covey_http_connections_handed_over_total");
+    return this.stat("covey_http_connections_handed_over_total");
   }
 
   /** Sends one request on a new connection. */

@@ -19,7 +19,7 @@ import { TableName } from "./fuzz-samples.js";
 const RUNS = 150;
 /** Number of concurrent requests. */
 const ABREAST = 8;
-const ANSWER_TIMEOUT_MS = 60_000;
+const RESPONSE_TIMEOUT_MS = 60_000;
 
 const request = fc.record({
   way: fc.constantFrom(...WAYS),
@@ -80,7 +80,7 @@ describe("fuzzing the DynamoDB endpoint", () => {
     expect((await endpoint.send({ method: "GET" })).status).toBe(200);
 
   it("answers every request, and none as a failure of its own", async () => {
-    const answered = { ok: 0, refused: 0 };
+    const responded = { ok: 0, refused: 0 };
     let sent = 0;
     await fc.assert(
       fc.asyncProperty(fc.array(request, { minLength: ABREAST, maxLength: ABREAST }), async (requests) => {
@@ -90,15 +90,15 @@ describe("fuzzing the DynamoDB endpoint", () => {
           // DynamoDB also returns status 500 for a body that it cannot decompress.
           const isBroken = /is not valid gzip/.test(reply.text) && requests[i]!.gzip !== "no";
           expect([200, 400, 404, 413, 417, ...(isBroken ? [500] : [])], reply.text).toContain(reply.status);
-          answered[reply.status === 200 ? "ok" : "refused"]++;
+          responded[reply.status === 200 ? "ok" : "refused"]++;
         }
         expect(endpoint.logLines).toEqual([]);
       }),
       runsFor(60_000, RUNS),
     );
     await isAlive();
-    expect(answered.ok).toBeGreaterThan(20);
-    expect(answered.refused).toBeGreaterThan(20);
+    expect(responded.ok).toBeGreaterThan(20);
+    expect(responded.refused).toBeGreaterThan(20);
     const handedOver = await endpoint.handedOver();
     expect(handedOver).toBeGreaterThan(sent / 4);
     expect(sent - handedOver).toBeGreaterThan(sent / 10);
@@ -131,8 +131,9 @@ describe("fuzzing the DynamoDB endpoint", () => {
     );
     await fc.assert(
       fc.asyncProperty(fc.array(raw, { maxLength: ABREAST }), async (texts) => {
-        const answers = await Promise.all(texts.map((text) => exchange(endpoint.port, text)));
-        for (const answer of answers) expect(answer).not.toMatch(/^HTTP\/1.1 5(?![^]*is not valid gzip)/);
+        const responses = await Promise.all(texts.map((text) => exchange(endpoint.port, text)));
+        for (const response of responses)
+          expect(response).not.toMatch(/^HTTP\/1.1 5(?![^]*is not valid gzip)/);
         expect(endpoint.logLines).toEqual([]);
       }),
       runsFor(30_000, RUNS),
@@ -166,7 +167,7 @@ async function send(endpoint: Endpoint, one: Request): Promise<Reply> {
   };
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error("no answer")), ANSWER_TIMEOUT_MS);
+    timer = setTimeout(() => reject(new Error("no answer")), RESPONSE_TIMEOUT_MS);
   });
   const bytes = one.gzip === "cut" ? packed.subarray(0, packed.length - 5) : packed;
   const { method, path, way } = one;
@@ -198,11 +199,11 @@ function headOf(operation: string): Record<string, string> {
 /** Sends raw text, half-closes the connection, and resolves to the response. */
 function exchange(port: number, text: string): Promise<string> {
   return new Promise((resolve) => {
-    let answer = "";
+    let response = "";
     const socket = connect(port, "127.0.0.1", () => socket.end(Buffer.from(text, "latin1")));
-    socket.on("data", (chunk) => (answer += chunk.toString("latin1")));
+    socket.on("data", (chunk) => (response += chunk.toString("latin1")));
     // A reset counts as a valid response.
     socket.on("error", () => undefined);
-    socket.on("close", () => resolve(answer));
+    socket.on("close", () => resolve(response));
   });
 }

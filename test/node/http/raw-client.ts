@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { signedRequest } from "./endpoint.js";
 
-export interface RawAnswer {
+export interface RawResponse {
   readonly status: number;
   /** Status line and headers. */
   readonly head: string;
@@ -79,10 +79,10 @@ export class RawClient {
   }
 
   /** Returns the next response. Rejects if the connection closes before it is complete. */
-  async answer(): Promise<RawAnswer> {
+  async respond(): Promise<RawResponse> {
     for (;;) {
-      const answer = this.#take();
-      if (answer !== undefined) return answer;
+      const response = this.#take();
+      if (response !== undefined) return response;
       if (this.#isClosed) throw new Error(`the connection was closed after ${JSON.stringify(this.unread())}`);
       await new Promise<void>((resolve) => (this.#heard = resolve));
     }
@@ -93,7 +93,7 @@ export class RawClient {
     return Buffer.concat(this.#received).toString("latin1");
   }
 
-  #take(): RawAnswer | undefined {
+  #take(): RawResponse | undefined {
     const bytes = this.#received.length === 1 ? this.#received[0]! : Buffer.concat(this.#received);
     this.#received = bytes.length > 0 ? [bytes] : [];
     const headEnd = bytes.indexOf("\r\n\r\n");

@@ -17,7 +17,7 @@ it.each([
   onTestFinished(() => endpoint.stop());
   const client = await RawClient.connect(endpoint.port);
   client.write(rawRequest("{}", { [name]: "localhost", [name.toUpperCase()]: "localhost" }));
-  expect((await client.answer()).status).toBe(400);
+  expect((await client.respond()).status).toBe(400);
   expect(endpoint.database.calls).toEqual([]);
 });
 
@@ -33,7 +33,7 @@ it.each([0, 1_100, 2_100])(
     ] as const) {
       const client = await RawClient.connect(port);
       client.write(request.replace("\r\n\r\n", `\r\n${"a: b\r\n".repeat(count)}Host: b\r\n\r\n`));
-      expect((await client.answer()).status).toBe(400);
+      expect((await client.respond()).status).toBe(400);
     }
   },
 );

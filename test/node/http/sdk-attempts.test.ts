@@ -88,7 +88,7 @@ describe("a request beyond the limit of those in flight", () => {
 
   it("reaches the database as a first attempt once there is room", async () => {
     const endpoint = await new Endpoint().start();
-    endpoint.database.answer = () => {
+    endpoint.database.respond = () => {
       throw throttled("an index");
     };
     for (const attempt of [1, 2])

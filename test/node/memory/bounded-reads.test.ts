@@ -7,7 +7,7 @@ const MEBIBYTE = 1024 * 1024;
 
 let clock: ManualClock;
 let memory: MemoryShare;
-let answers: MemoryShare;
+let results: MemoryShare;
 let reads: BoundedReads;
 /** Reads in progress, in start order. */
 let begun: { readonly operation: string; readonly finish: () => void }[];
@@ -15,11 +15,15 @@ let begun: { readonly operation: string; readonly finish: () => void }[];
 beforeEach(() => {
   clock = new ManualClock();
   memory = new MemoryShare("reads", 4 * MEBIBYTE);
-  answers = new MemoryShare("answers", 4 * MEBIBYTE);
+  results = new MemoryShare("responses", 4 * MEBIBYTE);
   begun = [];
   const execute = (operation: string): Promise<Uint8Array> =>
     new Promise((resolve) => begun.push({ operation, finish: () => resolve(Buffer.from(operation)) }));
-  reads = new BoundedReads({ operations: new Set(["Query"]), execute }, { reads: memory, answers }, clock);
+  reads = new BoundedReads(
+    { operations: new Set(["Query"]), execute },
+    { reads: memory, responses: results },
+    clock,
+  );
 });
 
 async function settle(): Promise<void> {
@@ -94,8 +98,8 @@ it.each<[string, object, number]>([
 });
 
 it.each(RETURNING_WRITES)("does not start a %s whose response would not fit", async (operation, input) => {
-  answers.add(answers.bytesMax);
-  await expect(reads.execute(operation, input, {})).rejects.toThrow(/limit: memory for answers/);
+  results.add(results.bytesMax);
+  await expect(reads.execute(operation, input, {})).rejects.toThrow(/limit: memory for responses/);
   expect(begun).toEqual([]);
   expect(memory.bytes).toBe(0);
 });

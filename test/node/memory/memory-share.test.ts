@@ -20,10 +20,10 @@ it("an account has a metric for each share, and the shares are the whole", async
   const registry = new Registry();
   const account = new MemoryAccount(8_000);
   account.register(registry);
-  account.answers.take(100);
+  account.responses.take(100);
   const { values } = await registry.getSingleMetric("covey_memory_held_bytes_max")!.get();
   expect(values.reduce((sum, { value }) => sum + value, 0)).toBe(8_000);
-  expect(await registry.metrics()).toMatch(/^covey_memory_held_bytes\{share="answers"\} 100$/m);
+  expect(await registry.metrics()).toMatch(/^covey_memory_held_bytes\{share="responses"\} 100$/m);
 });
 
 it("takes large pieces if it has no limit", () => {

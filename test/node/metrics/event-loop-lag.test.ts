@@ -9,8 +9,8 @@ it("tells how long the event loop was blocked, once", async () => {
     expect(text.match(/^nodejs_eventloop_lag\w* /gm)).toHaveLength(8);
     return Number(/^nodejs_eventloop_lag_max_seconds (\S+)$/m.exec(text)![1]);
   };
-  const looks = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 300));
-  await looks();
+  const polls = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 300));
+  await polls();
   await maxSeconds();
   // Start blocking just after a sample, the worst case for detecting a pause.
   await new Promise((resolve) =>
@@ -18,7 +18,7 @@ it("tells how long the event loop was blocked, once", async () => {
   );
   const endMs = performance.now() + 800;
   while (performance.now() < endMs);
-  await looks();
+  await polls();
   const blocked = await maxSeconds();
   // The monitor samples at least every 250 ms, so a sample was due in the first 250 ms of the pause.
   expect(blocked).toBeGreaterThanOrEqual(0.54);

@@ -10,9 +10,9 @@ it("tells that the disk is silent without waiting for it", async () => {
   registerStorageMetrics(registry, {
     dataDirectory: tmpdir(),
     store: {
-      cacheFigures: undefined,
+      cacheStats: undefined,
       syncs: new LatencyHistogram(),
-      figures: () => (silentMs > 0 ? new Promise(() => undefined) : Promise.resolve(undefined)),
+      stats: () => (silentMs > 0 ? new Promise(() => undefined) : Promise.resolve(undefined)),
     },
     silentMs: () => silentMs,
   });

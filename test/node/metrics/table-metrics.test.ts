@@ -17,7 +17,7 @@ describe("metrics by table", () => {
   });
 
   /** Returns a metric's values, keyed by labels. */
-  async function figures(name: string): Promise<Record<string, number>> {
+  async function stats(name: string): Promise<Record<string, number>> {
     const lines = (await registry.metrics()).split("\n").filter((line) => line.startsWith(`${name}{`));
     return Object.fromEntries(
       lines.map((line) => [line.slice(name.length, line.lastIndexOf(" ")), Number(line.split(" ").at(-1))]),
@@ -42,22 +42,22 @@ describe("metrics by table", () => {
     await node.run("GetItem", { TableName: "chat", Key: { id: { S: "a" } }, ConsistentRead: true });
     await node.run("BatchGetItem", { RequestItems: { chat: { Keys: [{ id: { S: "a" } }] } } });
 
-    expect(await figures("covey_table_request_duration_seconds_count")).toEqual({
+    expect(await stats("covey_table_request_duration_seconds_count")).toEqual({
       '{table="chat",operation="CreateTable"}': 1,
       '{table="chat",operation="PutItem"}': 3,
       '{table="chat",operation="GetItem"}': 1,
       '{table="chat",operation="BatchGetItem"}': 1,
     });
-    expect(await figures("covey_table_request_errors_total")).toEqual({
+    expect(await stats("covey_table_request_errors_total")).toEqual({
       '{table="chat",operation="PutItem",code="ConditionalCheckFailedException"}': 1,
     });
-    expect(await figures("covey_consumed_write_units_total")).toEqual({ '{table="chat"}': 4 });
-    expect(await figures("covey_consumed_read_units_total")).toEqual({ '{table="chat"}': 1.5 });
+    expect(await stats("covey_consumed_write_units_total")).toEqual({ '{table="chat"}': 4 });
+    expect(await stats("covey_consumed_read_units_total")).toEqual({ '{table="chat"}': 1.5 });
   });
 
   it("add up the tables beyond a bound, until others were idle for an hour", async () => {
     for (let i = 0; i < 150; i++) metrics.wrote(`table-${i}`, 1);
-    const before = await figures("covey_consumed_write_units_total");
+    const before = await stats("covey_consumed_write_units_total");
     expect(Object.keys(before)).toHaveLength(101);
     expect(before['{table="(other)"}']).toBe(50);
 
@@ -65,7 +65,7 @@ describe("metrics by table", () => {
     metrics.wrote("table-0", 1);
     await registry.metrics();
     metrics.wrote("table-149", 1);
-    const after = await figures("covey_consumed_write_units_total");
+    const after = await stats("covey_consumed_write_units_total");
     expect(after['{table="table-0"}']).toBe(2);
     expect(after['{table="table-149"}']).toBe(1);
   });

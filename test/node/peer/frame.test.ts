@@ -14,7 +14,7 @@ import {
   type RecordSchema,
   type Schema,
 } from "../../../node/peer/record-schemas.js";
-import { RememberedStrings } from "../../../node/peer/remembered-strings.js";
+import { StringCache } from "../../../node/peer/string-cache.js";
 import type { Accept, ControlMessage, PeerMessage } from "../../../replication/messages.js";
 import { anyMessage, messagesByKind } from "./messages.js";
 
@@ -36,7 +36,7 @@ const HELLO: Hello = {
   certificate: Buffer.of(4, 5),
   capabilities: ["first", "second"],
   startId: "s",
-  startEdition: 7,
+  startGeneration: 7,
 };
 
 function write(messages: readonly PeerMessage[]): Buffer {
@@ -46,7 +46,7 @@ function write(messages: readonly PeerMessage[]): Buffer {
 }
 
 function read(bytes: Uint8Array): Frame {
-  const frame = readFrame(bytes, new RememberedStrings());
+  const frame = readFrame(bytes, new StringCache());
   if (frame.kind === "refused") throw new Error(frame.why);
   return frame;
 }
@@ -190,14 +190,14 @@ describe("frames", () => {
   it("with a field out of order are refused: its value would be missed", () => {
     // A Digest whose position has the epoch field before the partition field.
     const bytes = Buffer.from([(6 << 3) | 2, 8, (8 << 3) | 2, 6, (1 << 3) | 2, 4, 2 << 3, 1, 1 << 3, 1]);
-    expect(readFrame(bytes, new RememberedStrings())).toEqual({
+    expect(readFrame(bytes, new StringCache())).toEqual({
       kind: "refused",
       why: "fields out of order",
     });
   });
 
   it("that are garbage are refused, never thrown upon", () => {
-    const strings = new RememberedStrings();
+    const strings = new StringCache();
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         expect(["frame", "refused"]).toContain(readFrame(bytes, strings).kind);
@@ -207,7 +207,7 @@ describe("frames", () => {
   });
 
   it("that were damaged on the way are refused or read as something else, never thrown upon", () => {
-    const strings = new RememberedStrings();
+    const strings = new StringCache();
     const damage = fc.record({ at: fc.nat(), to: fc.nat(255), cut: fc.nat() });
     fc.assert(
       fc.property(
@@ -226,7 +226,7 @@ describe("frames", () => {
 
   it("whose lengths promise more than there is are refused", () => {
     const bytes = Buffer.from([(6 << 3) | 2, 0xff, 0xff, 0xff, 0xff, 0x07, 0]);
-    expect(readFrame(bytes, new RememberedStrings())).toEqual({ kind: "refused", why: "truncated" });
+    expect(readFrame(bytes, new StringCache())).toEqual({ kind: "refused", why: "truncated" });
   });
 
   it("leave out a message that no frame can carry, and keep the others", () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { NodeKey } from "../../../core/node-key.js";
 import {
   compareStreams,
-  judgeHello,
+  validateHello,
   signHello,
   type Expectation,
   type Hello,
@@ -22,14 +22,14 @@ const HELLO: Hello = {
   capabilities: [],
   certificate: new Uint8Array(0),
   startId: "s",
-  startEdition: 5,
+  startGeneration: 5,
 };
 
 const EXPECTATION: Expectation = {
   self: { nodeId: "b", storeId: "store-b", clusterId: "c1" },
   peer: { nodeId: "a", storeId: "store-a" },
   isFenced: (storeId) => storeId === "fenced",
-  isOutdated: ({ startEdition }) => startEdition < 5,
+  isOutdated: ({ startGeneration }) => startGeneration < 5,
 };
 
 describe("a hello", () => {
@@ -43,25 +43,25 @@ describe("a hello", () => {
     ["meant for another node", { targetNodeId: "c" }, "wrongNode"],
     ["meant for another store", { targetStoreId: "other" }, "wrongStore"],
     ["of a fenced store", { storeId: "fenced" }, "fencedStore"],
-    ["of an older copy of the store", { startEdition: 4 }, "outdatedStore"],
-    ["of a node that has not opened its store", { startEdition: 0, clusterId: "" }, undefined],
+    ["of an older copy of the store", { startGeneration: 4 }, "outdatedStore"],
+    ["of a node that has not opened its store", { startGeneration: 0, clusterId: "" }, undefined],
     ["of another node", { nodeId: "c" }, "wrongNode"],
     ["of another store", { storeId: "other" }, "wrongStore"],
     ["with the id of this node", { nodeId: "b" }, "wrongNode"],
   ])("%s is judged right", (_name, change, reason) => {
-    expect(judgeHello({ ...HELLO, ...change }, EXPECTATION)?.reason).toBe(reason);
+    expect(validateHello({ ...HELLO, ...change }, EXPECTATION)?.reason).toBe(reason);
   });
 
   it("of somebody unknown is refused, for the most telling reason", () => {
-    const stranger = { ...EXPECTATION, peer: undefined };
-    expect(judgeHello(HELLO, stranger)?.reason).toBe("unknownNode");
-    expect(judgeHello({ ...HELLO, clusterId: "c2" }, stranger)?.reason).toBe("foreignCluster");
+    const outsider = { ...EXPECTATION, peer: undefined };
+    expect(validateHello(HELLO, outsider)?.reason).toBe("unknownNode");
+    expect(validateHello({ ...HELLO, clusterId: "c2" }, outsider)?.reason).toBe("foreignCluster");
   });
 
   it("of a peer whose store is not known is accepted unless the store is fenced", () => {
     const anyStore = { ...EXPECTATION, peer: { nodeId: "a", storeId: undefined } };
-    expect(judgeHello({ ...HELLO, storeId: "other" }, anyStore)).toBeUndefined();
-    expect(judgeHello({ ...HELLO, storeId: "fenced" }, anyStore)?.reason).toBe("fencedStore");
+    expect(validateHello({ ...HELLO, storeId: "other" }, anyStore)).toBeUndefined();
+    expect(validateHello({ ...HELLO, storeId: "fenced" }, anyStore)?.reason).toBe("fencedStore");
   });
 
   it("in the name of a node with a key is accepted from that node only", () => {
@@ -69,13 +69,13 @@ describe("a hello", () => {
     const { nodeId } = key;
     const expectation = { ...EXPECTATION, peer: { nodeId, storeId: "store-a" } };
     const signed = signHello({ ...HELLO, nodeId }, key);
-    expect(judgeHello(signed, expectation)).toBeUndefined();
+    expect(validateHello(signed, expectation)).toBeUndefined();
     const forged = [
       { ...HELLO, nodeId },
       signHello({ ...HELLO, nodeId }, NodeKey.create()),
       { ...signed, bootCount: signed.bootCount + 1 },
     ];
-    for (const hello of forged) expect(judgeHello(hello, expectation)?.reason).toBe("unknownNode");
+    for (const hello of forged) expect(validateHello(hello, expectation)?.reason).toBe("unknownNode");
   });
 
   it("that was meant for another node is of no use to whoever received it", () => {
@@ -83,7 +83,7 @@ describe("a hello", () => {
     const { nodeId } = key;
     const expectation = { ...EXPECTATION, peer: { nodeId, storeId: "store-a" } };
     const received = signHello({ ...HELLO, nodeId, targetNodeId: "c" }, key);
-    expect(judgeHello({ ...received, targetNodeId: "b" }, expectation)?.reason).toBe("unknownNode");
+    expect(validateHello({ ...received, targetNodeId: "b" }, expectation)?.reason).toBe("unknownNode");
   });
 
   it("of a later boot is newer than any of an earlier one", () => {

@@ -110,8 +110,8 @@ export const messagesByKind = {
     ...replica,
     question: count,
   }),
-  commitAnswer: fc.record({
-    kind: fc.constant("commitAnswer" as const),
+  commitReply: fc.record({
+    kind: fc.constant("commitReply" as const),
     ...replica,
     ballot: ballots,
     question: count,
@@ -274,7 +274,7 @@ export const messagesByKind = {
       }),
       { nil: undefined },
     ),
-    proposer: nodeId,
+    leader: nodeId,
   }),
   control: fc.record({ kind: fc.constant("control" as const), topic: fc.string({ maxLength: 40 }), bytes }),
 } satisfies { [K in PeerMessage["kind"]]: fc.Arbitrary<Extract<PeerMessage, { kind: K }>> };

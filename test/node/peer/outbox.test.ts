@@ -3,14 +3,14 @@ import { describe, expect, it } from "vitest";
 import { readFrame } from "../../../node/peer/frame-reader.js";
 import { Outbox } from "../../../node/peer/outbox.js";
 import { MemoryShare } from "../../../node/memory/memory-share.js";
-import { RememberedStrings } from "../../../node/peer/remembered-strings.js";
+import { StringCache } from "../../../node/peer/string-cache.js";
 import { numbered } from "./peer-node.js";
 
 const LIMITS = { frameBytes: 1_000, messageBytesMax: 5_000, queueBytesMax: 10_000 };
 const MEMORY = new MemoryShare("peer queues", Infinity);
 
 function topicsOf(bytes: Buffer): string[] {
-  const frame = readFrame(bytes, new RememberedStrings());
+  const frame = readFrame(bytes, new StringCache());
   if (frame.kind === "refused") throw new Error(frame.why);
   return frame.messages.map((message) => (message.kind === "control" ? message.topic : message.kind));
 }
@@ -62,6 +62,6 @@ describe("an outbox", () => {
     const outbox = new Outbox({ ...LIMITS, queueBytesMax: 0 }, MEMORY);
     expect(outbox.offer(numbered(1))).toBe("full");
     outbox.signal((frame) => frame.ping(7));
-    expect(readFrame(outbox.take()!, new RememberedStrings())).toMatchObject({ kind: "frame", ping: 7 });
+    expect(readFrame(outbox.take()!, new StringCache())).toMatchObject({ kind: "frame", ping: 7 });
   });
 });

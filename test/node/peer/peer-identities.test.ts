@@ -6,7 +6,7 @@ import { FrameWriter } from "../../../node/peer/frame-writer.js";
 import { PROTOCOL_VERSION } from "../../../node/peer/peer-limits.js";
 import type { Goodbye } from "../../../node/peer/hello.js";
 import { PEER_SERVICE } from "./grpc-peer-service.js";
-import { RememberedStrings } from "../../../node/peer/remembered-strings.js";
+import { StringCache } from "../../../node/peer/string-cache.js";
 import type { PeerMessage } from "../../../replication/messages.js";
 import { PeerGroup } from "./peer-group.js";
 import { CLUSTER, linked, until, type PeerNode } from "./peer-node.js";
@@ -131,14 +131,14 @@ describe("a stranger", () => {
     const client = new Client(target.address, credentials.createInsecure());
     const { path, requestSerialize, responseDeserialize } = PEER_SERVICE.exchange;
     const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize);
-    const answers: Buffer[] = [];
-    call.on("data", (bytes: Buffer) => answers.push(bytes));
+    const replies: Buffer[] = [];
+    call.on("data", (bytes: Buffer) => replies.push(bytes));
     call.on("error", () => undefined);
     const ended = new Promise((resolve) => call.on("status", resolve));
     for (const frame of frames) call.write(frame);
     await ended;
     client.close();
-    const frame = readFrame(answers.at(-1)!, new RememberedStrings());
+    const frame = readFrame(replies.at(-1)!, new StringCache());
     return frame.kind === "frame" ? frame.goodbye : undefined;
   }
 
@@ -170,7 +170,7 @@ describe("a stranger", () => {
       capabilities: [],
       certificate: new Uint8Array(0),
       startId: "s",
-      startEdition: 1,
+      startGeneration: 1,
     });
     return frame.take();
   }
@@ -208,8 +208,8 @@ describe("a stranger", () => {
   it("that says nothing is let go after some heartbeats", async () => {
     const b = await peers.node("b");
     const silent = goodbyeTo(b, []);
-    const answer = await Promise.race([silent, beatUntil(b, silent)]);
-    expect(answer).toMatchObject({ reason: "silent" });
+    const reply = await Promise.race([silent, beatUntil(b, silent)]);
+    expect(reply).toMatchObject({ reason: "silent" });
   });
 
   async function beatUntil(

@@ -83,7 +83,7 @@ export class PeerNode {
         storeId: this.storeId,
         bootCount: options.bootCount ?? 1,
         startId: "s",
-        startEdition: 1,
+        startGeneration: 1,
       },
       clock: this.clock,
       random: new SeededRandom(1),

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { audited } from "../../../node/security/pass.js";
+import { audited } from "../../../node/security/auth-context.js";
 import { TestGate } from "./gate/test-gate.js";
 
 it.each([

@@ -10,7 +10,7 @@ import { channelCredentialsOf } from "../../../client/tls.js";
 import { SystemClock } from "../../../core/system.js";
 import { createGrpcServer } from "../../../node/grpc/grpc-server.js";
 import { PEER_PATHS } from "../../../node/peer/peer-service.js";
-import { createStoresService, StoreQuestions } from "../../../node/peer/store-questions.js";
+import { createStoresService, StoreQueryClient } from "../../../node/peer/store-query-client.js";
 import { OperatorCertificate } from "../../../node/tls/operator-certificate.js";
 import { PeerIdentity } from "../../../node/tls/peer-tls.js";
 import { storesService } from "../../../proto/services.js";
@@ -151,7 +151,7 @@ it.each(Object.values(PEER_PATHS))("closes a client's call of %s, even if it tak
 });
 
 describe("questions about stores", () => {
-  const own = { storeId: "store-of-b", edition: 1, bootCount: 1, startId: "s", startEdition: 1 };
+  const own = { storeId: "store-of-b", generation: 1, bootCount: 1, startId: "s", startGeneration: 1 };
   const clock = new SystemClock();
 
   async function serve(certificates: NodeCertificates): Promise<string> {
@@ -163,7 +163,7 @@ describe("questions about stores", () => {
   }
 
   function asker(address: string, certificates: NodeCertificates): () => Promise<unknown> {
-    const questions = new StoreQuestions("store-of-a", clock, certificates);
+    const questions = new StoreQueryClient("store-of-a", clock, certificates);
     onTestFinished(() => questions.close());
     return () => questions.ask({ nodeId: "b", storeId: "store-of-b", address });
   }

@@ -22,7 +22,7 @@ const CONNECTIONS_MAX = 8;
 async function serve(more: Partial<NodeTls> = {}): Promise<Endpoint> {
   const limits = { httpConnectionsMax: CONNECTIONS_MAX, requestBytesMax: 1_000_000 };
   const endpoint = await new Endpoint({ tls: tlsOf(secrets, more), limits }).start();
-  endpoint.database.answer = ({ input }) => input;
+  endpoint.database.respond = ({ input }) => input;
   onTestFinished(() => endpoint.stop());
   return endpoint;
 }
@@ -46,7 +46,7 @@ it.each([
   const body = JSON.stringify({ text: "x".repeat(bytes) });
   expect(await echo(endpoint, body)).toBe(body);
   expect(await endpoint.handedOver()).toBe(handedOver);
-  await expect.poll(() => endpoint.figure("covey_http_connections")).toBe(0);
+  await expect.poll(() => endpoint.stat("covey_http_connections")).toBe(0);
 });
 
 it.each(["localhost", "node.covey.invalid"])("refuses CBC suites in TLS 1.2, as %s", async (servername) => {
@@ -97,7 +97,7 @@ describe.each([
     const endpoint = await serve();
     for (let i = 0; i < 4 * CONNECTIONS_MAX; i++) await stall(endpoint);
     expect(await echo(endpoint)).toBe("{}");
-    expect(await endpoint.figure("covey_http_connections")).toBeLessThanOrEqual(CONNECTIONS_MAX);
+    expect(await endpoint.stat("covey_http_connections")).toBeLessThanOrEqual(CONNECTIONS_MAX);
     await endpoint.stop();
   });
 });

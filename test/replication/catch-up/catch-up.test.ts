@@ -38,7 +38,7 @@ class Scene {
     this.cluster = new SimulatedCluster(this.world, options);
   }
 
-  get proposer(): SimulatedNode {
+  get leader(): SimulatedNode {
     return this.cluster.nodes[0]!;
   }
 
@@ -62,7 +62,7 @@ class Scene {
   }
 
   async write(command: RegisterCommand): Promise<void> {
-    await this.world.within(8_000, this.proposer.driver.write(0, encodeCommand(command), {}));
+    await this.world.within(8_000, this.leader.driver.write(0, encodeCommand(command), {}));
   }
 
   async put(count: number, value = 0): Promise<void> {
@@ -101,7 +101,7 @@ class Scene {
 
   get isCaughtUp(): boolean {
     const index = (node: SimulatedNode): number => node.driver.replicaOf(0)!.visibleIndex;
-    return index(this.away) === index(this.proposer);
+    return index(this.away) === index(this.leader);
   }
 
   get canVote(): boolean {
@@ -153,10 +153,10 @@ describe("a replica that was away", () => {
     await scene.put(5);
     scene.away.crash({ powerCut: false });
     await scene.put(40, 100);
-    const missed = scene.proposer.driver.replicaOf(0)!.consensus.commitIndex;
+    const missed = scene.leader.driver.replicaOf(0)!.consensus.commitIndex;
     await scene.cluster.startNode(scene.away);
     const { catchUp, consensus } = scene.away.driver.replicaOf(0)!;
-    const knows = (): boolean => catchUp.hasCaughtUpWith(scene.proposer.nodeId);
+    const knows = (): boolean => catchUp.hasCaughtUpWith(scene.leader.nodeId);
     expect(knows()).toBe(false);
     while (!knows()) {
       expect(consensus.commitIndex).toBeLessThan(missed);
@@ -342,20 +342,20 @@ describe("a transfer", () => {
   it("that is begun again ends the one before: its source keeps no snapshot of it", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.put(40);
-    const answers: TransferChunk[] = [];
+    const replies: TransferChunk[] = [];
     scene.cluster.network.tap = (from, _to, message): void => {
-      if (from === scene.proposer.nodeId && message.kind === "transferChunk") answers.push(message);
+      if (from === scene.leader.nodeId && message.kind === "transferChunk") replies.push(message);
     };
-    const { catchUp } = scene.proposer.driver.replicaOf(0)!;
+    const { catchUp } = scene.leader.driver.replicaOf(0)!;
     const ask = async (to: string, transferId: number, afterKey?: Uint8Array): Promise<TransferChunk> => {
       catchUp.receive(to, { kind: "transferRequest", partition: 0, epoch: 1, transferId, afterKey });
       await scene.pass(100);
-      return answers.at(-1)!;
+      return replies.at(-1)!;
     };
     for (let transferId = 1; transferId <= 5; transferId++)
       expect(await ask("n2", transferId)).toMatchObject({ transferId, refused: false, last: false });
     expect(await ask("n3", 1)).toMatchObject({ refused: false });
-    const { key } = answers.at(-1)!.rows.at(-1)!;
+    const { key } = replies.at(-1)!.rows.at(-1)!;
     expect(await ask("n2", 4, key)).toMatchObject({ transferId: 4, refused: true });
     expect(await ask("n2", 5, key)).toMatchObject({ transferId: 5, refused: false });
   });
@@ -363,16 +363,16 @@ describe("a transfer", () => {
   it("is not served by a replica that has no complete copy itself", async () => {
     const scene = await new Scene(SHORT_LOG).start();
     await scene.put(5);
-    const answers: PeerMessage[] = [];
+    const replies: PeerMessage[] = [];
     scene.cluster.network.tap = (from, _to, message): void => {
-      if (from === scene.away.nodeId && message.kind === "transferChunk") answers.push(message);
+      if (from === scene.away.nodeId && message.kind === "transferChunk") replies.push(message);
     };
     const replica = scene.away.driver.replicaOf(0)!;
     replica.beginTransfer();
     const request = { kind: "transferRequest", partition: 0, epoch: 1, transferId: 7 } as const;
-    replica.catchUp.receive(scene.proposer.nodeId, request);
+    replica.catchUp.receive(scene.leader.nodeId, request);
     await scene.pass(100);
-    expect(answers).toMatchObject([{ refused: true, rows: [] }]);
+    expect(replies).toMatchObject([{ refused: true, rows: [] }]);
   });
 });
 
@@ -421,7 +421,7 @@ describe("a replica without a vote that had promised itself more than its peers 
         if (message.kind === "takeOver" && sameBallot(message.ballot, promised)) askedNodes.push(to);
       };
       const end = { lastBallot: BALLOT_NONE, lastIndex: 0, commitIndex: 0 };
-      const answer = {
+      const reply = {
         kind: "promised",
         partition: 0,
         epoch: 1,
@@ -430,7 +430,7 @@ describe("a replica without a vote that had promised itself more than its peers 
         promised,
         ...end,
       } as const;
-      scene.away.driver.replicaOf(0)!.catchUp.refused(from, answer);
+      scene.away.driver.replicaOf(0)!.catchUp.refused(from, reply);
       await scene.pass(100);
       return askedNodes;
     };
@@ -448,7 +448,7 @@ describe("a replica without a vote that had promised itself more than its peers 
     const scene = await new Scene({}).start();
     await scene.put(5);
     onlyFirstTells(scene.cluster);
-    const { promised, isLeading } = scene.proposer.driver.replicaOf(0)!.consensus;
+    const { promised, isLeading } = scene.leader.driver.replicaOf(0)!.consensus;
     expect(isLeading).toBe(true);
     loseVote(scene.away, promised.round);
     await scene.pass(20_000);

@@ -1,6 +1,6 @@
 /** A four-node cluster with one partition on n1, n2 and n3, which leaves n4 as the stand-in. */
 import { describe, expect, it } from "vitest";
-import type { HintsAnswer, PartitionMessage } from "../../../replication/messages.js";
+import type { HintsReply, PartitionMessage } from "../../../replication/messages.js";
 import { hintOf, HINTS_END, HINTS_START } from "../../../replication/log/records.js";
 import { DEFAULT_REPLICA_SETTINGS } from "../../../replication/consensus/replica-settings.js";
 import type { ReplicationSettings } from "../../../replication/settings.js";
@@ -164,15 +164,15 @@ describe("a stand-in", () => {
     const { commitIndex, lastIndex } = first.driver.replicaOf(0)!.consensus;
     expect(lastIndex).toBeGreaterThan(commitIndex);
     scene.cluster.network.healAll();
-    const answers: HintsAnswer[] = [];
+    const replies: HintsReply[] = [];
     scene.cluster.network.tap = (_from, _to, message): void => {
-      if (message.kind === "hints") answers.push(message);
+      if (message.kind === "hints") replies.push(message);
     };
     const about = { kind: "hintRequest", partition: 0, epoch: 1, target: "n3" } as const;
     first.driver.onMessage("n4", { ...about, fromIndex: commitIndex - 2 });
     await scene.pass(50);
-    expect(answers[0]).toMatchObject({ commitIndex });
-    expect(answers[0]!.entries.at(-1)!.index).toBe(commitIndex);
+    expect(replies[0]).toMatchObject({ commitIndex });
+    expect(replies[0]!.entries.at(-1)!.index).toBe(commitIndex);
   });
 
   it("drops what it has when the partition's configuration changes: a recovery may have given it up (R33)", async () => {

@@ -82,11 +82,11 @@ describe("a follower's progress", () => {
     sent();
     follower.accepted(1, 1);
     commitIndex = 1;
-    expect(follower.isUntold(1)).toBe(true);
+    expect(follower.needsCommitNotice(1)).toBe(true);
     expect(follower.next(tail, BOUNDS, 0, { commitIndex, tell: false })).toEqual([]);
     append(1);
     expect(follower.next(tail, BOUNDS, 0, { commitIndex, tell: false })).toHaveLength(1);
-    expect(follower.isUntold(1)).toBe(false);
+    expect(follower.needsCommitNotice(1)).toBe(false);
   });
 
   it("after a refusal goes on from where the follower says, one message at a time", () => {
@@ -184,11 +184,11 @@ describe("a follower's progress", () => {
     tail.release(3, 0);
     follower = new FollowerProgress(10, 0);
     // The follower's log ends at 7, and its entries from 2 on have a different ballot.
-    const answers = { 9: 8, 7: 2, 3: 2 } as Record<number, number>;
+    const replies = { 9: 8, 7: 2, 3: 2 } as Record<number, number>;
     const asked: number[] = [];
     for (let spans = sent(); spans.length > 0 && asked.length < 20; spans = sent()) {
       asked.push(spans[0]![0]);
-      follower.refused(answers[spans[0]![0]]!, tail.lastIndex, 1);
+      follower.refused(replies[spans[0]![0]]!, tail.lastIndex, 1);
     }
     expect(asked).toEqual([9, 7, 3]);
   });

@@ -14,15 +14,15 @@ const THREE: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: ["
  * Feeds in replies written as "<node><applied>/<last>", in arrival order. Returns the node whose result is used, or
  * else the outcome's kind.
  */
-function outcomeOf(answers: string, configuration = THREE): QuorumReadOutcome["kind"] | string {
+function outcomeOf(replies: string, configuration = THREE): QuorumReadOutcome["kind"] | string {
   const read = new QuorumRead(configuration);
-  for (const answer of answers.split(" ").filter((word) => word !== "")) {
-    const [, nodeId, applied, last] = /^(\w)(\d+)\/(\d+)$/.exec(answer)!;
+  for (const reply of replies.split(" ").filter((word) => word !== "")) {
+    const [, nodeId, applied, last] = /^(\w)(\d+)\/(\d+)$/.exec(reply)!;
     const result = Buffer.from(nodeId!);
     read.add(nodeId!, { appliedIndex: Number(applied), lastIndex: Number(last), result });
   }
   const { outcome } = read;
-  return outcome.kind === "answered" ? Buffer.from(outcome.result).toString() : outcome.kind;
+  return outcome.kind === "served" ? Buffer.from(outcome.result).toString() : outcome.kind;
 }
 
 describe("a quorum read (R8)", () => {
@@ -115,29 +115,29 @@ class Scene {
   }
 }
 
-describe("a strong read whose proposer is frozen", () => {
+describe("a strong read whose leader is frozen", () => {
   it("is answered by the other replicas, through a replica or any other node, and nobody takes the ballot for it", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
-    const [proposer, replica, , stranger] = scene.nodes;
-    proposer.clock.pauseUntil(scene.world.nowMs + 60_000);
-    for (const node of [replica, stranger]) {
+    const [leader, replica, , outsider] = scene.nodes;
+    leader.clock.pauseUntil(scene.world.nowMs + 60_000);
+    for (const node of [replica, outsider]) {
       const { value, tookMs } = await scene.read(node);
       expect(value).toBe(1);
       expect(tookMs).toBeLessThan(300);
-      expect(node.driver.quorumReads).toMatchObject({ answered: 1, pending: 0 });
+      expect(node.driver.quorumReads).toMatchObject({ replied: 1, pending: 0 });
     }
-    expect(replica.driver.replicaOf(0)!.consensus.promised.nodeId).toBe(proposer.nodeId);
+    expect(replica.driver.replicaOf(0)!.consensus.promised.nodeId).toBe(leader.nodeId);
   });
 
-  it("waits for a proposer while the outcome of an entry is not known", async () => {
+  it("waits for a leader while the outcome of an entry is not known", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
-    const [proposer, replica, third] = scene.nodes;
+    const [leader, replica, third] = scene.nodes;
     // The entry reaches both followers, but neither learns whether it was committed.
     scene.cluster.network.tap = (from, _to, message): void => {
-      if (message.kind === "accepted" && from !== proposer.nodeId)
-        proposer.clock.pauseUntil(scene.world.nowMs + 60_000);
+      if (message.kind === "accepted" && from !== leader.nodeId)
+        leader.clock.pauseUntil(scene.world.nowMs + 60_000);
     };
-    const lost = proposer.driver.write(0, encodeCommand({ kind: "put", key: "x", value: 2 }), {});
+    const lost = leader.driver.write(0, encodeCommand({ kind: "put", key: "x", value: 2 }), {});
     lost.catch(() => undefined);
     await scene.pass(50);
     scene.cluster.network.tap = undefined;
@@ -145,26 +145,26 @@ describe("a strong read whose proposer is frozen", () => {
     expect(lastIndex).toBe(commitIndex + 1);
     expect(third.driver.replicaOf(0)!.consensus.lastIndex).toBe(lastIndex);
     // No replica takes over until the link to the leader is seen to break.
-    scene.world.after(1_000, () => proposer.crash({ powerCut: false }));
+    scene.world.after(1_000, () => leader.crash({ powerCut: false }));
     const { value, tookMs } = await scene.read(replica);
     expect(value).toBe(2);
     expect(tookMs).toBeGreaterThan(1_000);
     expect(replica.driver.quorumReads.begun).toBeGreaterThan(2);
-    expect(replica.driver.quorumReads.answered).toBe(0);
+    expect(replica.driver.quorumReads.replied).toBe(0);
   });
 
-  it("is answered once, whoever is first, and is not asked of a quorum while the proposer answers", async () => {
+  it("is answered once, whoever is first, and is not asked of a quorum while the leader answers", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [, replica] = scene.nodes;
     for (let i = 0; i < 5; i++) expect((await scene.read(replica)).value).toBe(1);
     await scene.pass(1_000);
-    expect(replica.driver.quorumReads).toEqual({ begun: 0, answered: 0, pending: 0 });
+    expect(replica.driver.quorumReads).toEqual({ begun: 0, replied: 0, pending: 0 });
   });
 
   it("counts only answers under its own epoch and to its own question", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
-    const [proposer, replica] = scene.nodes;
-    proposer.clock.pauseUntil(scene.world.nowMs + 60_000);
+    const [leader, replica] = scene.nodes;
+    leader.clock.pauseUntil(scene.world.nowMs + 60_000);
     scene.cluster.network.tap = (_from, _to, message): void => {
       if (message.kind === "quorumReadReply") (message as { requestId: number }).requestId -= 1;
     };
@@ -180,12 +180,12 @@ describe("a strong read whose proposer is frozen", () => {
       result: Buffer.from("[5]"),
     };
     replica.driver.onMessage("n3", late);
-    expect(replica.driver.quorumReads.answered).toBe(0);
+    expect(replica.driver.quorumReads.replied).toBe(0);
   });
 });
 
 describe("strong reads whose answers are more than the links carry", () => {
-  it("are not asked of a quorum at once while their proposer answers others", async () => {
+  it("are not asked of a quorum at once while their leader answers others", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [, replica] = scene.nodes;
     let lost = false;
@@ -204,7 +204,7 @@ describe("strong reads whose answers are more than the links carry", () => {
     expect(replica.driver.quorumReads.begun).toBe(0);
     // The leader could be cut off from just this partition's voters.
     expect(decodeRead(await scene.world.within(500, late))).toEqual([1]);
-    expect(replica.driver.quorumReads).toMatchObject({ begun: 1, answered: 1 });
+    expect(replica.driver.quorumReads).toMatchObject({ begun: 1, replied: 1 });
   });
 
   it("are refused, and writes are not, before they break the link to who asks", async () => {
@@ -219,12 +219,12 @@ describe("strong reads whose answers are more than the links carry", () => {
 
   it("get no quorum's answers on top", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
-    const [proposer, replica] = scene.nodes;
-    proposer.clock.pauseUntil(scene.world.nowMs + 60_000);
+    const [leader, replica] = scene.nodes;
+    leader.clock.pauseUntil(scene.world.nowMs + 60_000);
     scene.cluster.network.waitingBytes = 5 * 1024 * 1024;
     const read = replica.driver.read(0, encodeRead(["x"]), { consistency: "strong" });
     await scene.pass(250);
-    expect(replica.driver.quorumReads).toMatchObject({ begun: 1, answered: 0 });
+    expect(replica.driver.quorumReads).toMatchObject({ begun: 1, replied: 0 });
     scene.cluster.network.waitingBytes = 0;
     expect(decodeRead(await scene.world.within(500, read))).toEqual([1]);
   });

@@ -7,7 +7,7 @@ import { is, THREE } from "./replica-scenario.js";
 
 describe("accepting in order (R4)", () => {
   /** The ballot that `logOf` gives to the entries of round 9. */
-  const proposer: Ballot = { round: 9, nodeId: "z", boot: 1 };
+  const leader: Ballot = { round: 9, nodeId: "z", boot: 1 };
 
   /** Delivers an Accept from a to b, with the entries of the log `text` that follow `previousIndex`. */
   function accept(
@@ -15,7 +15,7 @@ describe("accepting in order (R4)", () => {
     text: string,
     options: { previousIndex: number; previousRound: number; commitIndex?: number; ballot?: Ballot },
   ): void {
-    const { previousIndex, previousRound, commitIndex = 0, ballot = proposer } = options;
+    const { previousIndex, previousRound, commitIndex = 0, ballot = leader } = options;
     const previousBallot: Ballot = {
       round: previousRound,
       nodeId: previousRound === 0 ? "" : "z",
@@ -81,7 +81,7 @@ describe("accepting in order (R4)", () => {
       replica.receive(ballot.nodeId, acceptOf(ballot, span), 0);
     };
     send("1open 1x 8open 8p", { round: 8, nodeId: "c", boot: 1 }, 2);
-    send("1open 9open 9q", proposer, 1);
+    send("1open 9open 9q", leader, 1);
     group.at("b", () => undefined);
     group.persist("b");
     expect(group.log("b")).toBe("1open 9open 9q");
@@ -102,7 +102,7 @@ describe("accepting in order (R4)", () => {
     ]);
   });
 
-  it("commits nothing that is not known to be the proposer's", () => {
+  it("commits nothing that is not known to be the leader's", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("1open 1x 1y") } });
     accept(group, "1open", { previousIndex: 1, previousRound: 1, commitIndex: 3 });
     expect(group.applied("b")).toBe("1open");
@@ -121,10 +121,10 @@ describe("accepting in order (R4)", () => {
     const group = new ReplicaGroup(THREE);
     accept(group, "9open", { previousIndex: 0, previousRound: 0 });
     group.persist("b");
-    expect(group.member("b").disk.promised).toEqual(proposer);
+    expect(group.member("b").disk.promised).toEqual(leader);
   });
 
-  it("brings a follower with another log to the proposer's, however far they differ", () => {
+  it("brings a follower with another log to the leader's, however far they differ", () => {
     const group = new ReplicaGroup(THREE, {
       disks: { a: diskOf("1open 1x 4open 4y"), b: diskOf("1open 2open 2p 2q 3open 3r") },
     });

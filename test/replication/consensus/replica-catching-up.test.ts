@@ -38,7 +38,7 @@ describe("catching up (R9)", () => {
     expect(group.log("b")).toBe("");
   });
 
-  it("is not for a proposer: what it lacks is its own to commit", () => {
+  it("is not for a leader: what it lacks is its own to commit", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");

@@ -96,14 +96,14 @@ describe("applying (R5)", () => {
     for (const nodeId of group.ids) expect(group.applied(nodeId)).toBe("1open 1x 1y");
   });
 
-  it("does not wait for the proposer's own disk when the others are a majority", () => {
+  it("does not wait for the leader's own disk when the others are a majority", () => {
     const group = acceptedByFollowers();
     for (const nodeId of ["b", "c"]) group.deliver(is("accepted", nodeId, "a"));
     expect(group.applied("a")).toBe("1open 1x");
     expect(asText(group.member("a").disk.log)).toBe("1open");
   });
 
-  it("does not count what is not durable at the proposer either", () => {
+  it("does not count what is not durable at the leader either", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");

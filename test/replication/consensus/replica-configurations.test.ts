@@ -43,7 +43,7 @@ describe("a configuration", () => {
     expect(group.member("a").readsReady).toEqual([1]);
   });
 
-  it("that changes is opened by the proposer once more, by a quorum of the new one", () => {
+  it("that changes is opened by the leader once more, by a quorum of the new one", () => {
     const before: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: ["d", "e"] };
     const group = new ReplicaGroup(before);
     group.elect("a");
@@ -94,7 +94,7 @@ describe("a configuration", () => {
     expect(group.member("b").readsReady).toEqual([1]);
   });
 
-  it("without the proposer among its voters ends its ballot", () => {
+  it("without the leader among its voters ends its ballot", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     const without: Configuration = { epoch: 2, voters: [["b", "c", "d"]], learners: [] };

@@ -5,7 +5,7 @@ import { is, SILENCE_MS, THREE } from "./replica-scenario.js";
 import { EMPTY_LOG } from "../../../replication/consensus/messages.js";
 
 describe("a duel (R12)", () => {
-  it("voters that hear from the proposer refuse a pre-vote", () => {
+  it("voters that hear from the leader refuse a pre-vote", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     const { promised } = group.replica("a");
@@ -17,7 +17,7 @@ describe("a duel (R12)", () => {
     for (const nodeId of group.ids) expect(group.replica(nodeId).promised).toEqual(promised);
   });
 
-  it("voters grant a pre-vote when the proposer has been silent, or its link broke", () => {
+  it("voters grant a pre-vote when the leader has been silent, or its link broke", () => {
     for (const silence of ["time", "link"] as const) {
       const group = new ReplicaGroup(THREE);
       group.elect("a");
@@ -45,7 +45,7 @@ describe("a duel (R12)", () => {
     expect(group.replica("a").isOpen).toBe(true);
   });
 
-  it("of two candidates at once ends with at most one proposer that is open", () => {
+  it("of two candidates at once ends with at most one leader that is open", () => {
     const group = new ReplicaGroup(THREE);
     for (const nodeId of ["a", "b"])
       group.at(nodeId, (replica) => replica.campaign(0, { skipPreVote: true }));
@@ -69,7 +69,7 @@ describe("a duel (R12)", () => {
     expect(group.replica("a").isLeading).toBe(false);
   });
 
-  it("a proposer that hands over proposes nothing, until nobody takes over", () => {
+  it("a leader that hands over proposes nothing, until nobody takes over", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("a", (replica) => replica.handOver("b", group.nowMs));
@@ -79,7 +79,7 @@ describe("a duel (R12)", () => {
     expect(group.propose("a", "x")).toBe(2);
   });
 
-  it("a proposer whose disk hangs gives its ballot up with an entry in flight, which the next one commits", () => {
+  it("a leader whose disk hangs gives its ballot up with an entry in flight, which the next one commits", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");
@@ -120,7 +120,7 @@ describe("a duel (R12)", () => {
 });
 
 describe("a partial partition (R13)", () => {
-  it("a proposer without a quorum steps down, and says that its ballot is lost", () => {
+  it("a leader without a quorum steps down, and says that its ballot is lost", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("a");
@@ -133,7 +133,7 @@ describe("a partial partition (R13)", () => {
     expect(group.member("a").lost).toBe(1);
   });
 
-  it("a proposer with nothing to do keeps its ballot through any silence", () => {
+  it("a leader with nothing to do keeps its ballot through any silence", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("a");
@@ -141,7 +141,7 @@ describe("a partial partition (R13)", () => {
     expect(group.replica("a").isLeading).toBe(true);
   });
 
-  it("a proposer that hears one of three works on", () => {
+  it("a leader that hears one of three works on", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("c");

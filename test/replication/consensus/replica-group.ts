@@ -206,9 +206,9 @@ export class ReplicaGroup {
       return true;
     }
     const writer = this.ids.find((nodeId) => this.member(nodeId).writes.length > 0);
-    const teller = this.ids.find((nodeId) => this.replica(nodeId).hasUntoldCommit);
+    const teller = this.ids.find((nodeId) => this.replica(nodeId).hasUnsentCommit);
     if (writer !== undefined) this.persist(writer);
-    else if (teller !== undefined) this.at(teller, (replica) => replica.tellCommit());
+    else if (teller !== undefined) this.at(teller, (replica) => replica.sendCommitNotice());
     return writer !== undefined || teller !== undefined;
   }
 

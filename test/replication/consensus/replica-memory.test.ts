@@ -117,7 +117,7 @@ function propose(group: ReplicaGroup, ...contents: string[]): void {
   for (const content of contents) {
     group.propose("a", content);
     group.settle();
-    group.at("a", (replica) => replica.tellCommit());
+    group.at("a", (replica) => replica.sendCommitNotice());
     group.settle();
   }
   for (const nodeId of group.ids) {

@@ -123,7 +123,7 @@ describe("a promise (R1)", () => {
     expect(replies).toMatchObject([{ granted: true }, { granted: true }]);
   });
 
-  it("binds the node, not its life: a restarted proposer never continues its old ballot", () => {
+  it("binds the node, not its life: a restarted leader never continues its old ballot", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     const before = group.replica("a").promised;

@@ -17,7 +17,7 @@ describe("a strong read (R7)", () => {
     expect(group.member("a").readsReady).toEqual([1, 2]);
   });
 
-  it("of a deposed proposer is not confirmed", () => {
+  it("of a deposed leader is not confirmed", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("a");

@@ -6,30 +6,30 @@ import { DEFAULT_REPLICATION_SETTINGS } from "../../../replication/settings.js";
 import { TIME_SLICE_MS } from "../../../replication/time-slice.js";
 import type { CachedStore } from "../../../storage/cache/cached-store.js";
 import { ManualClock } from "../../support/single-node.js";
-import { done, Proposer, results } from "../partition/lone-proposer.js";
+import { done, Leader, results } from "../partition/lone-leader.js";
 
-test("a proposer stops evaluating when its time is up, and continues in order in the next turn", async () => {
-  const proposer = new Proposer();
-  await proposer.open();
-  proposer.isCached = true;
-  const decode = proposer.machine.decodeWrite.bind(proposer.machine);
+test("a leader stops evaluating when its time is up, and continues in order in the next turn", async () => {
+  const leader = new Leader();
+  await leader.open();
+  leader.isCached = true;
+  const decode = leader.machine.decodeWrite.bind(leader.machine);
   let evaluated = 0;
-  vi.spyOn(proposer.machine, "decodeWrite").mockImplementation((bytes) => {
+  vi.spyOn(leader.machine, "decodeWrite").mockImplementation((bytes) => {
     const command = decode(bytes);
     return {
       keys: command.keys,
       evaluate: (context) => {
         evaluated++;
-        proposer.nowMs += TIME_SLICE_MS / 2;
+        leader.nowMs += TIME_SLICE_MS / 2;
         return command.evaluate(context);
       },
     };
   });
-  const writes = [proposer.add("x"), proposer.add("x"), proposer.add("x")];
-  proposer.wakes = 0;
-  await proposer.turn();
-  expect([evaluated, proposer.wakes]).toEqual([2, 1]);
-  await proposer.finish();
+  const writes = [leader.add("x"), leader.add("x"), leader.add("x")];
+  leader.wakes = 0;
+  await leader.turn();
+  expect([evaluated, leader.wakes]).toEqual([2, 1]);
+  await leader.finish();
   expect(writes.map(results)).toEqual([done(null), done(1), done(2)]);
 });
 

@@ -5,7 +5,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { BALLOT_NONE, type Ballot } from "../../../core/ballot.js";
-import { LostMemory, type Memory } from "../../../replication/partition/lost-memory.js";
+import { VoterStateQuery, type VoterState } from "../../../replication/partition/voter-state-query.js";
 import { logKey, type Applied } from "../../../replication/log/records.js";
 import type { PeerMessage } from "../../../replication/messages.js";
 import type { Configuration } from "../../../ring/configuration.js";
@@ -85,7 +85,7 @@ describe("a replica that forgot a write which was committed with its help", () =
   });
 });
 
-test("a proposer that has forgotten something gives way, though its links are up, and is copied anew", async () => {
+test("a leader that has forgotten something gives way, though its links are up, and is copied anew", async () => {
   const world = new World(3);
   const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 2, replicationFactor: 3 });
   await cluster.start();
@@ -131,7 +131,7 @@ test("two replicas of five that have forgotten what they promised do not wait fo
 class Forgetful {
   readonly sent: { readonly to: string; readonly message: PeerMessage }[] = [];
   voters: readonly string[] = ["a", "b", "c"];
-  readonly #memory: LostMemory;
+  readonly #memory: VoterStateQuery;
   readonly #question: Ballot;
 
   constructor(boot: number) {
@@ -142,7 +142,7 @@ class Forgetful {
       waitingBytes: (): number => 0,
     };
     const configuration = (): Configuration => ({ epoch: 1, voters: [this.voters], learners: [] });
-    this.#memory = new LostMemory(
+    this.#memory = new VoterStateQuery(
       { self: "a", boot, transport },
       {
         partition: 0,
@@ -154,7 +154,7 @@ class Forgetful {
     this.#question = { round: 0, nodeId: "a", boot };
   }
 
-  recovered(voters = this.voters): Memory | undefined {
+  recovered(voters = this.voters): VoterState | undefined {
     this.voters = voters;
     return this.#memory.recover();
   }

@@ -72,7 +72,7 @@ describe("an eventual read (R37)", () => {
     vi.spyOn(clock, "atTurnEnd").mockImplementationOnce((callback) => clock.after(10, callback));
     const { network } = cluster;
     network.intercept = (envelope) => {
-      if (envelope.message.kind !== "commitAnswer") return false;
+      if (envelope.message.kind !== "commitReply") return false;
       network.deliverLater(envelope, 10);
       return true;
     };
@@ -95,7 +95,7 @@ describe("an eventual read (R37)", () => {
     expect(sent.filter((kind) => kind !== "digest")).toEqual([]);
   });
 
-  it("is answered as it is, soon, when the proposer does not say how far it is", async () => {
+  it("is answered as it is, soon, when the leader does not say how far it is", async () => {
     await put(0, 1);
     await world.run(world.nowMs + 5);
     nodes[0]!.clock.pauseUntil(world.nowMs + 1_000);
@@ -145,7 +145,7 @@ describe("an eventual read (R37)", () => {
       expect(decodeRead(result)).toEqual([1]);
   });
 
-  it("is answered by the proposer when the replica lacks what the node has acknowledged", async () => {
+  it("is answered by the leader when the replica lacks what the node has acknowledged", async () => {
     // n2 receives no entries. n4 is not a replica, and may forward to any of them.
     cluster.network.cut("n1", "n2", true);
     await put(3, 1);

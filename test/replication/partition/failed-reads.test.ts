@@ -13,6 +13,6 @@ it.each([
     readFailed,
   };
   const state = new AppliedState(options as unknown as AppliedStateOptions);
-  expect(await new Promise((settle) => state.answer(new Uint8Array(), settle))).toMatchObject({ kind });
+  expect(await new Promise((settle) => state.serve(new Uint8Array(), settle))).toMatchObject({ kind });
   expect([onBug.mock.calls.length, readFailed.mock.calls.length]).toEqual(calls);
 });

@@ -36,11 +36,11 @@ test("replicas that missed the last news of a quiet partition hear it again, alt
   }
 });
 
-test("a node whose own replica is incomplete, and knows only a proposer that is gone, still serves writes", async () => {
+test("a node whose own replica is incomplete, and knows only a leader that is gone, still serves writes", async () => {
   const { world, cluster } = await threeNodes(2);
   const [a, b] = cluster.nodes as [never, never] as unknown as typeof cluster.nodes;
   await world.within(2_000, a!.driver.write(1, put(1), {}));
-  expect(a!.driver.proposerOf(1)).toBe("n2");
+  expect(a!.driver.leaderOf(1)).toBe("n2");
   // Let the third replica apply the write. The first only regains its vote from a copy that covers everything it may
   // have accepted.
   await world.run(world.nowMs + 3_000);

@@ -2,11 +2,11 @@ import { expect, it } from "vitest";
 import { Positions } from "../../../replication/partition/positions.js";
 import type { Configuration } from "../../../ring/configuration.js";
 
-const configuration = (epoch: number, era?: number): Configuration => ({
+const configuration = (epoch: number, recoveryEpoch?: number): Configuration => ({
   epoch,
   voters: [["a"]],
   learners: [],
-  ...(era !== undefined && { era }),
+  ...(recoveryEpoch !== undefined && { recoveryEpoch }),
 });
 
 it("entries keep the era in which they were made, and those after an unsafe recovery have a new one", () => {
@@ -16,17 +16,17 @@ it("entries keep the era in which they were made, and those after an unsafe reco
     Object.assign(consensus, { configuration: configuration(epoch, epoch), lastIndex });
     positions.configured();
   };
-  expect(positions.at(9)).toEqual({ era: 0, index: 9 });
+  expect(positions.at(9)).toEqual({ recoveryEpoch: 0, index: 9 });
   recover(4, 7);
-  expect([7, 8].map((index) => positions.at(index).era)).toEqual([0, 4]);
+  expect([7, 8].map((index) => positions.at(index).recoveryEpoch)).toEqual([0, 4]);
   // A new configuration epoch within the same recovery epoch.
   Object.assign(consensus, { configuration: configuration(5, 4), lastIndex: 20 });
   positions.configured();
-  expect([7, 8].map((index) => positions.at(index).era)).toEqual([0, 4]);
+  expect([7, 8].map((index) => positions.at(index).recoveryEpoch)).toEqual([0, 4]);
   recover(6, 30);
-  expect([30, 31].map((index) => positions.at(index).era)).toEqual([4, 6]);
+  expect([30, 31].map((index) => positions.at(index).recoveryEpoch)).toEqual([4, 6]);
 });
 
 it("a replica that starts after an unsafe recovery counts from there", () => {
-  expect(new Positions({ configuration: configuration(5, 4), lastIndex: 5 }).at(5).era).toBe(4);
+  expect(new Positions({ configuration: configuration(5, 4), lastIndex: 5 }).at(5).recoveryEpoch).toBe(4);
 });

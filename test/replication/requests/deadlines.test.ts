@@ -12,7 +12,7 @@ const put = (value: number): Uint8Array => encodeCommand({ kind: "put", key: "x"
 /** A command whose condition always fails. */
 const failing = encodeCommand({ kind: "compareAndSet", key: "x", expected: -1, value: 9 });
 
-describe("a request at the proposer", () => {
+describe("a request at the leader", () => {
   let world: World;
   let cluster: SimulatedCluster;
   let n1: ReplicationDriver;
@@ -60,15 +60,15 @@ describe("a request at the proposer", () => {
       // Keep strong reads running, so that the leader still reaches a majority and does not step down.
       const reading = setReads();
       expect(await endOf(request, 60_000)).toBeDefined();
-      expect(reading.answered).toBeGreaterThan(0);
+      expect(reading.replied).toBeGreaterThan(0);
     },
   );
 
-  function setReads(): { answered: number } {
-    const reading = { answered: 0 };
+  function setReads(): { replied: number } {
+    const reading = { replied: 0 };
     const read = (): void => {
       n1.read(0, encodeRead(["x"]), { consistency: "strong" }).then(
-        () => reading.answered++,
+        () => reading.replied++,
         () => undefined,
       );
       world.after(200, read);

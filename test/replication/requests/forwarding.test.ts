@@ -40,8 +40,8 @@ interface Asked {
   readonly ends: AttemptResult[];
 }
 
-const reply = ({ forward }: Asked, result: AttemptResult, proposer?: string): ForwardReply =>
-  replyOf(forward, result, proposer);
+const reply = ({ forward }: Asked, result: AttemptResult, leader?: string): ForwardReply =>
+  replyOf(forward, result, leader);
 
 describe("a forwarded request", () => {
   it("ends as it ended at the other node", () => {
@@ -50,13 +50,13 @@ describe("a forwarded request", () => {
       { kind: "done", result: Uint8Array.of(7), index: 3 },
       { kind: "refused", error: refusal },
       { kind: "refused", error: new CoveyError("InternalServerError", "too old", { outcome: "unknown" }) },
-      { kind: "unknown", why: "the proposer lost its ballot" },
+      { kind: "unknown", why: "the leader lost its ballot" },
       { kind: "elsewhere", hint: "c" },
     ];
     for (const result of results) {
       const node = new Asking({ forwardsMax: 1 });
       const asked = node.ask("write");
-      node.forwarding.answered("b", reply(asked, result));
+      node.forwarding.onReply("b", reply(asked, result));
       expect(asked.ends).toEqual([result]);
       expect(node.forwarding.isFull).toBe(false);
     }
@@ -66,29 +66,29 @@ describe("a forwarded request", () => {
     const node = new Asking();
     const asked = node.ask("write");
     const error = new CoveyError("IdempotentParameterMismatchException", "another request");
-    node.forwarding.answered("b", reply(asked, { kind: "refused", error }));
+    node.forwarding.onReply("b", reply(asked, { kind: "refused", error }));
     expect(asked.ends[0]).toMatchObject({ kind: "refused", error: { code: error.code, outcome: "none" } });
   });
 
-  it("that must go elsewhere takes the proposer that the other node knows, or none", () => {
+  it("that must go elsewhere takes the leader that the other node knows, or none", () => {
     const node = new Asking();
     const known = node.ask("read");
-    node.forwarding.answered("b", reply(known, { kind: "elsewhere", hint: undefined }, "c"));
+    node.forwarding.onReply("b", reply(known, { kind: "elsewhere", hint: undefined }, "c"));
     expect(known.ends).toEqual([{ kind: "elsewhere", hint: "c" }]);
-    expect(node.forwarding.proposerOf(0)).toBe("c");
+    expect(node.forwarding.leaderOf(0)).toBe("c");
     const unknown = node.ask("read");
-    node.forwarding.answered("b", reply(unknown, { kind: "elsewhere", hint: undefined }));
+    node.forwarding.onReply("b", reply(unknown, { kind: "elsewhere", hint: undefined }));
     expect(unknown.ends).toEqual([{ kind: "elsewhere", hint: undefined }]);
-    expect(node.forwarding.proposerOf(0)).toBeUndefined();
+    expect(node.forwarding.leaderOf(0)).toBeUndefined();
   });
 
   it("is settled once, and only by the node that was asked", () => {
     const node = new Asking();
     const asked = node.ask("write");
-    node.forwarding.answered("c", reply(asked, { kind: "done", result: Uint8Array.of(1) }));
+    node.forwarding.onReply("c", reply(asked, { kind: "done", result: Uint8Array.of(1) }));
     expect(asked.ends).toEqual([]);
-    node.forwarding.answered("b", reply(asked, { kind: "done", result: Uint8Array.of(2) }));
-    node.forwarding.answered("b", reply(asked, { kind: "done", result: Uint8Array.of(3) }));
+    node.forwarding.onReply("b", reply(asked, { kind: "done", result: Uint8Array.of(2) }));
+    node.forwarding.onReply("b", reply(asked, { kind: "done", result: Uint8Array.of(3) }));
     node.forwarding.expire(Infinity);
     expect(asked.ends).toEqual([{ kind: "done", result: Uint8Array.of(2), index: 0 }]);
   });
@@ -122,7 +122,7 @@ describe("all forwarded requests", () => {
     expect(node.forwarding.isFull).toBe(false);
     const asked = node.ask("read");
     expect(node.forwarding.isFull).toBe(true);
-    node.forwarding.answered("b", reply(asked, { kind: "done", result: new Uint8Array() }));
+    node.forwarding.onReply("b", reply(asked, { kind: "done", result: new Uint8Array() }));
     expect(node.forwarding.isFull).toBe(false);
   });
 
@@ -130,7 +130,7 @@ describe("all forwarded requests", () => {
     const [before, after] = [new Asking({ boot: 1 }), new Asking({ boot: 2 })];
     const asked = before.ask("write");
     const { ends } = after.ask("write");
-    after.forwarding.answered("b", reply(asked, { kind: "done", result: new Uint8Array() }));
+    after.forwarding.onReply("b", reply(asked, { kind: "done", result: new Uint8Array() }));
     expect(ends).toEqual([]);
   });
 });

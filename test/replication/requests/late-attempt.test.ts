@@ -35,8 +35,8 @@ test("an attempt that was left behind somewhere does not write after its operati
   };
   cluster.network.ambush("n1", { kind: "preVote", withinMs: 0 }, () => cutOff(true));
   const change = encodeCommand({ kind: "compareAndSet", key: "x", expected: 5, value: 9 });
-  const answered = decodeResult(await world.within(8_000, n3.driver.write(0, change, { operationId: "op" })));
-  expect(answered).toEqual({ applied: false, before: 1 });
+  const replied = decodeResult(await world.within(8_000, n3.driver.write(0, change, { operationId: "op" })));
+  expect(replied).toEqual({ applied: false, before: 1 });
 
   // Now the condition would hold.
   await world.within(2_000, n2.driver.write(0, put(5), {}));

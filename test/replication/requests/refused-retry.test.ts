@@ -113,12 +113,12 @@ test("a retry that the partition's machine refuses for now is answered at once",
     ...decodeWrite(command),
     evaluate: () => {
       evaluations++;
-      return { kind: "answer", result: new Uint8Array(0), isFleeting: true };
+      return { kind: "result", result: new Uint8Array(0), isTransient: true };
     },
   });
-  const answered = driver.write(0, put(2), RETRY).catch((error: unknown) => error);
+  const replied = driver.write(0, put(2), RETRY).catch((error: unknown) => error);
   // Waiting would tie up one of the node's limited request slots.
-  expect(await world.within(500, answered)).toMatchObject({
+  expect(await world.within(500, replied)).toMatchObject({
     code: "InternalServerError",
     outcome: "unknown",
   });

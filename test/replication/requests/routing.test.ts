@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SeededRandom } from "../../../core/random.js";
-import { anyReplicaOf, proposerOf, type RoutingView } from "../../../replication/requests/routing.js";
+import { anyReplicaOf, leaderOf, type RoutingView } from "../../../replication/requests/routing.js";
 import type { Configuration } from "../../../ring/configuration.js";
 
 const configuration: Configuration = { epoch: 1, voters: [["a", "b", "c"]], learners: ["d"] };
@@ -10,24 +10,24 @@ const view = (self: string, ...reachable: string[]): RoutingView => ({
 });
 
 describe("a write or a strong read", () => {
-  it("goes to the proposer while it votes and is there", () => {
-    expect(proposerOf(configuration, "c", view("x", "a", "b", "c"))).toBe("c");
-    expect(proposerOf(configuration, "b", view("b"))).toBe("b");
+  it("goes to the leader while it votes and is there", () => {
+    expect(leaderOf(configuration, "c", view("x", "a", "b", "c"))).toBe("c");
+    expect(leaderOf(configuration, "b", view("b"))).toBe("b");
   });
 
-  it("goes to the first replica in order of preference when the proposer is gone or unknown", () => {
-    expect(proposerOf(configuration, "c", view("x", "a", "b"))).toBe("a");
-    expect(proposerOf(configuration, undefined, view("x", "b", "c"))).toBe("b");
-    expect(proposerOf(configuration, undefined, view("b", "c"))).toBe("b");
+  it("goes to the first replica in order of preference when the leader is gone or unknown", () => {
+    expect(leaderOf(configuration, "c", view("x", "a", "b"))).toBe("a");
+    expect(leaderOf(configuration, undefined, view("x", "b", "c"))).toBe("b");
+    expect(leaderOf(configuration, undefined, view("b", "c"))).toBe("b");
   });
 
   it("goes nowhere when no voter is there; a learner does not help", () => {
-    expect(proposerOf(configuration, "a", view("x", "d"))).toBeUndefined();
+    expect(leaderOf(configuration, "a", view("x", "d"))).toBeUndefined();
   });
 
   it("may go to a new replica while a partition moves", () => {
     const joint = { ...configuration, voters: [["a"], ["e"]] };
-    expect(proposerOf(joint, undefined, view("x", "e"))).toBe("e");
+    expect(leaderOf(joint, undefined, view("x", "e"))).toBe("e");
   });
 });
 

@@ -3,7 +3,7 @@ import { SimulatedCluster } from "../../simulator/cluster.js";
 import { encodeCommand } from "../../simulator/world/register-machine.js";
 import { World } from "../../simulator/world/world.js";
 
-test("an idle partition is scrubbed after its proposer, which is not its first voter, has restarted", async () => {
+test("an idle partition is scrubbed after its leader, which is not its first voter, has restarted", async () => {
   const world = new World(1);
   const settings = { scrubIntervalMs: 1_000 };
   const cluster = new SimulatedCluster(world, {
@@ -20,7 +20,7 @@ test("an idle partition is scrubbed after its proposer, which is not its first v
   await world.within(8_000, n2.driver.write(0, encodeCommand({ kind: "put", key: "k", value: 1 }), {}));
   await cluster.startNode(n1);
   await pass(3_000);
-  expect(n1.driver.replicaOf(0)!.consensus.proposer).toBe("n2");
+  expect(n1.driver.replicaOf(0)!.consensus.leader).toBe("n2");
   n2.crash({ powerCut: false });
   await cluster.startNode(n2);
   await pass(2_000);

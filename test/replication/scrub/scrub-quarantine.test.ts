@@ -191,7 +191,7 @@ function flipped(bytes: Uint8Array, bit: number): Uint8Array {
   return copy;
 }
 
-test("a proposer that lost its vote is not waited for: the partition serves, and the replica gets its data back", async () => {
+test("a leader that lost its vote is not waited for: the partition serves, and the replica gets its data back", async () => {
   const fixture = await threeNodes(3);
   const { world, nodes } = fixture;
   const leader = nodes.find((node) => replicaOf(node).isLeading)!;

@@ -124,7 +124,7 @@ describe("a scrub of healthy replicas", () => {
       settings,
     });
     await cluster.start();
-    const asked = cluster.partitions.map(({ replicas }) => vi.spyOn(replicas[0]!.replica.scrub, "answer"));
+    const asked = cluster.partitions.map(({ replicas }) => vi.spyOn(replicas[0]!.replica.scrub, "reply"));
     await world.run(world.nowMs + 15_000);
     for (const spy of asked) expect(spy).toHaveBeenCalled();
   });
@@ -194,7 +194,7 @@ describe("a row that one replica holds wrong", () => {
     }
   }
 
-  test("is healed at a proposer in the midst of writes, and no write is lost", async () => {
+  test("is healed at a leader in the midst of writes, and no write is lost", async () => {
     const fixture = await threeNodes(20);
     const { world, nodes } = fixture;
     await fill(fixture, 30);

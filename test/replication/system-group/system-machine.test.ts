@@ -25,7 +25,7 @@ class SystemGroupByHand {
     const values = await this.view.getMany(command.keys);
     const evaluation: Evaluation = command.evaluate({
       values,
-      position: { era: 0, index: this.#index + 1 },
+      position: { recoveryEpoch: 0, index: this.#index + 1 },
       agreedMs: () => undefined,
       lockOf: () => undefined,
     });

@@ -56,7 +56,7 @@ class CacheChaos {
     const world = this.#world;
     await world.within(60_000, Promise.all(Array.from({ length: CLIENTS }, () => this.#client())));
     await world.within(1_000, this.#breakDisk());
-    const counts = { ...this.#counts, evictions: this.#store.cache.figures.evictions };
+    const counts = { ...this.#counts, evictions: this.#store.cache.stats.evictions };
     return { seed: world.seed, traceHash: world.traceHash(), counts, faults: {} };
   }
 

@@ -7,8 +7,8 @@ import { CoveyError } from "../../../core/errors.js";
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { LogAgreement } from "../../checkers/log-agreement.js";
 import { tableRequest } from "../../support/tables.js";
-import { faultsOf, type AttachmentsOptions } from "../attachments/attachments-chaos.js";
-import { DatabaseCluster } from "../attachments/database-cluster.js";
+import { faultsOf, type DerivedDataOptions } from "../derived-data/derived-data-chaos.js";
+import { DatabaseCluster } from "../derived-data/database-cluster.js";
 import { describeFault } from "../faults/faults.js";
 import { Nemesis } from "../faults/nemesis.js";
 import type { SimulatedNode } from "../node.js";
@@ -30,7 +30,7 @@ const AWAY_MS = [1_000, 3_000] as const;
 const ABSENCES = ["lag", "lag", "pause", "crash", "isolate"] as const;
 
 /** Runs one seed. Throws InvariantViolation, or the error from a failed assertion in Covey itself. */
-export async function runCatalogChaos(options: AttachmentsOptions): Promise<SeedReport> {
+export async function runCatalogChaos(options: DerivedDataOptions): Promise<SeedReport> {
   const log = options.log ?? ((): void => undefined);
   const world = new World(options.seed);
   const shape = drawShape(world.stream("shape"));
@@ -59,7 +59,7 @@ export async function runCatalogChaos(options: AttachmentsOptions): Promise<Seed
     seed: world.seed,
     traceHash: world.traceHash(),
     counts: workload.counts,
-    faults: { ...nemesis.bitten },
+    faults: { ...nemesis.faultCounts },
   };
 }
 

@@ -46,7 +46,7 @@ const APART_MS = 500;
 const REPLACED_MS = [1_500, 3_000] as const;
 
 /** The nemesis's operations for injecting faults. */
-export interface Blows {
+export interface FaultActions {
   crash(
     node: SimulatedNode,
     options: {
@@ -62,9 +62,9 @@ export interface Blows {
 export class Ambushes {
   readonly #cluster: SimulatedCluster;
   readonly #random: Random;
-  readonly #blows: Blows;
+  readonly #blows: FaultActions;
 
-  constructor(cluster: SimulatedCluster, random: Random, blows: Blows) {
+  constructor(cluster: SimulatedCluster, random: Random, blows: FaultActions) {
     this.#cluster = cluster;
     this.#random = random;
     this.#blows = blows;
@@ -85,9 +85,9 @@ export class Ambushes {
     } else if (on.kind !== "promised" && this.#random.next() < 0.5) {
       this.#onSending(node, on, () => this.#strike(node, true));
     } else if (on.kind === "accepted" && place % 1 < 0.5) {
-      this.#layForProposer(nodes, on, durationMs);
+      this.#queueForLeader(nodes, on, durationMs);
     } else {
-      this.#layToHurt(nodes, on, durationMs);
+      this.#layWithAbsentNode(nodes, on, durationMs);
     }
   }
 
@@ -95,31 +95,31 @@ export class Ambushes {
    * Cuts the leader's power just as a follower acknowledges an entry that the leader's slow disk has not synced. The
    * follower is then cut off, and the two remaining nodes must still have every committed entry.
    */
-  #layForProposer(nodes: readonly SimulatedNode[], on: AmbushKind, durationMs: number): void {
-    const proposer = this.#anyLeader() ?? nodes[0]!;
-    const [follower, ...others] = nodes.filter((node) => node !== proposer);
+  #queueForLeader(nodes: readonly SimulatedNode[], on: AmbushKind, durationMs: number): void {
+    const leader = this.#anyLeader() ?? nodes[0]!;
+    const [follower, ...others] = nodes.filter((node) => node !== leader);
     const waitMs = Math.max(durationMs, WAIT_MS);
     const bringBack = others.map((absent) => this.#blows.cut(between([absent], nodes), waitMs));
-    proposer.disk.slowness = 10 * SLOWNESS;
+    leader.disk.slowness = 10 * SLOWNESS;
     let forget: (() => void) | undefined;
     const end = (): void => {
       forget?.();
-      proposer.disk.slowness = 1;
+      leader.disk.slowness = 1;
     };
     // Wait until the writes in flight are ones that started on the slow disk.
     const world = this.#cluster.world;
     world.after(SLOW_BY_MS, () => {
       forget = this.#onSending(follower!, on, () => {
         end();
-        this.#strike(proposer, true);
+        this.#strike(leader, true);
         for (const back of bringBack) back();
-        this.#hide(follower!, others[0]!, [proposer], REPLACED_MS);
+        this.#hide(follower!, others[0]!, [leader], REPLACED_MS);
       });
     });
     world.after(waitMs, end);
   }
 
-  #layToHurt(nodes: readonly SimulatedNode[], on: AmbushKind, durationMs: number): void {
+  #layWithAbsentNode(nodes: readonly SimulatedNode[], on: AmbushKind, durationMs: number): void {
     // A forgotten promise only does damage if the previous leader is still leading.
     const absent = (on.kind === "promised" ? this.#anyLeader() : undefined) ?? nodes[2]!;
     const present = nodes.filter((node) => node !== absent);

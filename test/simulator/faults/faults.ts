@@ -78,7 +78,7 @@ const FREQUENT: readonly FaultKind[] = [
   "oldSource",
   "freeze",
 ];
-const OF_BAD_DISKS: readonly FaultKind[] = ["flippedBit", "flippedBit", "flippedBit", ...LOSSES];
+const DISK_CORRUPTION_KINDS: readonly FaultKind[] = ["flippedBit", "flippedBit", "flippedBit", ...LOSSES];
 const FIRST_MS = 500;
 
 /**
@@ -90,8 +90,8 @@ export function drawFaults(
   options: { readonly nodeCount: number; readonly chaosMs: number; readonly flipsBits: boolean },
 ): Fault[] {
   const { nodeCount, chaosMs, flipsBits } = options;
-  const kinds = FAULT_KINDS.filter((kind) => !OF_BAD_DISKS.includes(kind) && random.next() < 0.5);
-  const flips = flipsBits ? OF_BAD_DISKS : [];
+  const kinds = FAULT_KINDS.filter((kind) => !DISK_CORRUPTION_KINDS.includes(kind) && random.next() < 0.5);
+  const flips = flipsBits ? DISK_CORRUPTION_KINDS : [];
   const bag = [...kinds, ...FREQUENT, ...flips];
   const pauseMs = nextBetween(random, 300, 2_500);
   const faults: Fault[] = [];

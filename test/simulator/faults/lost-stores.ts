@@ -4,7 +4,7 @@
  * partition's replicas.
  */
 import { nextInteger, type Random } from "../../../core/random.js";
-import type { Blows } from "./ambushes.js";
+import type { FaultActions } from "./ambushes.js";
 import type { SimulatedCluster } from "../cluster.js";
 import type { Fault, Loss } from "./faults.js";
 import { between } from "./links.js";
@@ -28,11 +28,15 @@ export class LostStores {
   readonly #cluster: SimulatedCluster;
   readonly #corruptible: readonly number[];
   readonly #random: Random;
-  readonly #blows: Blows;
+  readonly #blows: FaultActions;
 
   constructor(
     cluster: SimulatedCluster,
-    options: { readonly corruptible: readonly number[]; readonly random: Random; readonly blows: Blows },
+    options: {
+      readonly corruptible: readonly number[];
+      readonly random: Random;
+      readonly blows: FaultActions;
+    },
   ) {
     this.#cluster = cluster;
     this.#corruptible = options.corruptible;
@@ -72,10 +76,10 @@ export class LostStores {
     const { copies, disk } = node;
     const copy = copies[nextInteger(this.#random, copies.length)]!;
     if (kind === "lostStore") disk.clear();
-    else if (kind === "olderStore") disk.putBack(copy.disk);
-    else if (this.#isRemembered(node, copy.edition)) {
-      disk.putBack(copy.disk);
-      copy.putIdentityBack();
+    else if (kind === "olderStore") disk.restore(copy.disk);
+    else if (this.#isRemembered(node, copy.generation)) {
+      disk.restore(copy.disk);
+      copy.restoreIdentity();
     } else return;
     this.#cluster.world.trace(`${node.nodeId}: ${kind}`);
   }
@@ -84,10 +88,10 @@ export class LostStores {
    * Returns true if every peer remembers a later store generation. Detection is not guaranteed for a copy that is as
    * recent as the peers' records.
    */
-  #isRemembered({ nodeId, identity }: SimulatedNode, edition: number): boolean {
+  #isRemembered({ nodeId, identity }: SimulatedNode, generation: number): boolean {
     const others = this.#cluster.nodes.filter((other) => other.nodeId !== nodeId);
     const remembered = (other: SimulatedNode): number =>
-      other.isUp ? (other.stores.report(identity.storeId).yours?.edition ?? 0) : 0;
-    return others.every((other) => remembered(other) > edition);
+      other.isUp ? (other.stores.report(identity.storeId).yours?.generation ?? 0) : 0;
+    return others.every((other) => remembered(other) > generation);
   }
 }

@@ -1,6 +1,6 @@
 /** Injects a run's faults and heals them afterward. */
 import { nextBetween, type Random } from "../../../core/random.js";
-import { Ambushes, type Blows } from "./ambushes.js";
+import { Ambushes, type FaultActions } from "./ambushes.js";
 import { BitFlips } from "./bit-flips.js";
 import type { SimulatedCluster } from "../cluster.js";
 import type { Fault, FaultKind } from "./faults.js";
@@ -21,7 +21,7 @@ const PAUSES_MS = { pause: [50, 1_550], longPause: [2_000, 8_000], freeze: [10_5
 /** The fraction of transfers whose receiver crashes, the delay before the crash, and the downtime. */
 const TRANSFER_CRASH = { share: 0.5, afterMs: [0, 10], awayMs: [5, 150] } as const;
 
-type Harm = FaultKind | "stoppedItself" | "crashInTransfer";
+type CountedFault = FaultKind | "stoppedItself" | "crashInTransfer";
 
 export class Nemesis {
   readonly #world: World;
@@ -34,7 +34,7 @@ export class Nemesis {
   readonly #lostStores: LostStores;
   readonly #log: (line: string) => void;
   /** Number of faults of each kind that actually took effect. */
-  readonly bitten: Partial<Record<Harm, number>> = {};
+  readonly faultCounts: Partial<Record<CountedFault, number>> = {};
   readonly #cancelRestarts: (() => void)[] = [];
   #over = false;
 
@@ -45,7 +45,7 @@ export class Nemesis {
     this.#corruptible = corruptible;
     this.#flips = new BitFlips(cluster, corruptible);
     this.#random = cluster.world.stream("nemesis");
-    const blows: Blows = {
+    const blows: FaultActions = {
       crash: (node, { powerCut, awayMs, damage }) => this.#crash(node, powerCut, awayMs, damage),
       cut: (directions, durationMs) => this.#cut(directions, durationMs),
     };
@@ -105,8 +105,8 @@ export class Nemesis {
     }
   }
 
-  #count(kind: Harm): void {
-    this.bitten[kind] = (this.bitten[kind] ?? 0) + 1;
+  #count(kind: CountedFault): void {
+    this.faultCounts[kind] = (this.faultCounts[kind] ?? 0) + 1;
   }
 
   /** Injects a fault. Returns false if it had no effect. */

@@ -3,13 +3,13 @@
  * promise, and its log has entries that will never be committed (R9).
  *
  * 1. `late` is down while the log grows.
- * 2. The leader `old` is cut off from `heir`, so nothing more can be committed.
- * 3. `late` returns but cannot reach `old`, so it promises `heir`.
- * 4. `old` becomes reachable and replies to `heir` are dropped, so `late` catches up from `old`.
- * 5. Once it has caught up, `late` is cut off from `old` and reconnected to `heir`.
+ * 2. The leader `old` is cut off from `successor`, so nothing more can be committed.
+ * 3. `late` returns but cannot reach `old`, so it promises `successor`.
+ * 4. `old` becomes reachable and replies to `successor` are dropped, so `late` catches up from `old`.
+ * 5. Once it has caught up, `late` is cut off from `old` and reconnected to `successor`.
  */
 import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
-import type { Blows } from "./ambushes.js";
+import type { FaultActions } from "./ambushes.js";
 import type { SimulatedCluster } from "../cluster.js";
 import { both } from "./links.js";
 import type { Network } from "../world/network.js";
@@ -18,10 +18,10 @@ import type { SimulatedNode } from "../node.js";
 const MISSES_MS = [20, 250] as const;
 const APART_MS = [100, 400] as const;
 /** Time for an in-flight reply to arrive, unless the network is slow. */
-const ANSWER_MS = 2;
+const REPLY_MS = 2;
 /** All links heal after this long, even if the scenario has not finished. */
 const WAIT_MS = 4_000;
-/** How long `late` can reach only `heir` in the last step. */
+/** How long `late` can reach only `successor` in the last step. */
 const AFTERWARDS_MS = 1_500;
 const WITHIN_MS = 2;
 /** The scenario needs one replica per role. */
@@ -29,16 +29,16 @@ const REPLICAS = 3;
 
 interface Roles {
   readonly old: SimulatedNode;
-  readonly heir: SimulatedNode;
+  readonly successor: SimulatedNode;
   readonly late: SimulatedNode;
 }
 
 export class OldSource {
   readonly #cluster: SimulatedCluster;
   readonly #random: Random;
-  readonly #blows: Blows;
+  readonly #blows: FaultActions;
 
-  constructor(cluster: SimulatedCluster, random: Random, blows: Blows) {
+  constructor(cluster: SimulatedCluster, random: Random, blows: FaultActions) {
     this.#cluster = cluster;
     this.#random = random;
     this.#blows = blows;
@@ -48,7 +48,7 @@ export class OldSource {
   begin(): boolean {
     const roles = this.#anyRoles();
     if (roles === undefined) return false;
-    const { old, heir, late } = roles;
+    const { old, successor, late } = roles;
     const { world, network } = this.#cluster;
     const missesMs = nextBetween(this.#random, ...MISSES_MS);
     const awayMs = missesMs + nextBetween(this.#random, ...APART_MS);
@@ -56,20 +56,20 @@ export class OldSource {
     this.#blows.crash(late, { powerCut: false, awayMs });
     const oldIsBack = apart(late, old);
     world.after(missesMs, () => {
-      // The last entry that `heir` accepts is committed, but `heir` never finds out.
-      this.#onSending(heir, { kind: "accepted", withinMs: 0 }, () => {
-        this.#blows.cut([[old, heir]], WAIT_MS);
-        world.after(ANSWER_MS, () => {
-          apart(old, heir);
-          network.breakLink(old.nodeId, heir.nodeId);
+      // The last entry that `successor` accepts is committed, but `successor` never finds out.
+      this.#onSending(successor, { kind: "accepted", withinMs: 0 }, () => {
+        this.#blows.cut([[old, successor]], WAIT_MS);
+        world.after(REPLY_MS, () => {
+          apart(old, successor);
+          network.breakLink(old.nodeId, successor.nodeId);
         });
       });
     });
     this.#onSending(late, { kind: "promised", withinMs: WITHIN_MS }, (to) => {
-      if (to !== heir.nodeId) return;
-      // Drop only the replies. `late` still receives messages from `heir`, so it will not promise a new ballot to
+      if (to !== successor.nodeId) return;
+      // Drop only the replies. `late` still receives messages from `successor`, so it will not promise a new ballot to
       // `old`.
-      const heirIsBack = this.#blows.cut([[late, heir]], WAIT_MS);
+      const heirIsBack = this.#blows.cut([[late, successor]], WAIT_MS);
       oldIsBack();
       this.#onSending(old, { kind: "caughtUp", withinMs: WITHIN_MS }, () => {
         this.#blows.cut(both(late, old), AFTERWARDS_MS);
@@ -95,8 +95,8 @@ export class OldSource {
       if (old === undefined || replicas.length !== REPLICAS) return [];
       const [one, other] = followers as [SimulatedNode, SimulatedNode];
       return [
-        { old, heir: one, late: other },
-        { old, heir: other, late: one },
+        { old, successor: one, late: other },
+        { old, successor: other, late: one },
       ];
     });
     return found[nextInteger(this.#random, Math.max(1, found.length))];

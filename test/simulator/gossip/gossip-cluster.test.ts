@@ -3,7 +3,7 @@ import { gossipConfig, type GossipConfig } from "../../../gossip/swim/gossip-con
 import type { GossipEvent } from "../../../gossip/swim/gossip-event.js";
 import type { MemberState } from "../../../gossip/wire/member.js";
 import { GossipCluster, isMemberEvent, numberOf, type GossipClusterOptions } from "./gossip-cluster.js";
-import { crashTimesMs, falseAlarms, probeFailureExpected } from "./gossip-figures.js";
+import { crashTimesMs, falseAlarms, probeFailureExpected } from "./gossip-measurements.js";
 
 const DEFAULTS = gossipConfig();
 const SETTLE_MS = 12_000;

@@ -14,7 +14,7 @@ import {
   type Address,
   type MemberRecord,
 } from "../../../gossip/wire/member.js";
-import type { Asked, SwimEffect, Source } from "../../../gossip/swim/effects.js";
+import type { RequestTarget, SwimEffect, Source } from "../../../gossip/swim/effects.js";
 import { Swim } from "../../../gossip/swim/swim.js";
 import { EventQueue } from "../world/event-queue.js";
 
@@ -196,7 +196,7 @@ export class GossipCluster {
     });
   }
 
-  #exchange(from: SimulatedNode, to: Asked, bytes: Uint8Array, timeoutMs: number): void {
+  #exchange(from: SimulatedNode, to: RequestTarget, bytes: Uint8Array, timeoutMs: number): void {
     const deadlineMs = this.nowMs + timeoutMs;
     const { bootCount } = from;
     // The TCP handshake takes one round trip before the request can be sent.
@@ -204,13 +204,13 @@ export class GossipCluster {
       this.#retriesMs(SYN_TIMEOUT_MS) + 3 * this.#latencyMs() + this.#retriesMs(SEGMENT_TIMEOUT_MS);
     this.#travel(from, to, requestMs, (target) => {
       const source = sourceOf(from.number, "stream");
-      const answer = this.#carryOut(target, target.swim!.receive(bytes, source, this.nowMs));
-      if (answer === undefined) return;
-      const answerMs = this.#latencyMs() + this.#retriesMs(SEGMENT_TIMEOUT_MS);
-      this.#travel(target, addressOf(from.number), answerMs, (asker) => {
+      const reply = this.#carryOut(target, target.swim!.receive(bytes, source, this.nowMs));
+      if (reply === undefined) return;
+      const responseMs = this.#latencyMs() + this.#retriesMs(SEGMENT_TIMEOUT_MS);
+      this.#travel(target, addressOf(from.number), responseMs, (asker) => {
         if (asker.bootCount !== bootCount || this.nowMs > deadlineMs) return;
         const source = { ...sourceOf(numberOf(to), "stream"), asked: to };
-        this.#carryOut(asker, asker.swim!.receive(answer, source, this.nowMs));
+        this.#carryOut(asker, asker.swim!.receive(reply, source, this.nowMs));
       });
     });
   }

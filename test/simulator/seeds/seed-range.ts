@@ -9,7 +9,7 @@ const PROGRESS_MS = 2_000;
 export type FailedSeed = Extract<SeedOutcome, { failure: object }>;
 
 /** Runs the seeds sequentially on this thread, with verbose logging. Returns the first failure, if any. */
-export async function runAloud(
+export async function runVerbose(
   simulation: Simulation,
   { from, seeds, without }: SeedArguments,
 ): Promise<FailedSeed | undefined> {

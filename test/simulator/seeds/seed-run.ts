@@ -1,10 +1,10 @@
 /** Runs one seed of a simulation and returns the outcome as plain data that can cross thread and process boundaries. */
 import { InvariantViolation } from "../../checkers/violation.js";
-import { runAttachmentsChaos } from "../attachments/attachments-chaos.js";
+import { runDerivedDataChaos } from "../derived-data/derived-data-chaos.js";
 import { runCacheChaos } from "../cache/cache-chaos.js";
 import { runCatalogChaos } from "../catalog/catalog-chaos.js";
 import { runChaos } from "../chaos.js";
-import { runFoundingChaos } from "../topology/founding-chaos.js";
+import { runBootstrapChaos } from "../topology/bootstrap-chaos.js";
 import { runMoveFault } from "../topology/move-faults.js";
 import { runTopologyChaos } from "../topology/topology-chaos.js";
 import { runTransactionsChaos } from "../transactions/transactions-chaos.js";
@@ -13,15 +13,7 @@ import type { SeedReport } from "./tally.js";
 
 /** Each simulation is implemented in `<name>-chaos.ts`, except `log` (`chaos.ts`) and `move` (`move-faults.ts`). */
 export type Simulation =
-  | "log"
-  | "transfers"
-  | "attachments"
-  | "transactions"
-  | "topology"
-  | "move"
-  | "founding"
-  | "cache"
-  | "catalog";
+  "log" | "transfers" | "derived" | "transactions" | "topology" | "move" | "bootstrap" | "cache" | "catalog";
 
 export interface SeedTask {
   readonly simulation: Simulation;
@@ -67,8 +59,8 @@ function reportOf({ simulation, seed, without }: SeedTask, log?: Log): Promise<S
       return runChaos(options);
     case "transfers":
       return runTransfersChaos(options);
-    case "attachments":
-      return runAttachmentsChaos(options);
+    case "derived":
+      return runDerivedDataChaos(options);
     case "transactions":
       return runTransactionsChaos(options);
     case "catalog":
@@ -79,7 +71,7 @@ function reportOf({ simulation, seed, without }: SeedTask, log?: Log): Promise<S
       return runMoveFault(seed, log);
     case "cache":
       return runCacheChaos(seed);
-    case "founding":
-      return runFoundingChaos(seed, log);
+    case "bootstrap":
+      return runBootstrapChaos(seed, log);
   }
 }

@@ -46,7 +46,7 @@ export async function runMoveFault(
   let planEpoch = Infinity;
   let killed = 0;
   const cluster: TopologyCluster = new TopologyCluster(world, {
-    founders: 6,
+    initialMembers: 6,
     partitionCount: 2,
     onStarted: (node) => watch.started(node),
     onWritten: (node, disk, mutations) => watch.written(node, disk, mutations),
@@ -59,7 +59,7 @@ export async function runMoveFault(
   });
   cluster.log = (nodeId, message, what) =>
     log(`${world.nowMs.toFixed(0)} ${nodeId} ${message} ${JSON.stringify(what)}`);
-  const before = cluster.founding.partitions[0]!.replicas;
+  const before = cluster.bootstrapped.partitions[0]!.replicas;
   const after = cluster.nodes.map(({ nodeId }) => nodeId).filter((nodeId) => !before.includes(nodeId));
   const nodeOf = (nodeId: NodeId): TopologyNode => cluster.nodes.find((node) => node.nodeId === nodeId)!;
 

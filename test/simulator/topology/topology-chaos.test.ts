@@ -6,13 +6,13 @@ import { runSeed, type Simulation } from "../seeds/seed-run.js";
 
 const SEEDS: readonly (readonly [simulation: Simulation, what: string, seeds: number])[] = [
   ["topology", "topology changes amid crashes and cuts lose nothing, and no epoch has two values", 24],
-  ["founding", "nodes that expect each other found one cluster, whoever is late, cut off or wiped", 100],
+  ["bootstrap", "nodes that expect each other found one cluster, whoever is late, cut off or wiped", 100],
 ];
 
 test.each(SEEDS)("%s: %s, in %d seeds", async (simulation, _, seeds) => {
   const tally = await runTestSeeds(simulation, seeds);
   // Make sure that the runs did enough work to prove something.
-  if (simulation === "founding") return expect(tally.sum("founders that formed")).toBeGreaterThan(seeds);
+  if (simulation === "bootstrap") return expect(tally.sum("founders that formed")).toBeGreaterThan(seeds);
   expect(tally.sum("configurations")).toBeGreaterThan(10 * seeds);
   expect(tally.sum("transfers")).toBeGreaterThan(3 * seeds);
   expect(tally.sum("ended with another factor") + tally.sum("ended with zones")).toBeGreaterThan(seeds / 4);

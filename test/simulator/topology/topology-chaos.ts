@@ -16,7 +16,7 @@ import { InvariantViolation } from "../../checkers/violation.js";
 import { CoveyError } from "../../../core/errors.js";
 import { nextBetween, nextInteger, shuffle, type Random } from "../../../core/random.js";
 import type { MembershipChange } from "../../../cluster/changes/membership-change.js";
-import { commitmentOf, planMoves } from "../../../cluster/changes/move-plan.js";
+import { commitChangesOf, planMoves } from "../../../cluster/changes/move-plan.js";
 import type { TopologyChange } from "../../../cluster/changes/topology-change.js";
 import { pendingUpdates } from "../../../cluster/topology/member-updates.js";
 import { takesPart, type Topology } from "../../../ring/topology.js";
@@ -40,7 +40,7 @@ const PARTITION_COUNTS = [1, 4, 4, 4, 4, 4];
 const REGISTERS = 2;
 const CLIENTS = 5;
 const MEMBERS_MAX = 7;
-const FOUNDERS = [1, 1, 2, 3, 3, 3, 4, 4, 6, 6];
+const INITIAL_MEMBERS = [1, 1, 2, 3, 3, 3, 4, 4, 6, 6];
 const FACTORS = [1, 2, 3, 3, 4, 5, 5];
 const ZONES = ["x", "y", "z"];
 const CHAOS_MS = 15_000;
@@ -70,11 +70,11 @@ class TopologyChaos {
     this.#partitionCount =
       PARTITION_COUNTS[nextInteger(this.#world.stream("partitions"), PARTITION_COUNTS.length)]!;
     this.#watch = new TopologyWatch(this.#world, this.#partitionCount);
-    const founders = FOUNDERS[nextInteger(this.#operator, FOUNDERS.length)]!;
+    const initialMembers = INITIAL_MEMBERS[nextInteger(this.#operator, INITIAL_MEMBERS.length)]!;
     this.#cluster = new TopologyCluster(this.#world, {
-      founders,
+      initialMembers,
       // Small clusters may start with one replica and gain more through a plan.
-      replicationFactor: founders < 3 && this.#operator.next() < 0.3 ? 1 : 3,
+      replicationFactor: initialMembers < 3 && this.#operator.next() < 0.3 ? 1 : 3,
       partitionCount: this.#partitionCount,
       // Small limits, so that trimming and transfers happen within a run.
       settings: { logBytesKept: 4_000, requestTimeoutMs: 4_000 },
@@ -96,14 +96,14 @@ class TopologyChaos {
     await world.run(world.nowMs + 1_000);
     for (let i = 0; i < CLIENTS; i++) this.#go(this.#client(world.stream(`client ${i}`)));
     this.#go(this.#operate());
-    this.#go(this.#nemesis.harm());
+    this.#go(this.#nemesis.injectFaults());
     await world.run(world.nowMs + CHAOS_MS);
     this.#chaos = false;
     await this.#rest();
     await this.#finalReads();
     this.#check();
     const { ok, failed, unknown } = this.#history.counts;
-    const { founding, newest } = this.#cluster;
+    const { bootstrapped, newest } = this.#cluster;
     return {
       seed: world.seed,
       traceHash: world.traceHash(),
@@ -114,12 +114,12 @@ class TopologyChaos {
         documents: this.#watch.documents,
         configurations: this.#watch.configurations,
         transfers: this.#watch.transfers,
-        "grown from one node": Number(founding.members.length === 1 && newest.members.length >= 3),
-        "ended with another factor": Number(newest.replicationFactor !== founding.replicationFactor),
+        "grown from one node": Number(bootstrapped.members.length === 1 && newest.members.length >= 3),
+        "ended with another factor": Number(newest.replicationFactor !== bootstrapped.replicationFactor),
         "ended with zones": Number(newest.members.some(({ zone }) => zone !== "")),
         "members at the end": this.#cluster.newest.members.length,
       },
-      faults: this.#nemesis.bitten,
+      faults: this.#nemesis.faultCounts,
     };
   }
 
@@ -161,7 +161,7 @@ class TopologyChaos {
     if (command.kind === "putAll") throw new Error("no batches here");
     const calledMs = this.#world.nowMs;
     const operationId = `operation.${++this.#operation}`;
-    const once = (at: TopologyNode): Promise<Ending> =>
+    const once = (at: TopologyNode): Promise<RequestOutcome> =>
       this.#once(at, () => at.parts!.replication.write(partition, encodeCommand(command), { operationId }));
     let end = await once(node);
     for (let tries = 0; tries < 2 && end.kind === "unknown" && random.next() < 0.7; tries++) {
@@ -196,17 +196,17 @@ class TopologyChaos {
   }
 
   /** Makes one attempt. The outcome is unknown if the node crashes before responding. */
-  #once(node: TopologyNode, call: () => Promise<Uint8Array>): Promise<Ending> {
+  #once(node: TopologyNode, call: () => Promise<Uint8Array>): Promise<RequestOutcome> {
     if (node.parts === undefined) return Promise.resolve({ kind: "failed" });
-    const died = node.parts.clock.ended.then((): Ending => ({ kind: "unknown" }));
-    const answered = call().then(
-      (bytes): Ending => ({ kind: "ok", bytes }),
-      (error: unknown): Ending => {
+    const died = node.parts.clock.ended.then((): RequestOutcome => ({ kind: "unknown" }));
+    const replied = call().then(
+      (bytes): RequestOutcome => ({ kind: "ok", bytes }),
+      (error: unknown): RequestOutcome => {
         if (!(error instanceof CoveyError)) throw error;
         return { kind: error.outcome === "none" ? "failed" : "unknown" };
       },
     );
-    return Promise.race([died, answered]);
+    return Promise.race([died, replied]);
   }
 
   // Operator
@@ -251,7 +251,7 @@ class TopologyChaos {
       const { nodeId } = staying[nextInteger(random, staying.length)]!;
       await this.#commit([{ kind: "decommission", nodeId }]);
     } else if (dice < 0.75) {
-      this.#loseForGood(random);
+      this.#losePermanently(random);
     } else if (dice < 0.82) {
       await this.#commit([]);
     } else if (dice < 0.93) {
@@ -272,7 +272,7 @@ class TopologyChaos {
    * Destroys one node's disk and starts a replacement with the same name. Does nothing while a previously lost node is
    * still a member.
    */
-  #loseForGood(random: Random): void {
+  #losePermanently(random: Random): void {
     const { newest, nodes, serving } = this.#cluster;
     const isMember = ({ nodeId }: TopologyNode): boolean =>
       newest.members.some((member) => member.nodeId === nodeId);
@@ -290,7 +290,7 @@ class TopologyChaos {
   async #commit(changes: readonly MembershipChange[]): Promise<void> {
     await this.#change((topology) => {
       const plan = planMoves(topology, changes, () => 1);
-      return plan.kind === "plan" ? commitmentOf(plan) : plan;
+      return plan.kind === "plan" ? commitChangesOf(plan) : plan;
     }, changes[0]?.kind ?? "rebalance");
   }
 
@@ -302,8 +302,8 @@ class TopologyChaos {
       const targets = [...partitions.entries()]
         .filter(() => random.next() < 0.6)
         .map(([partition, { replicas }]) => {
-          const strangers = shuffle(random, staying).filter((nodeId) => !replicas.includes(nodeId));
-          const wanted = new Set([...strangers, ...shuffle(random, staying)]);
+          const unauthenticated = shuffle(random, staying).filter((nodeId) => !replicas.includes(nodeId));
+          const wanted = new Set([...unauthenticated, ...shuffle(random, staying)]);
           return { partition, replicas: [...wanted].slice(0, count) };
         });
       return [{ kind: "commitPlan", basedOn: epoch, targets }];
@@ -464,7 +464,7 @@ class TopologyChaos {
   }
 }
 
-type Ending =
+type RequestOutcome =
   | { readonly kind: "ok"; readonly bytes: Uint8Array }
   | { readonly kind: "failed" }
   | { readonly kind: "unknown" };

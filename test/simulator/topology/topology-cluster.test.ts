@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { sourceFor } from "../../../ring/configuration.js";
 import type { MembershipChange } from "../../../cluster/changes/membership-change.js";
-import { commitmentOf, planMoves } from "../../../cluster/changes/move-plan.js";
+import { commitChangesOf, planMoves } from "../../../cluster/changes/move-plan.js";
 import type { Topology } from "../../../ring/topology.js";
 import { decodeRead, encodeCommand, encodeRead } from "../world/register-machine.js";
 import { TopologyCluster, type TopologyNode } from "./topology-cluster.js";
@@ -11,7 +11,7 @@ const PARTITIONS = 8;
 
 describe("a cluster whose topology changes", () => {
   test("grows from 3 nodes to 5, and each gets its share", async () => {
-    const { world, cluster } = await founded(1);
+    const { world, cluster } = await bootstrapped(1);
     await addToAll(world, cluster, 5);
     cluster.add("node-4").start();
     cluster.add("node-5").start();
@@ -28,7 +28,7 @@ describe("a cluster whose topology changes", () => {
   test.each([3, 1])(
     "grows from one node with a factor of %d to four with 3, and survives the first",
     async (factor) => {
-      const { world, cluster } = await founded(5, 1, factor);
+      const { world, cluster } = await bootstrapped(5, 1, factor);
       await addToAll(world, cluster, 2);
       for (const size of [2, 3, 4]) {
         cluster.add(`node-${size}`).start();
@@ -48,8 +48,8 @@ describe("a cluster whose topology changes", () => {
     },
   );
 
-  test("has newcomers copy from the replicas that the schedule counts, which spares the proposers", async () => {
-    const { world, cluster } = await founded(4);
+  test("has newcomers copy from the replicas that the schedule counts, which spares the leaders", async () => {
+    const { world, cluster } = await bootstrapped(4);
     await addToAll(world, cluster, 5);
     const sources: { asked: string; named: string | undefined }[] = [];
     cluster.network.tap = (from, to, message) => {
@@ -66,7 +66,7 @@ describe("a cluster whose topology changes", () => {
   });
 
   test("gives everything of a decommissioned member away, deletes it there and drops the member", async () => {
-    const { world, cluster } = await founded(2, 4);
+    const { world, cluster } = await bootstrapped(2, 4);
     await addToAll(world, cluster, 3);
     const leaving = cluster.nodes[1]!;
     await change(world, cluster, [{ kind: "decommission", nodeId: leaving.nodeId }]);
@@ -78,7 +78,7 @@ describe("a cluster whose topology changes", () => {
   });
 
   test("replaces a member that lost its disk by the node that comes back under its name", async () => {
-    const { world, cluster } = await founded(3);
+    const { world, cluster } = await bootstrapped(3);
     await addToAll(world, cluster, 3);
     cluster.nodes[0]!.crash({ powerCut: true });
     await world.run(world.nowMs + 3_000);
@@ -92,13 +92,17 @@ describe("a cluster whose topology changes", () => {
   });
 });
 
-async function founded(
+async function bootstrapped(
   seed: number,
-  founders = 3,
+  initialMembers = 3,
   replicationFactor = 3,
 ): Promise<{ world: World; cluster: TopologyCluster }> {
   const world = new World(seed);
-  const cluster = new TopologyCluster(world, { founders, partitionCount: PARTITIONS, replicationFactor });
+  const cluster = new TopologyCluster(world, {
+    initialMembers,
+    partitionCount: PARTITIONS,
+    replicationFactor,
+  });
   if (process.env["SIM_LOG"] !== undefined)
     cluster.log = (nodeId, message, what) =>
       console.log(world.nowMs.toFixed(0), nodeId, message, JSON.stringify(what).slice(0, 400));
@@ -136,7 +140,7 @@ async function change(world: World, cluster: TopologyCluster, changes: Membershi
   const { topology } = cluster.serving[0]!.parts;
   const outcome = topology.writer.change((newest) => {
     const plan = planMoves(newest, changes, () => 1);
-    return plan.kind === "plan" ? commitmentOf(plan) : plan;
+    return plan.kind === "plan" ? commitChangesOf(plan) : plan;
   });
   expect((await within(world, outcome)).kind).toBe("changed");
 }

@@ -6,7 +6,7 @@ import type { NodeId } from "../../../core/ids.js";
 import { nextBetween, nextInteger, SeededRandom, type Random } from "../../../core/random.js";
 import { Join } from "../../../cluster/topology/join.js";
 import { TopologyDriver } from "../../../cluster/topology/topology-driver.js";
-import { configurationsOf } from "../../../cluster/topology/topology-keeper.js";
+import { configurationsOf } from "../../../cluster/topology/topology-applier.js";
 import { readStoredTopology, storeTopology } from "../../../cluster/topology/topology-record.js";
 import type { Decide } from "../../../cluster/topology/topology-writer.js";
 import { TOPOLOGY_TOPIC } from "../../../cluster/topology/topology-message.js";
@@ -29,7 +29,7 @@ import { RegisterMachine } from "../world/register-machine.js";
 import type { World } from "../world/world.js";
 
 export interface TopologyClusterOptions {
-  readonly founders: number;
+  readonly initialMembers: number;
   readonly partitionCount: number;
   readonly replicationFactor?: number;
   readonly settings?: Partial<ReplicationSettings>;
@@ -145,9 +145,9 @@ export class TopologyNode {
     // A removed node has nothing to serve.
     if (stored !== undefined && memberOf(stored, this.nodeId) === undefined) return;
     if (stored !== undefined) return this.#serve(clock, transport, store, stored);
-    const { founding } = this.#cluster;
-    if (founding.members.some(({ nodeId }) => nodeId === this.nodeId))
-      return this.#serve(clock, transport, store, founding);
+    const { bootstrapped } = this.#cluster;
+    if (bootstrapped.members.some(({ nodeId }) => nodeId === this.nodeId))
+      return this.#serve(clock, transport, store, bootstrapped);
     const join = new Join({
       self: { ...this.member, zone: this.zone },
       clusterName: CLUSTER_NAME,
@@ -234,7 +234,7 @@ export class TopologyCluster {
   readonly world: World;
   readonly network: Network;
   readonly options: TopologyClusterOptions;
-  readonly founding: Topology;
+  readonly bootstrapped: Topology;
   readonly nodes: TopologyNode[] = [];
   log: (nodeId: NodeId, message: string, what: object) => void = () => undefined;
 
@@ -242,10 +242,10 @@ export class TopologyCluster {
     this.world = world;
     this.options = options;
     this.network = new Network(world);
-    const members = Array.from({ length: options.founders }, (_, i) =>
+    const members = Array.from({ length: options.initialMembers }, (_, i) =>
       describe(`n${i + 1}`, `node-${i + 1}`),
     );
-    this.founding = initialTopology({
+    this.bootstrapped = initialTopology({
       clusterId: "cluster",
       members,
       partitionCount: options.partitionCount,
@@ -276,7 +276,7 @@ export class TopologyCluster {
   /** The newest topology on any serving node. */
   get newest(): Topology {
     const topologies = this.serving.map(({ parts }) => parts.topology.topology);
-    return topologies.reduce((a, b) => (b.epoch > a.epoch ? b : a), this.founding);
+    return topologies.reduce((a, b) => (b.epoch > a.epoch ? b : a), this.bootstrapped);
   }
 }
 

@@ -20,9 +20,9 @@ export class TopologyNemesis {
   /** Permanently lost nodes. */
   readonly gone = new Set<TopologyNode>();
   /** Number of faults injected, by kind. */
-  readonly bitten: Record<string, number> = {};
+  readonly faultCounts: Record<string, number> = {};
   /** Listeners called whenever a node sees a topology. */
-  readonly #awaitsNext = new Set<SeenBy>();
+  readonly #topologyListeners = new Set<SeenBy>();
   #over = false;
 
   constructor(cluster: TopologyCluster, log: (line: string) => void) {
@@ -32,7 +32,7 @@ export class TopologyNemesis {
     this.#log = log;
   }
 
-  async harm(): Promise<void> {
+  async injectFaults(): Promise<void> {
     const random = this.#random;
     while (!this.#over) {
       await this.#world.sleep(nextBetween(random, 100, 1_500));
@@ -65,7 +65,7 @@ export class TopologyNemesis {
   saw(node: TopologyNode, topology: Topology): void {
     const random = this.#random;
     if (this.#over) return;
-    for (const seen of this.#awaitsNext) seen(node, topology);
+    for (const seen of this.#topologyListeners) seen(node, topology);
     const moving = topology.partitions.filter(({ phase }) => phase !== "stable");
     if (moving.length === 0 || random.next() > 0.12) return;
     const partition = moving[nextInteger(random, moving.length)]!;
@@ -141,14 +141,14 @@ export class TopologyNemesis {
       const moved = topology.partitions[partition]!;
       if (moved.phase === "joint") jointEpoch = Math.min(jointEpoch, moved.epoch);
       if (moved.epoch <= jointEpoch) return;
-      this.#awaitsNext.delete(seen);
+      this.#topologyListeners.delete(seen);
       if (node === second) return;
       this.#count("left behind in time", `${first.nodeId}, ${second.nodeId}`);
       heal();
       both();
     };
-    this.#awaitsNext.add(seen);
-    this.#world.after(MOVE_MS, () => this.#awaitsNext.delete(seen));
+    this.#topologyListeners.add(seen);
+    this.#world.after(MOVE_MS, () => this.#topologyListeners.delete(seen));
   }
 
   /** Cuts the links between two groups. Returns a function that heals them early. */
@@ -177,7 +177,7 @@ export class TopologyNemesis {
   }
 
   #count(kind: string, what: string): void {
-    this.bitten[kind] = (this.bitten[kind] ?? 0) + 1;
+    this.faultCounts[kind] = (this.faultCounts[kind] ?? 0) + 1;
     this.#log(`${kind}: ${what}`);
   }
 }

@@ -2,8 +2,8 @@
 import { nextBetween, shuffle } from "../../../core/random.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { Call } from "../../support/transaction-clients.js";
-import type { DatabaseCluster } from "../attachments/database-cluster.js";
-import { keyIn, THINGS } from "../attachments/things.js";
+import type { DatabaseCluster } from "../derived-data/database-cluster.js";
+import { keyIn, THINGS } from "../derived-data/things.js";
 import type { Coordinators } from "./coordinators.js";
 import { UNDECIDED_TOKEN } from "./slow-steps.js";
 

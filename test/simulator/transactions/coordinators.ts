@@ -2,14 +2,14 @@
  * Sends the transaction clients' calls to nodes. It tracks the calls in flight, so that it can safely discard decisions
  * without waiting the usual ten minutes.
  */
-import { CoveyError, refusalOfRetry } from "../../../core/errors.js";
+import { CoveyError, errorForRetriedWrite } from "../../../core/errors.js";
 import { nextBetween, type Random } from "../../../core/random.js";
-import { tokenOfRecordKey, FORGOTTEN_ROWS } from "../../../database/records/transaction-record.js";
+import { tokenOfRecordKey, COLLECTABLE_ROWS } from "../../../database/records/transaction-record.js";
 import { TaskRunner } from "../../../database/jobs/runner/task-runner.js";
 import { TransactionSweeper } from "../../../database/jobs/transaction-sweeper.js";
 import { NO_LOG } from "../../support/no-log.js";
 import type { Call, Reply } from "../../support/transaction-clients.js";
-import type { DatabaseCluster } from "../attachments/database-cluster.js";
+import type { DatabaseCluster } from "../derived-data/database-cluster.js";
 import type { SimulatedNode } from "../node.js";
 
 const UNKNOWN: Reply = { end: "unknown" };
@@ -57,7 +57,7 @@ export class Coordinators {
           (error: unknown) => {
             if (!(error instanceof CoveyError)) return this.#cluster.world.fail(error);
             // Treat a refused retry the same way as a real node's endpoints (R11).
-            const { outcome, code, details } = call.retry === true ? refusalOfRetry(error) : error;
+            const { outcome, code, details } = call.retry === true ? errorForRetriedWrite(error) : error;
             resolve(outcome === "none" ? { end: "failed", code, body: details } : UNKNOWN);
           },
         );
@@ -76,13 +76,13 @@ export class Coordinators {
   forgetEarly(): void {
     const { world, partitions } = this.#cluster;
     for (const { partition } of partitions) {
-      const node = this.#cluster.proposerOf(partition);
+      const node = this.#cluster.leaderOf(partition);
       if (node === undefined) continue;
       const { clock, driver } = node;
       const forget = async (): Promise<void> => {
         const { view } = driver.localPartition(partition)!;
         // Ignore disk errors here and leave them for the node's own reads to detect.
-        const rows = await view.scan({ ...FORGOTTEN_ROWS.record, limit: 1_000 }).catch(() => []);
+        const rows = await view.scan({ ...COLLECTABLE_ROWS.record, limit: 1_000 }).catch(() => []);
         const unused = rows.filter(({ key }) => this.#isUnused(tokenOfRecordKey(key)));
         const sweeper = new TransactionSweeper({ partitions: driver, local: driver });
         const runner = new TaskRunner(sweeper.name, { clock, logger: NO_LOG });

@@ -53,7 +53,7 @@ export class SlowSteps {
       partitionCount: partitions.partitionCount,
       read: async (partition, request, options) => {
         const { kind } = decodeReadRequest(request);
-        if ((kind === "look" || kind === "record") && this.#happens(lateRead)) await upTo(200);
+        if ((kind === "inspect" || kind === "record") && this.#happens(lateRead)) await upTo(200);
         return await partitions.read(partition, request, options);
       },
       write: async (partition, bytes, options) => {

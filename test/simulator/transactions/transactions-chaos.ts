@@ -6,10 +6,10 @@ import { nextInteger } from "../../../core/random.js";
 import { LogAgreement } from "../../checkers/log-agreement.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { TransactionClients } from "../../support/transaction-clients.js";
-import { faultsOf, type AttachmentsOptions } from "../attachments/attachments-chaos.js";
-import { DatabaseCluster } from "../attachments/database-cluster.js";
-import { ItemClients } from "../attachments/item-clients.js";
-import { newTable, THINGS } from "../attachments/things.js";
+import { faultsOf, type DerivedDataOptions } from "../derived-data/derived-data-chaos.js";
+import { DatabaseCluster } from "../derived-data/database-cluster.js";
+import { ItemClients } from "../derived-data/item-clients.js";
+import { newTable, THINGS } from "../derived-data/things.js";
 import { describeFault } from "../faults/faults.js";
 import { Nemesis } from "../faults/nemesis.js";
 import { Recovery, type Clients } from "../recovery.js";
@@ -38,7 +38,7 @@ const READ_MS = 60_000;
 const FREE_MS = 10_000;
 
 /** Runs one seed. Throws InvariantViolation, or the error from a failed assertion in Covey itself. */
-export async function runTransactionsChaos(options: AttachmentsOptions): Promise<SeedReport> {
+export async function runTransactionsChaos(options: DerivedDataOptions): Promise<SeedReport> {
   const log = options.log ?? ((): void => undefined);
   const world = new World(options.seed);
   const shape = { ...drawShape(world.stream("shape")), partitionCount: PARTITIONS };
@@ -114,6 +114,6 @@ export async function runTransactionsChaos(options: AttachmentsOptions): Promise
     seed: world.seed,
     traceHash: world.traceHash(),
     counts: { operations: ok, ...counts, "coordinators killed with locks": Math.sign(lockedMs) },
-    faults: { ...nemesis.bitten },
+    faults: { ...nemesis.faultCounts },
   };
 }

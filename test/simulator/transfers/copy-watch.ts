@@ -78,8 +78,8 @@ export class CopyWatch extends Watch {
   }
 
   /** Skips the learner, whose commit index goes back when its replica is reopened. */
-  override turned(node: SimulatedNode): void {
-    if (votes(node)) super.turned(node);
+  override messageHandled(node: SimulatedNode): void {
+    if (votes(node)) super.messageHandled(node);
   }
 
   override corrupted(node: SimulatedNode, found: Corruption): void {

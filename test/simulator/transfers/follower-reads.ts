@@ -5,7 +5,7 @@
 import { sameBallot } from "../../../core/ballot.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import { request } from "../request.js";
-import { PASSED_ON_MS } from "../workload.js";
+import { READ_FORWARD_MS } from "../workload.js";
 import { decodeRead, decodeResult, encodeCommand, encodeRead } from "../world/register-machine.js";
 import { PARTITION, replicaOn, type RunContext } from "./run-context.js";
 
@@ -29,23 +29,21 @@ export class FollowerReads {
   async #writeAndRead(): Promise<void> {
     const { world, nodes, options } = this.#context.cluster;
     const voters = nodes.slice(0, options.replicationFactor);
-    const proposer = voters.find((node) => replicaOn(node)?.isProposing);
-    if (proposer === undefined) return;
-    const { consensus } = replicaOn(proposer)!;
-    const written = await request(world, proposer, (partitions) =>
-      partitions.write(PARTITION, INCREMENT, {}),
-    );
+    const leader = voters.find((node) => replicaOn(node)?.isProposing);
+    if (leader === undefined) return;
+    const { consensus } = replicaOn(leader)!;
+    const written = await request(world, leader, (partitions) => partitions.write(PARTITION, INCREMENT, {}));
     if (written.kind !== "ok" || !consensus.isOpen) return;
     const least = (decodeResult(written.result).before ?? 0) + 1;
     const { promised, commitIndex } = consensus;
-    for (const node of voters.filter((voter) => voter !== proposer)) {
+    for (const node of voters.filter((voter) => voter !== leader)) {
       const follows = (): boolean => {
         const own = replicaOn(node)?.consensus;
         return (
           own?.canVote === true &&
           own.lastIndex >= commitIndex &&
           sameBallot(own.promised, promised) &&
-          this.#context.cluster.network.isLinked(node.nodeId, proposer.nodeId)
+          this.#context.cluster.network.isLinked(node.nodeId, leader.nodeId)
         );
       };
       if (!follows()) continue;
@@ -53,7 +51,7 @@ export class FollowerReads {
       const read = await request(world, node, (partitions) =>
         partitions.read(PARTITION, encodeRead([KEY]), { consistency: "eventual" }),
       );
-      if (read.kind !== "ok" || !follows() || world.nowMs - calledMs >= PASSED_ON_MS) continue;
+      if (read.kind !== "ok" || !follows() || world.nowMs - calledMs >= READ_FORWARD_MS) continue;
       this.checked++;
       const shown = decodeRead(read.result)[0] ?? 0;
       if (shown < least)

@@ -5,17 +5,17 @@
 import { nextBetween, nextInteger } from "../../../core/random.js";
 import type { PeerMessage } from "../../../replication/messages.js";
 import type { Envelope } from "../world/network.js";
-import { PARTITION, TROUBLE_MS_MAX, type RunContext } from "./run-context.js";
+import { PARTITION, FAULT_MS_MAX, type RunContext } from "./run-context.js";
 
 type Kind = PeerMessage["kind"];
 
 /** For each kind of request, the message kinds that could be mistaken for its reply. */
-const ANSWERS: Partial<Record<Kind, readonly Kind[]>> = {
+const REPLIES: Partial<Record<Kind, readonly Kind[]>> = {
   transferRequest: ["transferChunk", "caughtUp"],
   catchUp: ["caughtUp", "transferChunk"],
   prepare: ["promised"],
   fetch: ["fetched"],
-  commitQuestion: ["commitAnswer"],
+  commitQuestion: ["commitReply"],
   quorumRead: ["quorumReadReply"],
   forward: ["forwardReply"],
 };
@@ -24,7 +24,7 @@ const ANSWERS: Partial<Record<Kind, readonly Kind[]>> = {
  * bounded time (R10, R11).
  */
 const KEPT = new Set<Kind>([
-  ...Object.values(ANSWERS).flat(),
+  ...Object.values(REPLIES).flat(),
   "transferRequest",
   "catchUp",
   "prepare",
@@ -43,17 +43,17 @@ export class LateMessages {
   /** Called for every outgoing message. Returns true if the message is held back. */
   sent(envelope: Envelope): boolean {
     const { from, to, message } = envelope;
-    for (const kind of ANSWERS[message.kind] ?? []) this.#answer(envelope, kind);
+    for (const kind of REPLIES[message.kind] ?? []) this.#reply(envelope, kind);
     if (!KEPT.has(message.kind)) return false;
     const route = routeOf(from, to, message.kind);
     const earlier = this.#sent.get(route) ?? [];
     this.#sent.set(route, earlier);
     this.#repeatRequest(envelope, earlier);
     earlier.push(envelope);
-    if (this.#context.strikes("doubled", 0.02, route)) this.#deliver(envelope, 5);
-    if (this.#context.strikes("doubledLate", 0.02, route)) this.#deliver(envelope, TROUBLE_MS_MAX);
-    if (!this.#context.strikes("held", 0.005, route)) return false;
-    this.#deliver(envelope, TROUBLE_MS_MAX);
+    if (this.#context.shouldInject("doubled", 0.02, route)) this.#deliver(envelope, 5);
+    if (this.#context.shouldInject("doubledLate", 0.02, route)) this.#deliver(envelope, FAULT_MS_MAX);
+    if (!this.#context.shouldInject("held", 0.005, route)) return false;
+    this.#deliver(envelope, FAULT_MS_MAX);
     return true;
   }
 
@@ -61,7 +61,7 @@ export class LateMessages {
    * Races old replies against the real one. It may replay the latest reply, a random one, and one with the same id as
    * the request.
    */
-  #answer({ from, to, message }: Envelope, kind: Kind): void {
+  #reply({ from, to, message }: Envelope, kind: Kind): void {
     const context = this.#context;
     const route = routeOf(to, from, kind);
     // The receiver would ignore messages from other epochs (R31).
@@ -73,12 +73,12 @@ export class LateMessages {
     const goesOn =
       message.kind === "fetch" || (message.kind === "transferRequest" && message.afterKey !== undefined);
     const probability = goesOn || message.kind === "forward" ? 0.02 : 0.5;
-    if (context.strikes("latestAnswer", probability, route))
+    if (context.shouldInject("latestAnswer", probability, route))
       this.#deliver(old.at(-1)!, context.random.next() < 0.5 ? 0.1 : 500);
-    if (context.strikes("oldAnswer", probability, route)) this.#deliver(this.#oneOf(old), 1);
+    if (context.shouldInject("oldAnswer", probability, route)) this.#deliver(this.#oneOf(old), 1);
     const id = idOf(message);
     const alike = id === undefined ? [] : old.filter((envelope) => idOf(envelope.message) === id);
-    if (alike.length > 0 && (!goesOn || context.strikes("earlierPage", 0.02, route)))
+    if (alike.length > 0 && (!goesOn || context.shouldInject("earlierPage", 0.02, route)))
       this.#deliver(this.#oneOf(alike), 0.1);
   }
 
@@ -88,7 +88,7 @@ export class LateMessages {
     if (message.kind === "transferRequest" && message.afterKey !== undefined) {
       // Replaying the previous transfer's first request makes the source drop its snapshot. Replaying this transfer's
       // first request then opens a new one.
-      if (!this.#context.strikes("firstRequestsAgain", 0.03, route)) return;
+      if (!this.#context.shouldInject("firstRequestsAgain", 0.03, route)) return;
       const firsts = earlier.filter(({ message: m }) => m.kind === message.kind && m.afterKey === undefined);
       for (const envelope of firsts.slice(-2)) network.deliverLater(envelope, 0);
     } else if (message.kind === "prepare" && message.ballot.round > 0) {

@@ -12,14 +12,14 @@ const FOLLOW_MS = 50;
 export class Learner {
   readonly node: SimulatedNode;
   /** If false, the move lasts for the whole run, so no new epoch fences off old messages (R31). */
-  readonly isRestless: boolean;
+  readonly cancelsMoves: boolean;
   readonly #context: RunContext;
   readonly #reconfiguring = new WeakSet<ReplicationDriver>();
 
   constructor(context: RunContext, node: SimulatedNode) {
     this.#context = context;
     this.node = node;
-    this.isRestless = context.random.next() < 0.3;
+    this.cancelsMoves = context.random.next() < 0.3;
   }
 
   start(): void {
@@ -30,7 +30,7 @@ export class Learner {
     this.#context.repeat([500, 4_000], () => {
       const replica = replicaOn(this.node);
       if (replica?.consensus.canVote !== true) return;
-      if (this.isRestless) this.leave();
+      if (this.cancelsMoves) this.leave();
       else replica.quarantine(FALSE_ALARM);
     });
   }

@@ -7,7 +7,7 @@ import type { SimulatedNode } from "../node.js";
 /** The run has a single partition, so that all clients and faults hit the same one. */
 export const PARTITION = 0;
 /** Upper bound on disk stalls and message delays. */
-export const TROUBLE_MS_MAX = 8_000;
+export const FAULT_MS_MAX = 8_000;
 
 /** Returns the node's replica, or undefined if the node is down or has none. */
 export function replicaOn(node: SimulatedNode): PartitionReplica | undefined {
@@ -18,7 +18,7 @@ export class RunContext {
   readonly cluster: SimulatedCluster;
   readonly random: Random;
   /** Number of faults injected, by kind. */
-  readonly bitten: Record<string, number> = {};
+  readonly faultCounts: Record<string, number> = {};
   /** Once true, no new faults start. */
   isOver = false;
   readonly #log: (line: string) => void;
@@ -34,7 +34,7 @@ export class RunContext {
    * Randomly decides whether to inject a fault now. Each seed disables some kinds, because one fault often interrupts
    * the scenario that another started.
    */
-  strikes(kind: string, probability: number, where: string): boolean {
+  shouldInject(kind: string, probability: number, where: string): boolean {
     if (!this.#weights.has(kind)) this.#weights.set(kind, this.random.next() < 0.3 ? 0 : 1);
     if (this.random.next() >= probability * this.#weights.get(kind)!) return false;
     this.count(kind, where);
@@ -42,7 +42,7 @@ export class RunContext {
   }
 
   count(kind: string, where: string): void {
-    this.bitten[kind] = (this.bitten[kind] ?? 0) + 1;
+    this.faultCounts[kind] = (this.faultCounts[kind] ?? 0) + 1;
     this.#log(`${this.cluster.world.nowMs.toFixed(0)} ms: ${kind} (${where})`);
   }
 

@@ -7,7 +7,7 @@ import type { SimulatedNode } from "../node.js";
 import type { Envelope } from "../world/network.js";
 import { FALSE_ALARM } from "./copy-watch.js";
 import type { Learner } from "./learner.js";
-import { replicaOn, TROUBLE_MS_MAX, type RunContext } from "./run-context.js";
+import { replicaOn, FAULT_MS_MAX, type RunContext } from "./run-context.js";
 
 /** A stall affects the disk operations issued within this window. */
 const STALL_WINDOW_MS = 30;
@@ -38,7 +38,7 @@ export class TransferFaults {
    * True while the victim is about to lose its store. Its Prepares are withheld so that no peer learns of its last
    * ballot.
    */
-  #isDoomed = false;
+  #isWipePending = false;
   /** Messages to `#deaf` and from `#silent` are dropped. */
   #deaf: SimulatedNode | undefined;
   #silent: SimulatedNode | undefined;
@@ -56,9 +56,9 @@ export class TransferFaults {
     this.#context.repeat([1_000, 3_000], async () => {
       if (!voters.every((node) => replicaOn(node)?.consensus.canVote === true)) return;
       const node = this.#victim ?? voters[nextInteger(random, voters.length)]!;
-      if (node === this.#victim && this.#context.strikes("silentWitness", 0.4, node.nodeId))
+      if (node === this.#victim && this.#context.shouldInject("silentWitness", 0.4, node.nodeId))
         await this.#silenceWitness(node, voters);
-      else if (node === this.#victim && this.#context.strikes("quarantine", 0.6, node.nodeId))
+      else if (node === this.#victim && this.#context.shouldInject("quarantine", 0.6, node.nodeId))
         replicaOn(node)!.quarantine(FALSE_ALARM);
       else this.#inflict("isolate", node, nextBetween(random, 300, 1_500));
     });
@@ -77,10 +77,10 @@ export class TransferFaults {
 
   #requested(source: SimulatedNode, receiver: SimulatedNode, { afterKey }: TransferRequest): void {
     const context = this.#context;
-    if (context.strikes("snapshotStall", afterKey === undefined ? 0.1 : 0.005, source.nodeId))
+    if (context.shouldInject("snapshotStall", afterKey === undefined ? 0.1 : 0.005, source.nodeId))
       this.#stall(source, "lateMs");
-    const mayReopen = receiver === this.#learner.node && this.#learner.isRestless;
-    if (mayReopen && context.strikes("reopenedInTransfer", 0.06, receiver.nodeId)) {
+    const mayReopen = receiver === this.#learner.node && this.#learner.cancelsMoves;
+    if (mayReopen && context.shouldInject("reopenedInTransfer", 0.06, receiver.nodeId)) {
       // Delay the chunk until the move has restarted, so that it is sent under the new epoch.
       this.#stall(source, "lateMs", nextBetween(context.random, 200, 1_000));
       this.#learner.leave();
@@ -92,11 +92,12 @@ export class TransferFaults {
     // Favor the first and last chunks, which are the ones that get synced.
     const weight = last || this.#receiving.get(receiver) !== transferId ? 1 : 0.03;
     this.#receiving.set(receiver, transferId);
-    if (context.strikes("syncStall", 0.2 * weight, receiver.nodeId)) this.#stall(receiver, "slowness");
-    if (context.strikes("writeStall", 0.12 * weight, receiver.nodeId)) this.#stall(receiver, "writeMs");
-    if (context.strikes("readStall", 0.05 * weight, receiver.nodeId)) this.#stall(receiver, "readMs");
-    if (context.strikes("sourceCrash", 0.06 * weight, source.nodeId)) this.#crash(source);
-    if (context.strikes("receiverCrash", last ? 0.25 : 0.08 * weight, receiver.nodeId)) this.#crash(receiver);
+    if (context.shouldInject("syncStall", 0.2 * weight, receiver.nodeId)) this.#stall(receiver, "slowness");
+    if (context.shouldInject("writeStall", 0.12 * weight, receiver.nodeId)) this.#stall(receiver, "writeMs");
+    if (context.shouldInject("readStall", 0.05 * weight, receiver.nodeId)) this.#stall(receiver, "readMs");
+    if (context.shouldInject("sourceCrash", 0.06 * weight, source.nodeId)) this.#crash(source);
+    if (context.shouldInject("receiverCrash", last ? 0.25 : 0.08 * weight, receiver.nodeId))
+      this.#crash(receiver);
   }
 
   /**
@@ -104,11 +105,11 @@ export class TransferFaults {
    * replayed (see `late-messages.ts`).
    */
   #forgetsBallot(node: SimulatedNode): boolean {
-    if (this.#isDoomed) return true;
-    if (!this.#context.strikes("forgottenBallot", 0.4, node.nodeId)) return false;
-    this.#isDoomed = true;
+    if (this.#isWipePending) return true;
+    if (!this.#context.shouldInject("forgottenBallot", 0.4, node.nodeId)) return false;
+    this.#isWipePending = true;
     this.#context.cluster.world.after(0, () => {
-      this.#isDoomed = false;
+      this.#isWipePending = false;
       this.#wipe(node);
     });
     return true;
@@ -140,7 +141,7 @@ export class TransferFaults {
   #stall(
     { disk }: SimulatedNode,
     what: "slowness" | "writeMs" | "readMs" | "lateMs",
-    stallMs = nextBetween(this.#context.random, 3_000, TROUBLE_MS_MAX),
+    stallMs = nextBetween(this.#context.random, 3_000, FAULT_MS_MAX),
   ): void {
     const [stalled, sound] = what === "slowness" ? [stallMs / SYNC_MS_MAX, 1] : [stallMs, 0];
     disk[what] = stalled;

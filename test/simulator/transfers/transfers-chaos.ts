@@ -20,7 +20,7 @@ import { CopyWatch } from "./copy-watch.js";
 import { FollowerReads } from "./follower-reads.js";
 import { LateMessages } from "./late-messages.js";
 import { Learner } from "./learner.js";
-import { PARTITION, RunContext, TROUBLE_MS_MAX } from "./run-context.js";
+import { PARTITION, RunContext, FAULT_MS_MAX } from "./run-context.js";
 import { TransferFaults } from "./transfer-faults.js";
 
 type Options = Pick<ChaosOptions, "seed" | "without" | "log">;
@@ -67,7 +67,7 @@ export async function runTransfersChaos(options: Options): Promise<SeedReport> {
   learner.leave();
   workload.stop();
   log(`${world.nowMs.toFixed(0)} ms: healed`);
-  await world.run(world.nowMs + TROUBLE_MS_MAX);
+  await world.run(world.nowMs + FAULT_MS_MAX);
   await new Recovery(cluster, workload).complete();
   const findings = checkRun(cluster, history, agreement);
   const counts = {
@@ -75,7 +75,12 @@ export async function runTransfersChaos(options: Options): Promise<SeedReport> {
     chunks: cluster.network.delivered["transferChunk"] ?? 0,
     "follower reads": followerReads.checked,
   };
-  return { seed, traceHash: world.traceHash(), counts, faults: { ...nemesis.bitten, ...context.bitten } };
+  return {
+    seed,
+    traceHash: world.traceHash(),
+    counts,
+    faults: { ...nemesis.faultCounts, ...context.faultCounts },
+  };
 }
 
 /** Forces transfers with either a short log or one bad disk. Using both could lose the majority. */

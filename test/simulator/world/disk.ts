@@ -87,8 +87,8 @@ export class SimulatedDisk {
 
   open(clock: SimulatedClock): Store {
     this.#clock = clock;
-    return new LifeOfStore(this.#memory, {
-      late: () => this.#lateAnswer(clock),
+    return new SimulatedStore(this.#memory, {
+      late: () => this.#lateReply(clock),
       gather: this.#options.lateness ? () => this.#gather(clock) : undefined,
       written: (mutations) => this.#onWritten(this, mutations),
       verify: (family, rows) => this.#verify(family, rows),
@@ -125,7 +125,7 @@ export class SimulatedDisk {
   }
 
   /** Restores the contents from a copy. */
-  putBack(copy: MemoryStore): void {
+  restore(copy: MemoryStore): void {
     this.#memory = copy.copy(this.#memoryOptions());
   }
 
@@ -166,7 +166,7 @@ export class SimulatedDisk {
     if (fails) throw new Error("fdatasync: input/output error");
   }
 
-  async #lateAnswer(clock: SimulatedClock): Promise<void> {
+  async #lateReply(clock: SimulatedClock): Promise<void> {
     const late = this.#options.lateness && this.#random.next() < 0.05 ? nextBetween(this.#random, 0, 30) : 0;
     if (this.lateMs + late > 0) await clock.sleep(this.lateMs + late);
   }
@@ -182,7 +182,7 @@ export class SimulatedDisk {
   }
 }
 
-interface LifeHooks {
+interface StoreHooks {
   readonly late: () => Promise<void>;
   /** Delay before a write is applied. If undefined, writes are applied immediately. */
   readonly gather: (() => Promise<void>) | undefined;
@@ -192,12 +192,12 @@ interface LifeHooks {
 }
 
 /** The store used by one run of a node's process. */
-class LifeOfStore implements Store {
+class SimulatedStore implements Store {
   readonly #memory: MemoryStore;
-  readonly #hooks: LifeHooks;
+  readonly #hooks: StoreHooks;
   #lastTurn: Promise<void> = Promise.resolve();
 
-  constructor(memory: MemoryStore, hooks: LifeHooks) {
+  constructor(memory: MemoryStore, hooks: StoreHooks) {
     this.#memory = memory;
     this.#hooks = hooks;
   }

@@ -54,7 +54,7 @@ export class RegisterMachine implements PartitionMachine {
       evaluate: ({ values }) => {
         const before = valueOf(values[0]);
         if (command.kind === "compareAndSet" && before !== command.expected) {
-          return { kind: "answer", result: encode({ applied: false, before }) };
+          return { kind: "result", result: encode({ applied: false, before }) };
         }
         const result = encode({ applied: true, before });
         const next =

@@ -43,7 +43,7 @@ describe("the row cache", () => {
       undefined,
       MISS,
     ]);
-    expect(store.cache.figures).toMatchObject({ hits: 2, misses: 1, evictions: 0 });
+    expect(store.cache.stats).toMatchObject({ hits: 2, misses: 1, evictions: 0 });
   });
 
   it("joins ranges that were read, and keeps them through writes", async () => {
@@ -71,7 +71,7 @@ describe("the row cache", () => {
     await store.write([put(0, "L1", "1"), put(store.nodeFamily, "a", "1")], NOW);
     await store.scan(0, { gte: bytes("a"), lt: bytes("c"), limit: 10 });
     await store.snapshot().get(0, bytes("a1"));
-    expect(store.cache.figures.bytes).toBe(0);
+    expect(store.cache.stats.bytes).toBe(0);
   });
 
   it("loses nothing when a range of another kind or family is deleted", async () => {
@@ -92,6 +92,6 @@ describe("the row cache", () => {
     for (let round = 0; round < 6; round++) for (const { key } of hot) await store.get(0, key);
     await store.write(rows("flood", 5_000), NOW);
     expect(hot.filter(({ key }) => store.cache.get(0, key) !== MISS).length).toBeGreaterThan(140);
-    expect(store.cache.figures.bytes).toBeLessThan(budgetBytes);
+    expect(store.cache.stats.bytes).toBeLessThan(budgetBytes);
   });
 });

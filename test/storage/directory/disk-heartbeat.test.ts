@@ -36,7 +36,7 @@ class Bench implements Pick<FileSync, "writeDurably"> {
     });
   }
 
-  answer(error?: Error): Promise<void> {
+  respond(error?: Error): Promise<void> {
     for (const { resolve, reject } of this.#waiting.splice(0)) {
       if (error === undefined) resolve();
       else reject(error);
@@ -61,7 +61,7 @@ beforeEach(async () => {
 });
 
 afterEach(async () => {
-  await bench.answer();
+  await bench.respond();
   await heartbeat.stop();
   await removeDirectory(directory);
 });
@@ -71,7 +71,7 @@ it("tells for how long the disk has owed an answer, and forgets it with the answ
   await bench.beat();
   bench.nowMs += 4_000;
   expect(heartbeat.silentMs).toBe(4_000);
-  await bench.answer();
+  await bench.respond();
   expect(heartbeat.silentMs).toBe(0);
   await bench.beat();
   bench.nowMs += 10;
@@ -80,11 +80,11 @@ it("tells for how long the disk has owed an answer, and forgets it with the answ
 
 it("tells of a failure once, and takes a full disk for an answer", async () => {
   await bench.beat();
-  await bench.answer(Object.assign(new Error("no space left on device"), { code: "ENOSPC" }));
+  await bench.respond(Object.assign(new Error("no space left on device"), { code: "ENOSPC" }));
   expect(bench.failures).toEqual([]);
   await bench.beat();
   const failure = Object.assign(new Error("i/o error"), { code: "EIO" });
-  await bench.answer(failure);
+  await bench.respond(failure);
   expect(bench.failures).toEqual([failure]);
   expect(heartbeat.silentMs).toBe(0);
 });

@@ -77,7 +77,7 @@ async function work(disk: ModelDisk, random: SeededRandom): Promise<Image> {
       commit.checkpointSoon();
     } else if (dice < 62) {
       const expected = states.at(-1);
-      reads.push(commit.behind.atThisPoint(() => isDeepStrictEqual(disk.rows, expected)));
+      reads.push(commit.behind.atBarrier(() => isDeepStrictEqual(disk.rows, expected)));
     } else if (dice < 70) {
       const [gte, lt] = [key(), key()];
       check(commit.behind.get(0, gte), (rows) => rows.get(gte.toString()));

@@ -21,7 +21,7 @@ const RESTART_PAUSE_MS = 1_000;
  * Sets the pod's hostname. It differs from the network host's name, because the pod moves to a new host and address on
  * every restart.
  */
-const UNDER_NAME = 'hostname "$0" && exec "$@"';
+const WITH_HOSTNAME = 'hostname "$0" && exec "$@"';
 
 export interface PodOptions {
   readonly name: string;
@@ -139,7 +139,7 @@ export class Pod {
 
   #spawn(program: string, args: readonly string[]): ChildProcess {
     const { network, host, name } = this.#options;
-    const [enter, ...rest] = [...network.command(host), "sh", "-c", UNDER_NAME, name, program, ...args];
+    const [enter, ...rest] = [...network.command(host), "sh", "-c", WITH_HOSTNAME, name, program, ...args];
     return spawn(enter!, rest, { env: this.environment, stdio: ["ignore", this.#log, this.#log] });
   }
 

@@ -15,7 +15,7 @@ const CUSTOM_RESOURCES: Readonly<Record<string, string>> = {
 type ModelModule = Record<string, new (data: unknown) => { validate(): void }>;
 
 /** Returns one message per problem. */
-export async function mistakesIn(objects: readonly KubernetesObject[]): Promise<string[]> {
+export async function validationErrors(objects: readonly KubernetesObject[]): Promise<string[]> {
   const wrongValues = await Promise.all(objects.map(wrongValuesIn));
   return [...wrongValues.flat(), ...unknownFieldsIn(objects)];
 }

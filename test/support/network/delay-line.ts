@@ -43,7 +43,7 @@ export class DelayLine {
   }
 
   set(delay: Delay): void {
-    this.#programs[1]!.stdin.write(`delay ${inWords(delay)}\n`);
+    this.#programs[1]!.stdin.write(`delay ${formatDelay(delay)}\n`);
   }
 
   /** Removes the delay line and reconnects the host directly to the switch. */
@@ -73,7 +73,7 @@ export class DelayLine {
     const socket = join(this.#directory.path, "switch");
     this.#run("vde_switch", "--hub", "--tap", near, "--sock", socket);
     await until("vde_switch listens", () => existsSync(join(socket, "ctl")));
-    const filter = this.#run("wirefilter", "-v", `${socket}:tap://${far}`, "-d", inWords(delay));
+    const filter = this.#run("wirefilter", "-v", `${socket}:tap://${far}`, "-d", formatDelay(delay));
     let said = "";
     filter.stderr.on("data", (text: Buffer) => (said += text.toString()));
     await until("wirefilter starts", () => {
@@ -97,7 +97,7 @@ export class DelayLine {
   }
 }
 
-function inWords({ ms, jitterMs = 0 }: Delay): string {
+function formatDelay({ ms, jitterMs = 0 }: Delay): string {
   return `${ms}+${jitterMs}`;
 }
 

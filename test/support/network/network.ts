@@ -22,7 +22,7 @@ const PREFIX = "covey-test";
 const ETC = "/etc/netns";
 
 /** Shell snippet that takes a hostname followed by the command to run with it. */
-const UNDER_NAME = 'hostname "$0" && exec "$@"';
+const WITH_HOSTNAME = 'hostname "$0" && exec "$@"';
 
 const CLEAN_UP = `
 for file in /run/netns/"$1"-*; do
@@ -98,11 +98,11 @@ export class Network {
   command(host: string): string[] {
     this.#host(host);
     const enter = ["ip", "netns", "exec", this.#namespace(host)];
-    return [...enter, "unshare", "--uts", "sh", "-c", UNDER_NAME, host];
+    return [...enter, "unshare", "--uts", "sh", "-c", WITH_HOSTNAME, host];
   }
 
   /** Sets the fraction of packets dropped from one host to another, replacing any earlier value. 1 cuts the link. */
-  lose(share: number, from: string, to: string): void {
+  setPacketLoss(share: number, from: string, to: string): void {
     this.#host(from);
     this.#host(to).loss.set(from, share);
     this.#applyLoss(to);

@@ -3,8 +3,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { quorumUnavailable } from "../../../../core/errors.js";
 import { RecordKind } from "../../../../core/record-kind.js";
 import { partitionOfToken, tokenOf } from "../../../../core/token.js";
-import { tokenOfGlobalIndexKey } from "../../../../database/records/attachment-key.js";
-import { FIRST_ATTACHMENT } from "../../../../database/tables/attachments.js";
+import { tokenOfGlobalIndexKey } from "../../../../database/records/derived-key.js";
+import { FIRST_DERIVED_ID } from "../../../../database/tables/derived-data.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
@@ -33,12 +33,12 @@ describe("the feed of global indexes", () => {
     await createTable(node, "Things", "pk:S");
     await node.tables.change("Things", ({ table }) => ({
       ...table,
-      attachments: {
+      derived: {
         revision: 2,
-        lastId: FIRST_ATTACHMENT,
+        lastId: FIRST_DERIVED_ID,
         globalIndexes: [
           {
-            id: FIRST_ATTACHMENT,
+            id: FIRST_DERIVED_ID,
             name: "byColor",
             state: "active",
             partition: [{ name: "color", type: "S" }],
@@ -62,7 +62,7 @@ describe("the feed of global indexes", () => {
     expect(await rowsOf(RecordKind.outbox)).toHaveLength(20);
     node.clock.advance(1_000);
     await expect.poll(() => rowsOf(RecordKind.outbox)).toEqual([]);
-    expect(node.feeding.figures()).toEqual([]);
+    expect(node.feeding.stats()).toEqual([]);
   });
 
   it("does not scan the outbox for rows that were just applied", async () => {
@@ -112,7 +112,7 @@ describe("the feed of global indexes", () => {
         ],
       },
     });
-    expect(Math.max(...node.feeding.figures().map(({ bytes }) => bytes))).toBeGreaterThan(4 * 1024 ** 2);
+    expect(Math.max(...node.feeding.stats().map(({ bytes }) => bytes))).toBeGreaterThan(4 * 1024 ** 2);
     const blue = ids.find((id) => !id.endsWith(ids[(awayIds - 1) % ids.length]!))!;
     await put(blue, "blue");
 
@@ -121,11 +121,11 @@ describe("the feed of global indexes", () => {
       node.clock.advance(1_000);
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
-    await expect.poll(() => node.feeding.figures()).toEqual([]);
+    await expect.poll(() => node.feeding.stats()).toEqual([]);
     await put(ids[0]!, "red", "again");
   });
 
-  it("deletes what a target had taken from another proposer, however late it is read", async () => {
+  it("deletes what a target had taken from another leader, however late it is read", async () => {
     const count = 400;
     for (let i = 0; i < count; i++) await put(`id${i}`, "red", "x".repeat(10_000));
     await expect.poll(() => rowsOf(RecordKind.globalIndex)).toHaveLength(count);
@@ -148,7 +148,7 @@ describe("the feed of global indexes", () => {
     node.clock.advance(1_000);
     await expect.poll(async () => (await rowsOf(RecordKind.outbox)).length).toBeLessThan(count);
     release();
-    await expect.poll(() => node.feeding.figures()).toEqual([]);
+    await expect.poll(() => node.feeding.stats()).toEqual([]);
     for (let i = 0; i < 5; i++) {
       node.clock.advance(1_000);
       await new Promise((resolve) => setTimeout(resolve, 10));

@@ -6,9 +6,9 @@ import { beforeEach, describe, expect, it } from "vitest";
 import { comparePositions, POSITION_NONE, type Position } from "../../../../core/position.js";
 import type { FeedCommand } from "../../../../database/commands/feed-command.js";
 import { Feeder, type OutboxRow } from "../../../../database/jobs/feed/feeder.js";
-import { outboxKey } from "../../../../database/records/attachment-key.js";
+import { outboxKey } from "../../../../database/records/derived-key.js";
 
-const at = (index: number, era = 0): Position => ({ era, index });
+const at = (index: number, recoveryEpoch = 0): Position => ({ recoveryEpoch, index });
 
 /** An outbox and a feeder that reads it on demand. */
 class Source {
@@ -250,9 +250,9 @@ describe("a feeder", () => {
         flights.push(...source.feeder.takeRuns());
         expect(new Set(flights.map(({ target }) => target)).size).toBe(flights.length);
         // Target 0 stays down for a long time.
-        const answered = flights.splice(next(flights.length + 1), 1)[0];
-        if (answered === undefined) continue;
-        const { target, run } = answered;
+        const responded = flights.splice(next(flights.length + 1), 1)[0];
+        if (responded === undefined) continue;
+        const { target, run } = responded;
         if (next(4) === 0 || (target === 0 && step < 400)) {
           source.feeder.failed(target);
           continue;

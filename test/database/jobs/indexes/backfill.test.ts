@@ -2,7 +2,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import { Backfill } from "../../../../database/jobs/indexes/backfill.js";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
-import { attachmentsOf } from "../../../../database/tables/attachments.js";
+import { derivedDataOf } from "../../../../database/tables/derived-data.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
@@ -34,19 +34,19 @@ describe("filling an index from large items", () => {
         },
       ],
     });
-    await node.adoptAttachments("Things");
+    await node.adoptDerivedData("Things");
     const table = node.tables.usable("Things");
     const { partitions } = node;
     const write = partitions.write.bind(partitions);
     partitions.write = async (partition, bytes, options) => {
       const command = decodeCommand(bytes);
-      if (command.kind === "fill") named.push(command.items.length);
+      if (command.kind === "backfill") named.push(command.items.length);
       return await write(partition, bytes, options);
     };
     await new Backfill({
       partitions,
       tableId: table.id,
-      attachmentId: attachmentsOf(table).globalIndexes[0]!.id,
+      derivedId: derivedDataOf(table).globalIndexes[0]!.id,
       isWanted: () => pauses.length < 10,
       pause: (delayMs) => {
         pauses.push(delayMs);

@@ -10,7 +10,7 @@ import { decodeReadRequest } from "../../../../database/commands/read-request.js
 import { decodeCommand, encodeCommand } from "../../../../database/commands/write-command.js";
 import { statisticsKey } from "../../../../database/records/record-key.js";
 import { jsonOfRow } from "../../../../database/sealing/sealed-item.js";
-import { attachmentsOf } from "../../../../database/tables/attachments.js";
+import { derivedDataOf } from "../../../../database/tables/derived-data.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
@@ -132,7 +132,7 @@ describe("the repair of indexes", () => {
     }
     lastRecovery = 5;
     expect(job.find()).toHaveLength(1);
-    await expect.poll(() => attachmentsOf(table()).repaired).toBe(5);
+    await expect.poll(() => derivedDataOf(table()).repaired).toBe(5);
     expect(job.wrongRows).toBe(0);
     const items = (await shown(RecordKind.item)).filter((item) => item.includes("color"));
     expect(await shown(RecordKind.globalIndex)).toEqual(items);
@@ -157,7 +157,7 @@ describe("the repair of indexes", () => {
     lastRecovery = 5;
     await repair(old.id);
     byId.mockRestore();
-    expect(attachmentsOf(table()).repaired).toBe(5);
+    expect(derivedDataOf(table()).repaired).toBe(5);
     expect(await rowsOf(RecordKind.globalIndex)).toHaveLength(2 * 270);
   });
 
@@ -183,7 +183,7 @@ describe("the repair of indexes", () => {
       .reduce((sum, count) => sum + Math.floor(count / 25) + 1, 0);
     lastRecovery = 5;
     expect(job.repairIfNeeded(table())).toBe(true);
-    await expect.poll(() => attachmentsOf(table()).repaired).toBe(5);
+    await expect.poll(() => derivedDataOf(table()).repaired).toBe(5);
     expect(failures).toBeGreaterThan(0);
     expect(pages).toBe(needed + failures);
   });

@@ -10,7 +10,7 @@ import { SchemaChanger } from "../../../../database/jobs/indexes/schema-changer.
 import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
 import { decodeCommand } from "../../../../database/commands/write-command.js";
 import { jsonOfRow } from "../../../../database/sealing/sealed-item.js";
-import { attachmentsOf, withAttachments } from "../../../../database/tables/attachments.js";
+import { derivedDataOf, withDerivedData } from "../../../../database/tables/derived-data.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
@@ -45,7 +45,7 @@ describe("the schema changer", () => {
         Projection: { ProjectionType: "ALL" },
       },
     });
-  const indexState = () => attachmentsOf(node.tables.usable("Things")).globalIndexes[0]?.state;
+  const indexState = () => derivedDataOf(node.tables.usable("Things")).globalIndexes[0]?.state;
   const shown = async (kind: number) =>
     (await rowsOf(kind))
       .map(({ key, value }) => Buffer.from(jsonOfRow(node.tables, key, value)).toString())
@@ -99,28 +99,28 @@ describe("the schema changer", () => {
   });
 
   it("does not fill a partition twice at once when it tries again after a failure", async () => {
-    let slowFills = 0;
+    let slowBackfills = 0;
     let isTroubled = true;
     let release = (): void => undefined;
     const released = new Promise<void>((resolve) => (release = resolve));
     const write = node.partitions.write.bind(node.partitions);
     node.partitions.write = async (partition, bytes, options) => {
-      if (isTroubled && decodeCommand(bytes).kind === "fill") {
+      if (isTroubled && decodeCommand(bytes).kind === "backfill") {
         if (partition === 3)
           throw quorumUnavailable(partition, { needed: 2, reachable: 1, isSystemGroup: false });
-        if (partition === 0) slowFills++;
+        if (partition === 0) slowBackfills++;
         await released;
       }
       return await write(partition, bytes, options);
     };
     await createIndex();
-    await expect.poll(() => slowFills).toBeGreaterThan(0);
+    await expect.poll(() => slowBackfills).toBeGreaterThan(0);
     const { nowMs } = node.clock;
     await expect.poll(() => node.clock.nowMs).toBeGreaterThan(nowMs + 5_000);
     isTroubled = false;
     release();
     await expect.poll(indexState).toBe("active");
-    expect(slowFills).toBe(1);
+    expect(slowBackfills).toBe(1);
   });
 
   it("leaves out items that cannot be in the index", async () => {
@@ -157,7 +157,7 @@ describe("the schema changer", () => {
     };
     await createIndex();
     await expect.poll(() => failures).toBeGreaterThan(3);
-    expect(indexState()).toBe("filling");
+    expect(indexState()).toBe("building");
     expect(node.logged).toContainEqual(
       expect.objectContaining({
         message: "job failed",
@@ -174,17 +174,17 @@ describe("the schema changer", () => {
   it("makes and deletes the rows of an expiry index without an outbox", async () => {
     for (let i = 0; i < 250; i++) await put(i, "red", { ttl: { N: `${1_900_000_000 + i}` } });
     await node.tables.change("Things", ({ table }) =>
-      withAttachments(table, {
-        ...attachmentsOf(table),
+      withDerivedData(table, {
+        ...derivedDataOf(table),
         lastId: 16,
-        expiry: { id: 16, attribute: "ttl", state: "filling" },
+        expiry: { id: 16, attribute: "ttl", state: "building" },
       }),
     );
-    const expiry = () => attachmentsOf(node.tables.usable("Things")).expiry;
+    const expiry = () => derivedDataOf(node.tables.usable("Things")).expiry;
     await expect.poll(() => expiry()?.state).toBe("active");
     expect(await rowsOf(RecordKind.expiry)).toHaveLength(250);
     await node.tables.change("Things", ({ table }) =>
-      withAttachments(table, { ...attachmentsOf(table), expiry: { ...expiry()!, state: "closing" } }),
+      withDerivedData(table, { ...derivedDataOf(table), expiry: { ...expiry()!, state: "closing" } }),
     );
     await expect.poll(expiry).toBeUndefined();
     expect(await rowsOf(RecordKind.expiry)).toEqual([]);
@@ -202,7 +202,7 @@ describe("the schema changer", () => {
     other.start();
     const { nowMs } = clock;
     await expect.poll(() => clock.nowMs).toBeGreaterThan(nowMs + 100_000);
-    expect(indexState()).toBe("filling");
+    expect(indexState()).toBe("building");
     isFirstReplica = true;
     await expect.poll(indexState).toBe("active");
     await other.stop();

@@ -251,19 +251,19 @@ describe("a Query of a global index refuses", () => {
 
 describe("an index that is built or deleted", () => {
   it("cannot be read", async () => {
-    const answers = async () => [
+    const responses = async () => [
       (await sdk.error("Query", { TableName, IndexName: "byColor", ...isRed })).message,
       (await sdk.error("Scan", { TableName, IndexName: "byColor" })).message,
     ];
-    await sdk.changeIndex(TableName, "byColor", { state: "filling" });
+    await sdk.changeIndex(TableName, "byColor", { state: "building" });
     const building = "Cannot read from backfilling global secondary index: byColor";
-    expect(await answers()).toEqual([building, building]);
+    expect(await responses()).toEqual([building, building]);
     await sdk.changeIndex(TableName, "byColor", { state: "closing" });
-    expect(await answers()).toEqual([`${NO_INDEX}byColor`, `${NO_INDEX}byColor`]);
+    expect(await responses()).toEqual([`${NO_INDEX}byColor`, `${NO_INDEX}byColor`]);
   });
 
   it("can be read as soon as another node says so", async () => {
-    await sdk.changeIndex(TableName, "byColor", { state: "filling" });
+    await sdk.changeIndex(TableName, "byColor", { state: "building" });
     const { group } = sdk.node;
     group.refresh = async () => {
       group.refresh = () => Promise.resolve();

@@ -3,7 +3,7 @@
  * effect (R11).
  */
 import { beforeEach, describe, expect, it } from "vitest";
-import { addGlobalIndex, attachmentsOf, withAttachments } from "../../../../database/tables/attachments.js";
+import { addGlobalIndex, derivedDataOf, withDerivedData } from "../../../../database/tables/derived-data.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
@@ -26,9 +26,9 @@ describe.each(WRITES)("%s of what a new index does not take", (operation, input)
   let node: SingleNode;
   const addIndex = () =>
     node.tables.change(TableName, ({ table }) =>
-      withAttachments(
+      withDerivedData(
         table,
-        addGlobalIndex(attachmentsOf(table), {
+        addGlobalIndex(derivedDataOf(table), {
           name: "byColor",
           state: "active",
           partition: [{ name: "color", type: "S" }],

@@ -1,6 +1,6 @@
 /** Tests UpdateTable's GlobalSecondaryIndexUpdates, and how DescribeTable reports them, through the AWS SDK. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { attachmentsOf, withAttachments } from "../../../../database/tables/attachments.js";
+import { derivedDataOf, withDerivedData } from "../../../../database/tables/derived-data.js";
 import { SdkNode } from "../../../support/sdk-node.js";
 import { createTable, globalIndex } from "../../../support/tables.js";
 import { colorIndex, definitions, INVALID, units, violated, withIndexes } from "./index-requests.js";
@@ -71,14 +71,14 @@ describe("UpdateTable of global indexes", () => {
   it("gives each a number of its own, and says at which revision what is fed changed", async () => {
     await update(create("third c:S - ALL"));
     const { table } = sdk.node.tables.described("Things");
-    expect(table.attachments).toMatchObject({ revision: table.revision, lastId: 18 });
-    expect(table.attachments!.globalIndexes.map(({ id, state }) => [id, state])).toEqual([
+    expect(table.derived).toMatchObject({ revision: table.revision, lastId: 18 });
+    expect(table.derived!.globalIndexes.map(({ id, state }) => [id, state])).toEqual([
       [16, "active"],
       [17, "active"],
-      [18, "filling"],
+      [18, "building"],
     ]);
     await update({ DeletionProtectionEnabled: true });
-    expect(sdk.node.tables.described("Things").table.attachments!.revision).toBe(table.revision);
+    expect(sdk.node.tables.described("Things").table.derived!.revision).toBe(table.revision);
   });
 
   it("creates the first index of a table, and ignores definitions that it does not need", async () => {
@@ -93,8 +93,8 @@ describe("UpdateTable of global indexes", () => {
     expect(TableDescription.TableStatus).toBe("UPDATING");
     expect(TableDescription.GlobalSecondaryIndexes[0].IndexStatus).toBe("DELETING");
     await sdk.node.tables.change("Things", ({ table }) => {
-      const attachments = attachmentsOf(table);
-      return withAttachments(table, { ...attachments, globalIndexes: attachments.globalIndexes.slice(1) });
+      const derived = derivedDataOf(table);
+      return withDerivedData(table, { ...derived, globalIndexes: derived.globalIndexes.slice(1) });
     });
     expect((await described()).AttributeDefinitions).toEqual(definitions("pk", "sk", "l", "b"));
     await update(create("first a:N - ALL"));

@@ -18,13 +18,13 @@ describe("BatchGetItem", () => {
   });
 
   it("answers what there is, by table, in the order of the keys", async () => {
-    const answer = await node.run("BatchGetItem", {
+    const response = await node.run("BatchGetItem", {
       RequestItems: {
         Things: { Keys: [key(7), key(99), key(3)], ProjectionExpression: "n" },
         Others: { Keys: [key(1)] },
       },
     });
-    expect(answer).toEqual({
+    expect(response).toEqual({
       Responses: {
         Things: [{ n: { N: "7" } }, { n: { N: "3" } }],
         Others: [{ ...key(1), o: { S: "other" } }],
@@ -52,13 +52,13 @@ describe("BatchGetItem", () => {
     node.partitions.intercept = (_kind, partition) => {
       if (partition >= 4) throw throttled("half of the partitions");
     };
-    const answer = await node.run("BatchGetItem", {
+    const response = await node.run("BatchGetItem", {
       RequestItems: { Things: { Keys, ConsistentRead: true } },
     });
-    const left = answer.UnprocessedKeys.Things;
+    const left = response.UnprocessedKeys.Things;
     expect(left.ConsistentRead).toBe(true);
     expect(left.Keys.length).toBeGreaterThan(0);
-    expect(left.Keys.length + answer.Responses.Things.length).toBe(20);
+    expect(left.Keys.length + response.Responses.Things.length).toBe(20);
   });
 
   it("fails only when nothing could be read", async () => {
@@ -75,9 +75,9 @@ describe("BatchGetItem", () => {
       await node.run("PutItem", { TableName: "Others", Item });
     }
     const Keys = Array.from({ length: 45 }, (_, i) => ({ pk: { S: `big-${i}` } }));
-    const answer = await node.run("BatchGetItem", { RequestItems: { Others: { Keys } } });
-    expect(answer.Responses.Others.length).toBe(41);
-    expect(answer.UnprocessedKeys.Others.Keys.length).toBe(4);
+    const response = await node.run("BatchGetItem", { RequestItems: { Others: { Keys } } });
+    expect(response.Responses.Others.length).toBe(41);
+    expect(response.UnprocessedKeys.Others.Keys.length).toBe(4);
   });
 
   const refused: [string, object, string, string][] = [

@@ -18,13 +18,13 @@ describe("BatchWriteItem", () => {
 
   it("puts and deletes in several tables", async () => {
     await node.run("PutItem", { TableName: "Things", Item: { pk: { S: "id-0" } } });
-    const answer = await node.run("BatchWriteItem", {
+    const response = await node.run("BatchWriteItem", {
       RequestItems: {
         Things: [drop(0), ...Array.from({ length: 20 }, (_, i) => put(i + 1))],
         Others: [put(1)],
       },
     });
-    expect(answer).toEqual({ UnprocessedItems: {} });
+    expect(response).toEqual({ UnprocessedItems: {} });
     expect(await count()).toBe(20);
   });
 
@@ -44,18 +44,18 @@ describe("BatchWriteItem", () => {
       if (kind === "write" && partition >= 4) throw throttled("half of the partitions");
     };
     const writes = Array.from({ length: 20 }, (_, i) => put(i));
-    const answer = await node.run("BatchWriteItem", { RequestItems: { Things: writes } });
+    const response = await node.run("BatchWriteItem", { RequestItems: { Things: writes } });
     node.partitions.intercept = undefined;
-    const left = answer.UnprocessedItems.Things;
+    const left = response.UnprocessedItems.Things;
     expect(left.length).toBeGreaterThan(0);
     expect(await count()).toBe(20 - left.length);
-    await node.run("BatchWriteItem", { RequestItems: answer.UnprocessedItems });
+    await node.run("BatchWriteItem", { RequestItems: response.UnprocessedItems });
     expect(await count()).toBe(20);
   });
 
   it("is an error when nobody knows what became of a write", async () => {
     node.partitions.intercept = (kind) => {
-      if (kind === "write") throw unknownOutcome(1, "the proposer went away");
+      if (kind === "write") throw unknownOutcome(1, "the leader went away");
     };
     const error = await node.error("BatchWriteItem", { RequestItems: { Things: [put(1)] } });
     expect(error.code).toBe("InternalServerError");
@@ -92,8 +92,8 @@ describe("BatchWriteItem", () => {
     await createTable(node, name, "pk:S sk:S", { localIndexes: ["byV v:N ALL"] });
     const writes = [1, 2].map((i) => ({ PutRequest: { Item: { pk: { S: "a" }, sk: { S: `${i}` } } } }));
     const RequestItems = Object.fromEntries([[name, writes]]);
-    const answer = await node.run("BatchWriteItem", { RequestItems, ReturnItemCollectionMetrics: "SIZE" });
-    expect(Object.entries(answer.ItemCollectionMetrics)).toMatchObject([[name, [{}, {}]]]);
+    const response = await node.run("BatchWriteItem", { RequestItems, ReturnItemCollectionMetrics: "SIZE" });
+    expect(Object.entries(response.ItemCollectionMetrics)).toMatchObject([[name, [{}, {}]]]);
     node.partitions.intercept = () => {
       node.partitions.intercept = undefined;
       throw throttled("partition");

@@ -13,8 +13,8 @@ describe("DeleteItem", () => {
   });
 
   it("deletes, and answers what was there when asked", async () => {
-    const answer = await node.run("DeleteItem", { TableName: "Things", Key, ReturnValues: "ALL_OLD" });
-    expect(answer).toEqual({ Attributes: { ...Key, v: { N: "1" } } });
+    const response = await node.run("DeleteItem", { TableName: "Things", Key, ReturnValues: "ALL_OLD" });
+    expect(response).toEqual({ Attributes: { ...Key, v: { N: "1" } } });
     expect(await node.run("GetItem", { TableName: "Things", Key })).toEqual({});
   });
 

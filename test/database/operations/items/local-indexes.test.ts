@@ -32,8 +32,8 @@ describe("local secondary indexes", () => {
     await put(item("p", "c", { weight: { N: "10" } }));
     await put(item("p", "d"));
     await put(item("q", "e", { weight: { N: "5" } }));
-    const answer = await query("whole", "pk = :p", { ":p": { S: "p" } });
-    expect(answer.Items.map((one: { sk: { S: string } }) => one.sk.S)).toEqual(["b", "a", "c"]);
+    const response = await query("whole", "pk = :p", { ":p": { S: "p" } });
+    expect(response.Items.map((one: { sk: { S: string } }) => one.sk.S)).toEqual(["b", "a", "c"]);
     const ranged = await query("whole", "pk = :p AND weight >= :r", { ":p": { S: "p" }, ":r": { N: "10" } });
     expect(ranged.Count).toBe(2);
     const backwards = await query("whole", "pk = :p", { ":p": { S: "p" } }, { ScanIndexForward: false });
@@ -155,8 +155,8 @@ describe("local secondary indexes", () => {
 
   it("count a collection's bytes, and show them where they were asked for", async () => {
     const metrics = { ReturnItemCollectionMetrics: "SIZE" };
-    const answer = await put(item("p", "a", { weight: { N: "1" } }), metrics);
-    expect(answer).toEqual({
+    const response = await put(item("p", "a", { weight: { N: "1" } }), metrics);
+    expect(response).toEqual({
       ItemCollectionMetrics: { ItemCollectionKey: { pk: { S: "p" } }, SizeEstimateRangeGB: [0, 1] },
     });
     const batch = await node.run("BatchWriteItem", {

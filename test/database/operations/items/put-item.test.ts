@@ -27,12 +27,12 @@ describe("PutItem", () => {
 
   it("replaces the whole item, and answers the old one when asked", async () => {
     await node.run("PutItem", { TableName: "Plain", Item: { pk: { S: "a" }, v: { N: "1" } } });
-    const answer = await node.run("PutItem", {
+    const response = await node.run("PutItem", {
       TableName: "Plain",
       Item: { pk: { S: "a" }, w: { N: "2" } },
       ReturnValues: "ALL_OLD",
     });
-    expect(answer).toEqual({ Attributes: { pk: { S: "a" }, v: { N: "1" } } });
+    expect(response).toEqual({ Attributes: { pk: { S: "a" }, v: { N: "1" } } });
     const { Item } = await node.run("GetItem", { TableName: "Plain", Key: { pk: { S: "a" } } });
     expect(Item).toEqual({ pk: { S: "a" }, w: { N: "2" } });
   });
@@ -57,12 +57,12 @@ describe("PutItem", () => {
   it("keeps attributes with names that objects inherit", async () => {
     const input = `{"TableName":"Plain","Item":{"pk":{"S":"a"},"__proto__":{"S":"x"},"constructor":{"N":"1"}}}`;
     await node.database.execute("PutItem", JSON.parse(input), {});
-    const answer = await node.database.execute(
+    const response = await node.database.execute(
       "GetItem",
       { TableName: "Plain", Key: { pk: { S: "a" } } },
       {},
     );
-    const text = Buffer.from(answer).toString("utf8");
+    const text = Buffer.from(response).toString("utf8");
     expect(text).toContain('"__proto__":{"S":"x"}');
     expect(text).toContain('"constructor":{"N":"1"}');
   });

@@ -14,7 +14,8 @@ describe("Query", () => {
       ExpressionAttributeValues: { ":pk": { S: pk }, ...values },
       ...more,
     });
-  const sorts = (answer: { Items: { sk: { N: string } }[] }) => answer.Items.map((item) => Number(item.sk.N));
+  const sorts = (response: { Items: { sk: { N: string } }[] }) =>
+    response.Items.map((item) => Number(item.sk.N));
 
   beforeEach(async () => {
     node = new SingleNode();
@@ -26,10 +27,10 @@ describe("Query", () => {
   });
 
   it("answers one partition key's items in the order of the sort key", async () => {
-    const answer = await of("a");
-    expect(sorts(answer)).toEqual([-2, 0, 1.5, 3, 10, 100]);
-    expect(answer).toMatchObject({ Count: 6, ScannedCount: 6 });
-    expect(answer.LastEvaluatedKey).toBeUndefined();
+    const response = await of("a");
+    expect(sorts(response)).toEqual([-2, 0, 1.5, 3, 10, 100]);
+    expect(response).toMatchObject({ Count: 6, ScannedCount: 6 });
+    expect(response.LastEvaluatedKey).toBeUndefined();
   });
 
   it("answers them backwards", async () => {
@@ -70,12 +71,12 @@ describe("Query", () => {
     for (const sk of ["a", "ab", "abc", "abd", "b", "ab\u0000", "ab\uffff"]) {
       await node.run("PutItem", { TableName: "Texts", Item: { pk: { S: "p" }, sk: { S: sk } } });
     }
-    const answer = await node.run("Query", {
+    const response = await node.run("Query", {
       TableName: "Texts",
       KeyConditionExpression: "pk = :p AND begins_with(sk, :s)",
       ExpressionAttributeValues: { ":p": { S: "p" }, ":s": { S: "ab" } },
     });
-    expect(answer.Items.map((item: { sk: { S: string } }) => item.sk.S)).toEqual([
+    expect(response.Items.map((item: { sk: { S: string } }) => item.sk.S)).toEqual([
       "ab",
       "ab\u0000",
       "abc",
@@ -85,14 +86,14 @@ describe("Query", () => {
   });
 
   it("filters after it has counted and limited", async () => {
-    const answer = await of(
+    const response = await of(
       "a",
       "",
       { ":yes": { BOOL: true } },
       { FilterExpression: "even = :yes", Limit: 3 },
     );
-    expect(sorts(answer)).toEqual([-2, 0]);
-    expect(answer).toMatchObject({
+    expect(sorts(response)).toEqual([-2, 0]);
+    expect(response).toMatchObject({
       Count: 2,
       ScannedCount: 3,
       LastEvaluatedKey: { pk: { S: "a" }, sk: { N: "1.5" } },
@@ -106,9 +107,9 @@ describe("Query", () => {
   });
 
   it("says where it stopped even when nothing is left behind", async () => {
-    const answer = await of("a", "", {}, { Limit: 6 });
-    expect(answer.LastEvaluatedKey).toEqual({ pk: { S: "a" }, sk: { N: "100" } });
-    const next = await of("a", "", {}, { Limit: 6, ExclusiveStartKey: answer.LastEvaluatedKey });
+    const response = await of("a", "", {}, { Limit: 6 });
+    expect(response.LastEvaluatedKey).toEqual({ pk: { S: "a" }, sk: { N: "100" } });
+    const next = await of("a", "", {}, { Limit: 6, ExclusiveStartKey: response.LastEvaluatedKey });
     expect(next).toEqual({ Items: [], Count: 0, ScannedCount: 0 });
   });
 
@@ -156,7 +157,7 @@ describe("Query", () => {
   });
 
   it("understands the KeyConditions and QueryFilter of old", async () => {
-    const answer = await query({
+    const response = await query({
       KeyConditions: {
         pk: { ComparisonOperator: "EQ", AttributeValueList: [{ S: "a" }] },
         sk: { ComparisonOperator: "GE", AttributeValueList: [{ N: "1.5" }] },
@@ -164,7 +165,11 @@ describe("Query", () => {
       QueryFilter: { even: { ComparisonOperator: "EQ", AttributeValueList: [{ BOOL: true }] } },
       AttributesToGet: ["sk"],
     });
-    expect(answer).toEqual({ Items: [{ sk: { N: "10" } }, { sk: { N: "100" } }], Count: 2, ScannedCount: 4 });
+    expect(response).toEqual({
+      Items: [{ sk: { N: "10" } }, { sk: { N: "100" } }],
+      Count: 2,
+      ScannedCount: 4,
+    });
   });
 
   const values = { ":v": { S: "a" } };

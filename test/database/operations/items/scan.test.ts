@@ -10,7 +10,7 @@ const COSTLY_ITEMS = 170;
 describe("Scan", () => {
   let node: SingleNode;
   const scan = (more: object = {}) => node.run("Scan", { TableName: "Things", ...more });
-  const ids = (answer: { Items: { pk: { S: string } }[] }) => answer.Items.map((item) => item.pk.S);
+  const ids = (response: { Items: { pk: { S: string } }[] }) => response.Items.map((item) => item.pk.S);
 
   async function walk(more: object): Promise<string[]> {
     const walked: string[] = [];
@@ -35,10 +35,10 @@ describe("Scan", () => {
   });
 
   it("answers every item of its table once, and none of another's", async () => {
-    const answer = await scan();
-    expect(new Set(ids(answer)).size).toBe(ITEMS);
-    expect(answer).toMatchObject({ Count: ITEMS, ScannedCount: ITEMS });
-    expect(answer.LastEvaluatedKey).toBeUndefined();
+    const response = await scan();
+    expect(new Set(ids(response)).size).toBe(ITEMS);
+    expect(response).toMatchObject({ Count: ITEMS, ScannedCount: ITEMS });
+    expect(response.LastEvaluatedKey).toBeUndefined();
   });
 
   const names = Array.from({ length: 10_000 }, (_, i) => `id-${i}`);
@@ -83,11 +83,11 @@ describe("Scan", () => {
   });
 
   it("filters after it has counted and limited", async () => {
-    const answer = await scan({
+    const response = await scan({
       FilterExpression: "n < :n",
       ExpressionAttributeValues: { ":n": { N: "10" } },
     });
-    expect(answer).toMatchObject({ Count: 10, ScannedCount: ITEMS });
+    expect(response).toMatchObject({ Count: 10, ScannedCount: ITEMS });
     const limited = await scan({
       FilterExpression: "n < :n",
       ExpressionAttributeValues: { ":n": { N: "0" } },
@@ -122,11 +122,11 @@ describe("Scan", () => {
   });
 
   it("understands the ScanFilter of old", async () => {
-    const answer = await scan({
+    const response = await scan({
       ScanFilter: { n: { ComparisonOperator: "BETWEEN", AttributeValueList: [{ N: "5" }, { N: "7" }] } },
       AttributesToGet: ["n"],
     });
-    expect(answer.Items.map((item: { n: { N: string } }) => item.n.N).sort()).toEqual(["5", "6", "7"]);
+    expect(response.Items.map((item: { n: { N: string } }) => item.n.N).sort()).toEqual(["5", "6", "7"]);
   });
 
   it("counts what it consumes by what it evaluated", async () => {

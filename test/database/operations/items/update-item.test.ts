@@ -58,7 +58,7 @@ describe("UpdateItem", () => {
     expect(await stored()).toEqual({ ...Key, n: { N: "1.5" }, fresh: { N: "0.5" }, s: { SS: ["a"] } });
   });
 
-  describe("answers", () => {
+  describe("responses", () => {
     beforeEach(async () => {
       await node.run("PutItem", { TableName: "Things", Item: { ...Key, v: { N: "1" }, w: { S: "x" } } });
     });
@@ -66,16 +66,16 @@ describe("UpdateItem", () => {
       UpdateExpression: "SET v = v + :one",
       ExpressionAttributeValues: { ":one": { N: "1" } },
     };
-    const answers: [string, object][] = [
+    const responses: [string, object][] = [
       ["NONE", {}],
       ["ALL_OLD", { Attributes: { ...Key, v: { N: "1" }, w: { S: "x" } } }],
       ["ALL_NEW", { Attributes: { ...Key, v: { N: "2" }, w: { S: "x" } } }],
       ["UPDATED_OLD", { Attributes: { v: { N: "1" } } }],
       ["UPDATED_NEW", { Attributes: { v: { N: "2" } } }],
     ];
-    for (const [ReturnValues, answer] of answers) {
+    for (const [ReturnValues, response] of responses) {
       it(ReturnValues, async () => {
-        expect(await update({ ...change, ReturnValues })).toEqual(answer);
+        expect(await update({ ...change, ReturnValues })).toEqual(response);
       });
     }
 

@@ -1,7 +1,7 @@
 /** Tests resource and trust policies with real identities, in a cluster with a custom region and account. */
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { refusalOf } from "../../../../access/policies/authorizer.js";
-import type { Need } from "../../../../access/need.js";
+import type { Permission } from "../../../../access/permission.js";
 import { allow, IamNode, outcome, type Key } from "../../../access/iam/iam-node.js";
 import { policy } from "../../../support/policies.js";
 import { SingleNode } from "../../../support/single-node.js";
@@ -42,7 +42,8 @@ async function shown(): Promise<string> {
 
 async function mayRead(key: Key, TableName = "vault"): Promise<boolean> {
   let isAllowed = true;
-  const authorize = (need: Need) => void (isAllowed &&= refusalOf(node.caller(key), need, 0) === undefined);
+  const authorize = (permission: Permission) =>
+    void (isAllowed &&= refusalOf(node.caller(key), permission, 0) === undefined);
   await database.run("GetItem", { TableName, Key }, { authorize });
   return isAllowed;
 }

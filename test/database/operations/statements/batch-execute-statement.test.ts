@@ -189,7 +189,7 @@ describe("BatchExecuteStatement", () => {
     const counted: string[] = [];
     const meter = {
       ...NO_METER,
-      answered: (table: string, operation: string) => counted.push(`${operation} ${table}`),
+      recordRequest: (table: string, operation: string) => counted.push(`${operation} ${table}`),
     };
     const node = new SingleNode({ meter });
     await createTable(node, "One", "pk:S");

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createTable } from "../../../support/tables.js";
-import { Statements, type Answer } from "./statements.js";
+import { Statements, type ApiResponse } from "./statements.js";
 
 describe("SELECT", () => {
   let statements: Statements;
-  const run = (...args: Parameters<Statements["run"]>): Promise<Answer> => statements.run(...args);
+  const run = (...args: Parameters<Statements["run"]>): Promise<ApiResponse> => statements.run(...args);
   const error = (...args: Parameters<Statements["error"]>): Promise<string> => statements.error(...args);
 
   /** Returns the sort keys of the selected items. */
@@ -223,11 +223,11 @@ describe("SELECT", () => {
 
   it("counts capacity as DynamoDB does: each key that is named costs a read", async () => {
     const units = async (where: string, more: object = {}): Promise<unknown> => {
-      const answer = await run(`SELECT * FROM Things WHERE ${where}`, undefined, {
+      const response = await run(`SELECT * FROM Things WHERE ${where}`, undefined, {
         ReturnConsumedCapacity: "TOTAL",
         ...more,
       });
-      return answer["ConsumedCapacity"];
+      return response["ConsumedCapacity"];
     };
     expect(await units("pk = 'a'")).toEqual({ TableName: "Things", CapacityUnits: 0.5 });
     expect(await units("pk = 'a'", { ConsistentRead: true })).toMatchObject({ CapacityUnits: 1 });

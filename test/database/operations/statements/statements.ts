@@ -2,7 +2,7 @@ import type { AttributeValue } from "@aws-sdk/client-dynamodb";
 import { SdkNode } from "../../../support/sdk-node.js";
 import { createTable } from "../../../support/tables.js";
 
-export type Answer = Readonly<Record<string, unknown>> & {
+export type ApiResponse = Readonly<Record<string, unknown>> & {
   readonly Items: unknown[];
   readonly NextToken?: string;
 };
@@ -29,9 +29,13 @@ export class Statements {
     return this.sdk.stop();
   }
 
-  async run(Statement: string, Parameters?: readonly AttributeValue[], more: object = {}): Promise<Answer> {
+  async run(
+    Statement: string,
+    Parameters?: readonly AttributeValue[],
+    more: object = {},
+  ): Promise<ApiResponse> {
     const input = { Statement, ...(Parameters && { Parameters }), ...more };
-    return (await this.sdk.run("ExecuteStatement", input)) as Answer;
+    return (await this.sdk.run("ExecuteStatement", input)) as ApiResponse;
   }
 
   /** Returns the statement's error as `Name: message`. */

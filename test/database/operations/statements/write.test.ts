@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { Statements, type Answer } from "./statements.js";
+import { Statements, type ApiResponse } from "./statements.js";
 
 describe("statements that write", () => {
   let statements: Statements;
-  const run = (...args: Parameters<Statements["run"]>): Promise<Answer> => statements.run(...args);
+  const run = (...args: Parameters<Statements["run"]>): Promise<ApiResponse> => statements.run(...args);
   const error = (...args: Parameters<Statements["error"]>): Promise<string> => statements.error(...args);
   const key = { pk: { S: "a" }, sk: { N: "1" } };
   const stored = async (): Promise<unknown> =>

@@ -109,7 +109,7 @@ describe("GetRecords", () => {
     const start = await client.iterator({ StreamArn: arn, ShardId, ShardIteratorType: "TRIM_HORIZON" });
     const before = await client.page(start);
     expect(before.NextShardIterator).toBeDefined();
-    await client.node.adoptAttachments("Things");
+    await client.node.adoptDerivedData("Things");
     const after = await client.page(start);
     expect(after.Records).toEqual(before.Records);
     expect(after.NextShardIterator).toBeUndefined();

@@ -6,7 +6,7 @@ import {
   type ListStreamsCommandInput,
 } from "@aws-sdk/client-dynamodb-streams";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { attachmentsOf } from "../../../../database/tables/attachments.js";
+import { derivedDataOf } from "../../../../database/tables/derived-data.js";
 import { StreamClient } from "./stream-client.js";
 
 const INVALID = "One or more parameter values were invalid: ";
@@ -108,8 +108,8 @@ describe("DescribeStream", () => {
     /** Simulates the background task that records when all partitions have adopted a change. */
     const adopt = () =>
       client.node.tables.change("Things", ({ table }) => {
-        const attachments = attachmentsOf(table);
-        return { ...table, attachments: { ...attachments, adopted: attachments.revision } };
+        const derived = derivedDataOf(table);
+        return { ...table, derived: { ...derived, adopted: derived.revision } };
       });
     const first = await client.createTable("Things");
     const statuses = async (...arns: string[]) =>

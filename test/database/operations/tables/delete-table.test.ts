@@ -59,7 +59,7 @@ describe("DeleteTable", () => {
     expect((await node.run("Scan", { TableName })).Count).toBe(0);
   });
 
-  it("lets no write that comes late bring an item back, not even at a proposer whose catalog is behind", async () => {
+  it("lets no write that comes late bring an item back, not even at a leader whose catalog is behind", async () => {
     const table = node.tables.usable(TableName);
     const address = addressOfKey(table, { pk: { S: "late" }, sk: { S: "x" } });
     const json = Buffer.from(`{"pk":{"S":"late"},"sk":{"S":"x"}}`);

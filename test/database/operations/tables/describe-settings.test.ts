@@ -18,8 +18,8 @@ describe("descriptions of settings", () => {
   });
 
   it("DescribeContinuousBackups says that there are none", async () => {
-    const answer = await node.run("DescribeContinuousBackups", { TableName: "Things" });
-    expect(answer.ContinuousBackupsDescription.PointInTimeRecoveryDescription).toEqual({
+    const response = await node.run("DescribeContinuousBackups", { TableName: "Things" });
+    expect(response.ContinuousBackupsDescription.PointInTimeRecoveryDescription).toEqual({
       PointInTimeRecoveryStatus: "DISABLED",
     });
   });
@@ -40,8 +40,8 @@ describe("descriptions of settings", () => {
   });
 
   it("DescribeLimits answers the service's defaults", async () => {
-    const answer = await node.run("DescribeLimits", {});
-    expect(answer.TableMaxReadCapacityUnits).toBe(40_000);
+    const response = await node.run("DescribeLimits", {});
+    expect(response.TableMaxReadCapacityUnits).toBe(40_000);
   });
 
   it("DescribeEndpoints answers where clients reach the cluster", async () => {

@@ -14,7 +14,7 @@ describe("DescribeTable", () => {
     await createTable(node, "Things", "pk:S sk:N", { localIndexes: ["by-name name:S KEYS_ONLY"] });
   });
 
-  const figures = async () => {
+  const stats = async () => {
     node.clock.advance(LATER_MS);
     const { Table } = await node.run("DescribeTable", { TableName: "Things" });
     const [index] = Table.LocalSecondaryIndexes;
@@ -24,21 +24,21 @@ describe("DescribeTable", () => {
     node.run("PutItem", { TableName: "Things", Item: { pk: { S: id }, sk: { N: "1" }, ...more } });
 
   it("counts items and bytes of the table and its indexes exactly", async () => {
-    expect(await figures()).toEqual([0, 0, 0, 0]);
+    expect(await stats()).toEqual([0, 0, 0, 0]);
     await put("a", { name: { S: "abc" }, v: { S: "x".repeat(10) } });
     // Names and values: pk 2 + 1, sk 2 + 2, name 4 + 3, v 1 + 10.
-    expect(await figures()).toEqual([1, 25, 1, 14]);
+    expect(await stats()).toEqual([1, 25, 1, 14]);
     await put("b", {});
-    expect(await figures()).toEqual([2, 32, 1, 14]);
+    expect(await stats()).toEqual([2, 32, 1, 14]);
     await put("a", { v: { S: "y" } });
-    expect(await figures()).toEqual([2, 16, 0, 0]);
+    expect(await stats()).toEqual([2, 16, 0, 0]);
     await node.run("DeleteItem", { TableName: "Things", Key: { pk: { S: "a" }, sk: { N: "1" } } });
     await node.run("DeleteItem", { TableName: "Things", Key: { pk: { S: "a" }, sk: { N: "1" } } });
-    expect(await figures()).toEqual([1, 7, 0, 0]);
+    expect(await stats()).toEqual([1, 7, 0, 0]);
   });
 
   it("asks the partitions at most every few seconds", async () => {
-    await figures();
+    await stats();
     await put("a", {});
     let reads = 0;
     node.partitions.intercept = (kind) => {
@@ -56,7 +56,7 @@ describe("DescribeTable", () => {
     node.partitions.intercept = (_kind, partition) => {
       if (partition === 1) throw throttled("partition 1");
     };
-    expect((await figures())[0]).toBe(0);
+    expect((await stats())[0]).toBe(0);
   });
 
   it("refuses a table that does not exist, by name", async () => {

@@ -27,12 +27,12 @@ describe("StreamSpecification", () => {
       LatestStreamArn: ARN + LatestStreamLabel,
     };
     expect(await described()).toMatchObject(stream);
-    expect(node.tables.usable("Things").attachments).toMatchObject({ revision: 1, lastId: 16 });
+    expect(node.tables.usable("Things").derived).toMatchObject({ revision: 1, lastId: 16 });
   });
 
   it("leaves a table alone that is created without one", async () => {
     await createTable(node, "Off", "pk:S", { request: { StreamSpecification: OFF } });
-    expect(node.tables.usable("Off").attachments).toBeUndefined();
+    expect(node.tables.usable("Off").derived).toBeUndefined();
     const { Table } = await node.run("DescribeTable", { TableName: "Off" });
     expect(Object.keys(Table).filter((name) => name.includes("Stream"))).toEqual([]);
   });
@@ -45,9 +45,9 @@ describe("StreamSpecification", () => {
     const { TableDescription: on } = await update({ StreamEnabled: true, StreamViewType: "KEYS_ONLY" });
     expect(on.StreamSpecification).toEqual({ StreamEnabled: true, StreamViewType: "KEYS_ONLY" });
     expect(on.LatestStreamLabel > before.LatestStreamLabel).toBe(true);
-    const { attachments, revision } = node.tables.usable("Things");
-    expect(attachments).toMatchObject({ revision, lastId: 17 });
-    expect(attachments!.streams.map(({ id }) => id)).toEqual([16, 17]);
+    const { derived, revision } = node.tables.usable("Things");
+    expect(derived).toMatchObject({ revision, lastId: 17 });
+    expect(derived!.streams.map(({ id }) => id)).toEqual([16, 17]);
   });
 
   it("changes the stream and the billing in one request", async () => {
@@ -57,9 +57,9 @@ describe("StreamSpecification", () => {
       BillingMode: "PROVISIONED",
       ProvisionedThroughput: { ReadCapacityUnits: 3, WriteCapacityUnits: 3 },
     });
-    const { attachments, billingMode } = node.tables.usable("Things");
+    const { derived, billingMode } = node.tables.usable("Things");
     expect(billingMode).toBe("PROVISIONED");
-    expect(attachments!.streams[0]!.disabledAtMs).toBeDefined();
+    expect(derived!.streams[0]!.disabledAtMs).toBeDefined();
   });
 
   it("has a limit for streams that come and go", async () => {

@@ -4,7 +4,7 @@ import {
   UpdateTimeToLiveCommand,
 } from "@aws-sdk/client-dynamodb";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { attachmentsOf, withAttachments } from "../../../../database/tables/attachments.js";
+import { derivedDataOf, withDerivedData } from "../../../../database/tables/derived-data.js";
 import { SdkNode } from "../../../support/sdk-node.js";
 import { createTable } from "../../../support/tables.js";
 
@@ -33,9 +33,9 @@ describe("time to live through the AWS SDK", () => {
     });
     expect(await description()).toEqual({ TimeToLiveStatus: "ENABLED", AttributeName: "until" });
     await sdk.node.tables.change(TableName, ({ table }) =>
-      withAttachments(table, {
-        ...attachmentsOf(table),
-        expiry: { ...attachmentsOf(table).expiry!, state: "active" },
+      withDerivedData(table, {
+        ...derivedDataOf(table),
+        expiry: { ...derivedDataOf(table).expiry!, state: "active" },
       }),
     );
     await expect(update(true, "until")).rejects.toMatchObject({

@@ -1,10 +1,6 @@
 /** Tests UpdateTimeToLive and DescribeTimeToLive in each state of a table's TTL index. */
 import { beforeEach, describe, expect, it } from "vitest";
-import {
-  attachmentsOf,
-  withAttachments,
-  type AttachmentState,
-} from "../../../../database/tables/attachments.js";
+import { derivedDataOf, withDerivedData, type IndexState } from "../../../../database/tables/derived-data.js";
 import { SingleNode } from "../../../support/single-node.js";
 import { createTable } from "../../../support/tables.js";
 
@@ -25,11 +21,11 @@ describe("the expiry of a table's items", () => {
   };
   const description = async () => (await node.run("DescribeTimeToLive", { TableName })).TimeToLiveDescription;
   /** Simulates the background task that advances the state once all partitions have caught up. */
-  const reach = (state: AttachmentState | "gone") =>
+  const reach = (state: IndexState | "gone") =>
     node.tables.change(TableName, ({ table }) => {
-      const { expiry, ...others } = attachmentsOf(table);
+      const { expiry, ...others } = derivedDataOf(table);
       const left = state === "gone" ? {} : { expiry: { ...expiry!, state } };
-      return { ...table, attachments: { ...others, revision: table.revision + 1, ...left } };
+      return { ...table, derived: { ...others, revision: table.revision + 1, ...left } };
     });
 
   beforeEach(async () => {
@@ -53,14 +49,14 @@ describe("the expiry of a table's items", () => {
 
   it("gets a new number and the table's revision each time, so that no partition confuses two indexes", async () => {
     await update(true);
-    const first = attachmentsOf(node.tables.usable(TableName));
+    const first = derivedDataOf(node.tables.usable(TableName));
     await reach("active");
     await update(false);
     await reach("gone");
     await update(true, "until");
     const table = node.tables.usable(TableName);
-    const second = attachmentsOf(table);
-    expect(second.expiry).toEqual({ id: first.expiry!.id + 1, attribute: "until", state: "filling" });
+    const second = derivedDataOf(table);
+    expect(second.expiry).toEqual({ id: first.expiry!.id + 1, attribute: "until", state: "building" });
     expect(second.lastId).toBe(second.expiry!.id);
     expect(second.revision).toBe(table.revision);
   });
@@ -91,7 +87,7 @@ describe("the expiry of a table's items", () => {
 
   it("has no more numbers after 65,520 attachments", async () => {
     await node.tables.change(TableName, ({ table }) =>
-      withAttachments(table, { ...attachmentsOf(table), lastId: 0xffff }),
+      withDerivedData(table, { ...derivedDataOf(table), lastId: 0xffff }),
     );
     expect((await node.error("UpdateTimeToLive", specified(true))).code).toBe("LimitExceededException");
   });

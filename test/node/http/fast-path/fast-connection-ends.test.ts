@@ -29,13 +29,13 @@ afterEach(async () => {
   await connections(0);
   await endpoint.stop();
   expect(endpoint.memory.requests.bytes).toBe(0);
-  expect(endpoint.memory.answers.bytes).toBe(0);
+  expect(endpoint.memory.responses.bytes).toBe(0);
   expect(await endpoint.handedOver()).toBe(0);
   expect(clock.regular).toBe(0);
 });
 
 function connections(count: number): Promise<void> {
-  return expect.poll(() => endpoint.figure("covey_http_connections")).toBe(count);
+  return expect.poll(() => endpoint.stat("covey_http_connections")).toBe(count);
 }
 
 function called(count: number): Promise<void> {
@@ -46,17 +46,17 @@ function called(count: number): Promise<void> {
 function held(): () => void {
   let finish: () => void = () => undefined;
   const finished = new Promise<void>((resolve) => (finish = resolve));
-  endpoint.database.answer = () => finished.then(() => ({ done: true }));
+  endpoint.database.respond = () => finished.then(() => ({ done: true }));
   return finish;
 }
 
 describe("a connection on which nothing comes", () => {
   it("is closed after a while when a request was answered before", async () => {
     client.write(REQUEST);
-    expect((await client.answer()).head).toMatch(/\r\nConnection: keep-alive\r\nKeep-Alive: timeout=60$/);
+    expect((await client.respond()).head).toMatch(/\r\nConnection: keep-alive\r\nKeep-Alive: timeout=60$/);
     clock.pass(LIMITS.httpKeepAliveTimeoutMs - 1_000);
     client.write(REQUEST);
-    await client.answer();
+    await client.respond();
     clock.pass(LIMITS.httpKeepAliveTimeoutMs - 1_000);
     await turns();
     expect(client.isClosed).toBe(false);
@@ -83,7 +83,7 @@ describe("a connection on which nothing comes", () => {
 
   it("is closed with 408 in the middle of a later request too", async () => {
     client.write(REQUEST);
-    await client.answer();
+    await client.respond();
     client.write(REQUEST.subarray(0, REQUEST.length - 1));
     await expect.poll(() => endpoint.memory.requests.bytes).toBeGreaterThan(0);
     clock.pass(LIMITS.httpReceiveTimeoutMs);
@@ -100,10 +100,10 @@ describe("a connection on which nothing comes", () => {
     await called(1);
     clock.pass(LIMITS.httpKeepAliveTimeoutMs * 2);
     finish();
-    expect((await client.answer()).text).toBe('{"done":true}');
+    expect((await client.respond()).text).toBe('{"done":true}');
     clock.pass(LIMITS.httpKeepAliveTimeoutMs - 1_000);
     client.write(REQUEST);
-    expect((await client.answer()).status).toBe(200);
+    expect((await client.respond()).status).toBe(200);
   });
 });
 
@@ -111,14 +111,14 @@ it("connections that never say anything make room for others when there are near
   const strict = await new Endpoint({ limits: { httpConnectionsMax: 8 } }).start();
   const speaker = await RawClient.connect(strict.port);
   speaker.write(REQUEST);
-  await speaker.answer();
+  await speaker.respond();
   const silent: RawClient[] = [];
   for (let i = 0; i < 9; i++) silent.push(await RawClient.connect(strict.port));
   await silent[0]!.closed;
   const newcomer = await RawClient.connect(strict.port);
   for (const each of [newcomer, speaker]) {
     each.write(REQUEST);
-    expect((await each.answer()).status).toBe(200);
+    expect((await each.respond()).status).toBe(200);
   }
   for (const each of [speaker, newcomer, ...silent]) each.socket.destroy();
   await strict.stop();
@@ -159,37 +159,37 @@ describe("a client", () => {
     await turns(4);
     expect(endpoint.database.calls).toHaveLength(2);
     client.write(REQUEST);
-    expect((await client.answer()).status).toBe(200);
+    expect((await client.respond()).status).toBe(200);
   });
 
   it("that takes its time over a long answer keeps its connection when it has taken it", async () => {
-    endpoint.database.answer = ({ input }: Call) =>
+    endpoint.database.respond = ({ input }: Call) =>
       (input as { id: number }).id === 1 ? { text: "x".repeat(HUGE_BYTES) } : {};
     client.socket.pause();
     client.write(REQUEST);
     await called(1);
     await turns(4);
     clock.pass(LIMITS.httpSendTimeoutMs - 1_000);
-    expect(endpoint.memory.answers.bytes).toBe(HUGE_BYTES + 11);
+    expect(endpoint.memory.responses.bytes).toBe(HUGE_BYTES + 11);
     client.socket.resume();
-    expect((await client.answer()).body.length).toBe(HUGE_BYTES + 11);
+    expect((await client.respond()).body.length).toBe(HUGE_BYTES + 11);
     clock.pass(1_000);
     client.write(rawRequest('{"id":2}'));
-    expect((await client.answer()).text).toBe("{}");
+    expect((await client.respond()).text).toBe("{}");
   });
 
   it("that does not take an answer in time is cut off, and the answer is no longer held", async () => {
-    endpoint.database.answer = () => ({ text: "x".repeat(HUGE_BYTES) });
+    endpoint.database.respond = () => ({ text: "x".repeat(HUGE_BYTES) });
     client.socket.pause();
     client.write(REQUEST);
-    await expect.poll(() => endpoint.memory.answers.bytes).toBe(HUGE_BYTES + 11);
+    await expect.poll(() => endpoint.memory.responses.bytes).toBe(HUGE_BYTES + 11);
     clock.pass(LIMITS.httpSendTimeoutMs);
     await connections(0);
-    expect(endpoint.memory.answers.bytes).toBe(0);
+    expect(endpoint.memory.responses.bytes).toBe(0);
   });
 
   it("that does not take its answers gets no further ones, nor is more than a little of what it sends kept", async () => {
-    endpoint.database.answer = () => ({ text: "x".repeat(HUGE_BYTES) });
+    endpoint.database.respond = () => ({ text: "x".repeat(HUGE_BYTES) });
     client.socket.pause();
     const request = rawRequest(`${" ".repeat(60_000)}{}`);
     let takenBytes = 0;
@@ -209,7 +209,7 @@ describe("a client", () => {
     expect(takenBytes).toBeLessThan(enoughBytes);
     expect(endpoint.database.calls).toHaveLength(1);
     client.socket.resume();
-    await client.answer();
+    await client.respond();
     await called(2);
   });
 });
@@ -217,7 +217,7 @@ describe("a client", () => {
 describe("a stop", () => {
   it("closes at once what waits for nothing", async () => {
     client.write(REQUEST);
-    await client.answer();
+    await client.respond();
     const fresh = await RawClient.connect(endpoint.port);
     await connections(2);
     const stopped = endpoint.stop();
@@ -238,9 +238,9 @@ describe("a stop", () => {
     finish();
     slow.write(REQUEST.subarray(REQUEST.length - 1));
     for (const one of [client, slow]) {
-      const answer = await one.answer();
-      expect(answer.text).toBe('{"done":true}');
-      expect(answer.head).toMatch(/\r\nConnection: close$/);
+      const response = await one.respond();
+      expect(response.text).toBe('{"done":true}');
+      expect(response.head).toMatch(/\r\nConnection: close$/);
       await one.closed;
       expect(one.unread()).toBe("");
     }
@@ -249,34 +249,34 @@ describe("a stop", () => {
   });
 
   it("lets a client take the rest of an answer that was sent before", async () => {
-    endpoint.database.answer = () => ({ text: "x".repeat(HUGE_BYTES) });
+    endpoint.database.respond = () => ({ text: "x".repeat(HUGE_BYTES) });
     client.socket.pause();
     client.write(REQUEST);
     await called(1);
     await turns(4);
     const stopped = endpoint.stop();
     client.socket.resume();
-    expect((await client.answer()).body.length).toBe(HUGE_BYTES + 11);
+    expect((await client.respond()).body.length).toBe(HUGE_BYTES + 11);
     await Promise.all([client.closed, stopped]);
   });
 
   it("ends with half a request when its time is over, and cuts off one that never ends after the grace", async () => {
     const strict = await new Endpoint({ clock, limits: { shutdownGraceMs: 50 } }).start();
-    strict.database.answer = () => new Promise(() => undefined);
+    strict.database.respond = () => new Promise(() => undefined);
     const half = await RawClient.connect(strict.port);
     const endless = await RawClient.connect(strict.port);
     const unread = await RawClient.connect(strict.port);
     half.write(REQUEST.subarray(0, 50));
     endless.write(REQUEST);
     await expect.poll(() => strict.database.calls.length).toBe(1);
-    strict.database.answer = () => ({ text: "x".repeat(HUGE_BYTES) });
+    strict.database.respond = () => ({ text: "x".repeat(HUGE_BYTES) });
     unread.socket.pause();
     unread.write(REQUEST);
     await expect.poll(() => strict.database.calls.length).toBe(2);
     await strict.stop();
     unread.socket.resume();
     await Promise.all([half.closed, endless.closed, unread.closed]);
-    await expect.poll(() => strict.figure("covey_http_connections")).toBe(0);
+    await expect.poll(() => strict.stat("covey_http_connections")).toBe(0);
     expect(endless.unread()).toBe("");
   });
 
@@ -295,7 +295,7 @@ describe("more connections than allowed", () => {
     const strict = await new Endpoint({ clock, limits: { httpConnectionsMax: 1 } }).start();
     const first = await RawClient.connect(strict.port);
     first.write(REQUEST);
-    await first.answer();
+    await first.respond();
     const second = await RawClient.connect(strict.port);
     await second.closed;
     const gone = once(first.socket, "close");
@@ -303,7 +303,7 @@ describe("more connections than allowed", () => {
     await gone;
     const third = await RawClient.connect(strict.port);
     third.write(REQUEST);
-    expect((await third.answer()).status).toBe(200);
+    expect((await third.respond()).status).toBe(200);
     await strict.stop();
     await third.closed;
   });

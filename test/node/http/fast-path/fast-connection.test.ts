@@ -24,14 +24,14 @@ const echo = ({ input }: Call): unknown => {
 
 beforeEach(async () => {
   endpoint = await new Endpoint({ limits: { requestBytesMax: 256 * 1024 } }).start();
-  endpoint.database.answer = echo;
+  endpoint.database.respond = echo;
 });
 
 afterEach(async () => {
   for (const client of clients) client.socket.destroy();
   clients = [];
   await endpoint.stop();
-  await expect.poll(() => endpoint.figure("covey_http_connections")).toBe(0);
+  await expect.poll(() => endpoint.stat("covey_http_connections")).toBe(0);
   expect(endpoint.memory.requests.bytes).toBe(0);
 });
 
@@ -42,7 +42,7 @@ describe("a request in pieces", () => {
     const client = await connected();
     for (let cut = 1; cut < request.length; cut++) {
       await client.writePieces(request, [cut]);
-      expect((await client.answer()).text).toBe('{"id":1,"text":""}');
+      expect((await client.respond()).text).toBe('{"id":1,"text":""}');
     }
     expect(await endpoint.handedOver()).toBe(0);
   });
@@ -54,7 +54,7 @@ describe("a request in pieces", () => {
         request,
         Array.from({ length: 7 }, (_, i) => (i + 1) * step),
       );
-      expect((await client.answer()).status).toBe(200);
+      expect((await client.respond()).status).toBe(200);
     }
     expect(await endpoint.handedOver()).toBe(0);
   });
@@ -67,7 +67,7 @@ describe("a request in pieces", () => {
         request,
         ends.filter((end) => end < request.length),
       );
-      expect((await client.answer()).text).toBe('{"id":1,"text":""}');
+      expect((await client.respond()).text).toBe('{"id":1,"text":""}');
     }
     expect(await endpoint.handedOver()).toBe(3);
   });
@@ -79,7 +79,7 @@ describe("a request in pieces", () => {
     const held = () => endpoint.memory.requests.bytes;
     await expect.poll(held).toBeGreaterThan(9_000);
     client.write(long.subarray(long.length - 1));
-    expect((await client.answer()).status).toBe(200);
+    expect((await client.respond()).status).toBe(200);
     expect(held()).toBe(0);
     client.write(long.subarray(0, long.length - 1));
     await expect.poll(held).toBeGreaterThan(9_000);
@@ -92,7 +92,7 @@ describe("a request in pieces", () => {
     const client = await RawClient.connect(strict.port);
     const long = rawRequest(" ".repeat(2_000));
     await client.writePieces(long, [long.length - 1]);
-    expect((await client.answer()).text).toMatch(/ThrottlingException.*too many requests/);
+    expect((await client.respond()).text).toMatch(/ThrottlingException.*too many requests/);
     expect(await strict.handedOver()).toBe(1);
     client.socket.destroy();
     await strict.stop();
@@ -106,11 +106,11 @@ describe("a body over the limit", () => {
     const request = (bytes: number): Buffer => rawRequest(`{}${" ".repeat(bytes - 2)}`);
     const ends = how === "in two pieces" ? [1_000] : [];
     await client.writePieces(request(1_024), ends);
-    expect((await client.answer()).status).toBe(200);
+    expect((await client.respond()).status).toBe(200);
     await client.writePieces(request(1_025), ends);
-    const answer = await client.answer();
-    expect(answer.status).toBe(413);
-    expect(answer.head).toContain("Connection: close");
+    const response = await client.respond();
+    expect(response.status).toBe(413);
+    expect(response.head).toContain("Connection: close");
     await client.closed;
     expect(strict.database.calls).toHaveLength(1);
     await strict.stop();
@@ -120,7 +120,7 @@ describe("a body over the limit", () => {
 describe("requests one behind the other", () => {
   it("are worked on one at a time and answered in order", async () => {
     let open = 0;
-    endpoint.database.answer = async (call) => {
+    endpoint.database.respond = async (call) => {
       expect(++open).toBe(1);
       await turns(1);
       open--;
@@ -129,7 +129,7 @@ describe("requests one behind the other", () => {
     const client = await connected();
     const ids = Array.from({ length: 50 }, (_, id) => id);
     client.write(Buffer.concat(ids.map((id) => rawRequest(JSON.stringify({ id, bytes: id * 1_000 })))));
-    for (const id of ids) expect(JSON.parse((await client.answer()).text).id).toBe(id);
+    for (const id of ids) expect(JSON.parse((await client.respond()).text).id).toBe(id);
     expect(await endpoint.handedOver()).toBe(0);
   });
 
@@ -138,9 +138,9 @@ describe("requests one behind the other", () => {
     const other = await connected();
     client.write(Buffer.concat(Array.from({ length: 200 }, () => rawRequest('{"id":1}'))));
     other.write(rawRequest('{"id":2}'));
-    await other.answer();
+    await other.respond();
     expect(endpoint.database.calls.length).toBeLessThan(100);
-    for (let i = 0; i < 200; i++) await client.answer();
+    for (let i = 0; i < 200; i++) await client.respond();
   });
 
   it.each([
@@ -152,12 +152,12 @@ describe("requests one behind the other", () => {
     const client = await connected();
     const one = (id: number): Buffer => rawRequest(JSON.stringify({ id, bytes: 20_000 }));
     client.write(Buffer.concat([one(1), one(2), odd, one(3), odd, one(4)]));
-    expect(JSON.parse((await client.answer()).text).id).toBe(1);
-    expect(JSON.parse((await client.answer()).text).id).toBe(2);
-    expect((await client.answer()).text).toMatch(expected);
-    expect(JSON.parse((await client.answer()).text).id).toBe(3);
-    expect((await client.answer()).text).toMatch(expected);
-    expect(JSON.parse((await client.answer()).text).id).toBe(4);
+    expect(JSON.parse((await client.respond()).text).id).toBe(1);
+    expect(JSON.parse((await client.respond()).text).id).toBe(2);
+    expect((await client.respond()).text).toMatch(expected);
+    expect(JSON.parse((await client.respond()).text).id).toBe(3);
+    expect((await client.respond()).text).toMatch(expected);
+    expect(JSON.parse((await client.respond()).text).id).toBe(4);
     expect(await endpoint.handedOver()).toBe(1);
   });
 
@@ -165,16 +165,16 @@ describe("requests one behind the other", () => {
     const client = await connected();
     const asking = rawRequest('{"id":"asked"}', { expect: "100-continue" });
     client.write(Buffer.concat([rawRequest('{"id":1}'), asking.subarray(0, asking.length - 14)]));
-    expect((await client.answer()).text).toContain('"id":1');
-    expect((await client.answer()).status).toBe(100);
+    expect((await client.respond()).text).toContain('"id":1');
+    expect((await client.respond()).status).toBe(100);
     client.write(Buffer.concat([asking.subarray(asking.length - 14), rawRequest('{"id":2}')]));
-    expect((await client.answer()).text).toContain('"asked"');
-    expect((await client.answer()).text).toContain('"id":2');
+    expect((await client.respond()).text).toContain('"asked"');
+    expect((await client.respond()).text).toContain('"id":2');
   });
 
   it("are handed over complete, with all that came while the first was worked on", async () => {
     let finish: () => void = () => undefined;
-    endpoint.database.answer = (call) =>
+    endpoint.database.respond = (call) =>
       (call.input as { id: number }).id === 0
         ? new Promise((resolve) => (finish = () => resolve({ id: 0 })))
         : echo(call);
@@ -191,7 +191,7 @@ describe("requests one behind the other", () => {
       await turns();
     }
     finish();
-    for (let id = 0; id <= 40; id++) expect(JSON.parse((await client.answer()).text).id).toBe(id);
+    for (let id = 0; id <= 40; id++) expect(JSON.parse((await client.respond()).text).id).toBe(id);
     expect(await endpoint.handedOver()).toBe(1);
   });
 });
@@ -211,7 +211,7 @@ function chunked(body: string): Buffer {
 /** The names differ in case so that this client can send the header twice. */
 const TWO_ACCEPT_ENCODINGS = { "accept-encoding": "identity", "Accept-Encoding": "gzip" };
 
-describe("answers", () => {
+describe("responses", () => {
   const refuse = (): never => {
     throw new CoveyError("ConditionalCheckFailedException", "nö", { details: { Item: { a: { S: "☃" } } } });
   };
@@ -239,15 +239,15 @@ describe("answers", () => {
     ["an unknown operation", rawRequest("{}", {}, { operation: "Nothing" })],
     ["no signature", rawRequest("{}", { authorization: "" })],
     ["half a signature", rawRequest("{}", { authorization: "AWS4-HMAC-SHA256" })],
-  ])("with %s are those of node:http but for their id and time", async (_, request, answer) => {
-    if (answer) endpoint.database.answer = answer;
+  ])("with %s are those of node:http but for their id and time", async (_, request, response) => {
+    if (response) endpoint.database.respond = response;
     const viaFastPath = await connected();
     viaFastPath.write(request);
-    const fast = await viaFastPath.answer();
+    const fast = await viaFastPath.respond();
     expect(await endpoint.handedOver()).toBe(0);
     const viaNode = await connected();
     viaNode.write(request.toString("latin1").replace("host: a\r\n", "host: a\r\nTE: trailers\r\n"));
-    const slow = await viaNode.answer();
+    const slow = await viaNode.respond();
     expect(await endpoint.handedOver()).toBe(1);
     const anonymous = (head: string) =>
       head.replace(/(RequestId: )\w{52}/, "$1").replace(/(Date: )[\w,: ]+GMT/, "$1");
@@ -275,7 +275,7 @@ describe("any requests, in any pieces", () => {
   const bounds = { minLength: 1, maxLength: 12 };
   const conversation = fc.record({
     kinds: fc.oneof(fc.array(ordinary, bounds), fc.array(kind, bounds)),
-    answerBytes: fc.array(fc.constantFrom(0, 0, 100, 20_000, 100_000), { minLength: 12, maxLength: 12 }),
+    responseBytes: fc.array(fc.constantFrom(0, 0, 100, 20_000, 100_000), { minLength: 12, maxLength: 12 }),
     cuts: fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 12 }),
     late: fc.boolean(),
   });
@@ -305,22 +305,22 @@ describe("any requests, in any pieces", () => {
   it("are answered in order, each with its own answer", async () => {
     const seen = { conversations: 0, fastOnly: 0 };
     await fc.assert(
-      fc.asyncProperty(conversation, async ({ kinds, answerBytes, cuts, late }) => {
-        endpoint.database.answer = late ? (call) => turns(1).then(() => echo(call)) : echo;
+      fc.asyncProperty(conversation, async ({ kinds, responseBytes, cuts, late }) => {
+        endpoint.database.respond = late ? (call) => turns(1).then(() => echo(call)) : echo;
         const before = await endpoint.handedOver();
         const client = await RawClient.connect(endpoint.port);
         // If a client sends Expect without waiting, node:http can put the 100 Continue in the middle of a long
         // response.
-        const bytesOf = (id: number) => (kinds[id] === "asking" ? 0 : answerBytes[id]!);
+        const bytesOf = (id: number) => (kinds[id] === "asking" ? 0 : responseBytes[id]!);
         const bytes = Buffer.concat(kinds.map((one, id) => requestOf(one, id, bytesOf(id))));
         const ends = cuts.map((cut) => Math.floor(cut * bytes.length)).sort((a, b) => a - b);
         const written = client.writePieces(bytes, ends);
         for (const [id, one] of kinds.entries()) {
-          let answer = await client.answer();
-          if (answer.status === 100) answer = await client.answer();
-          expect(answer.status).toBe(200);
-          if (one === "get") expect(answer.text).toBe("healthy: a ");
-          else expect(JSON.parse(answer.text)).toEqual({ id, text: "é".repeat(bytesOf(id) / 2) });
+          let response = await client.respond();
+          if (response.status === 100) response = await client.respond();
+          expect(response.status).toBe(200);
+          if (one === "get") expect(response.text).toBe("healthy: a ");
+          else expect(JSON.parse(response.text)).toEqual({ id, text: "é".repeat(bytesOf(id) / 2) });
         }
         await written;
         expect(client.unread()).toBe("");
@@ -333,7 +333,7 @@ describe("any requests, in any pieces", () => {
     );
     expect(seen.fastOnly).toBeGreaterThan(10);
     expect(seen.conversations - seen.fastOnly).toBeGreaterThan(10);
-    endpoint.database.answer = echo;
-    await expect.poll(() => endpoint.figure("covey_http_connections")).toBe(0);
+    endpoint.database.respond = echo;
+    await expect.poll(() => endpoint.stat("covey_http_connections")).toBe(0);
   });
 });

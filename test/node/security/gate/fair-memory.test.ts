@@ -23,7 +23,7 @@ it.each([30_000, 100_000])("unfinished bodies of %i bytes, also on new connectio
   onTestFinished(() => endpoint.stop());
   const ask = async (client: RawClient, request: Buffer): Promise<number> => {
     client.write(request);
-    return (await client.answer()).status;
+    return (await client.respond()).status;
   };
   const body = "{}".padEnd(bytes);
   const alice = await RawClient.connect(endpoint.port);
@@ -72,15 +72,15 @@ it.each([
     Records: [Item],
     NextShardIterator: "i",
   };
-  database.answer = ({ operation }) => (operation === "GetItem" ? { Item } : stream);
+  database.respond = ({ operation }) => (operation === "GetItem" ? { Item } : stream);
   const session = port.connect({ initialWindowSize: 0 });
   for (let i = 0; i < 8; i++) {
     const call = port.open(session, hogsPath, hog);
     if (hogsPath === pipelineMethod.path) call.write(message);
     else call.end(message);
   }
-  await expect.poll(() => memory.answers.refused, PATIENT).toBeGreaterThan(0);
+  await expect.poll(() => memory.responses.refused, PATIENT).toBeGreaterThan(0);
   expect(await statusOf(port.open(port.connect(), path, world.alice).end(framed()))).toBe("0");
   session.destroy();
-  await expect.poll(() => memory.answers.bytes, PATIENT).toBe(0);
+  await expect.poll(() => memory.responses.bytes, PATIENT).toBe(0);
 });

@@ -191,10 +191,10 @@ it("scrapes share a rendering, and the next waits for a rest", async () => {
   );
   const request = "GET /metrics HTTP/1.1\r\nHost: a\r\n\r\n";
   client.write(request.repeat(10));
-  for (let i = 0; i < 10; i++) expect((await client.answer()).text).toBe("1");
+  for (let i = 0; i < 10; i++) expect((await client.respond()).text).toBe("1");
   const after = vi.spyOn(own.clock, "after");
   client.write(request);
-  expect((await client.answer()).text).toBe("2");
+  expect((await client.respond()).text).toBe("2");
   expect(after).toHaveBeenCalledWith(40, expect.any(Function));
 });
 

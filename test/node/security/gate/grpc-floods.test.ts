@@ -55,12 +55,12 @@ it("binary metadata is not decoded", async () => {
 });
 
 it("a burst of calls closes a connection, unless they authenticate it", async () => {
-  const [stranger, client] = [session(), session()];
-  for (let i = 0; i < 100; i++) open(stranger, "/unknown");
+  const [anonymous, client] = [session(), session()];
+  for (let i = 0; i < 100; i++) open(anonymous, "/unknown");
   expect(await Promise.all(Array.from({ length: 100 }, () => getStatus(client)))).toEqual(
     Array(100).fill("0"),
   );
-  await expect.poll(() => stranger.destroyed, { timeout: 10_000 }).toBe(true);
+  await expect.poll(() => anonymous.destroyed, { timeout: 10_000 }).toBe(true);
 });
 
 it("a principal's idle pipelines keep no new connection out", async () => {

@@ -27,9 +27,9 @@ beforeEach(async () => {
     clusterId: "c",
     epoch: fixture.cluster.epoch,
     nodes: [nodeView("n", fixture.address)],
-    partitions: [{ replicas: ["n"], proposer: "n" }],
+    partitions: [{ replicas: ["n"], leader: "n" }],
   };
-  fixture.database.answer = ({ operation, context }) => {
+  fixture.database.respond = ({ operation, context }) => {
     context.authorize!({ action: `dynamodb:${operation}`, resource: "*" });
     // The minimum that a stream follower needs to continue.
     return {
@@ -162,7 +162,7 @@ it.each(["key", "session"])("ends idle streams with their %s", async (what) => {
 });
 
 it("answers a write that is in progress when its key ends", async () => {
-  fixture.database.answer = () => {
+  fixture.database.respond = () => {
     world.known.clear();
     world.clock.pass(1_000);
     return {};
@@ -226,7 +226,7 @@ it("is asked for a table's key only once by a client that may not describe it", 
 });
 
 it("leaves a write in doubt if its retry is not let in", async () => {
-  fixture.database.answer = () => {
+  fixture.database.respond = () => {
     world.known.clear();
     throw new Error("the outcome is lost");
   };

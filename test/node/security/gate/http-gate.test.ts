@@ -3,7 +3,7 @@ import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { IamApi } from "../../../../access/iam/iam-api.js";
 import type { SigningOptions } from "../../../../core/signature.js";
-import { AuthorizedTables } from "../../../../database/operations/needs/authorized-tables.js";
+import { AuthorizedTables } from "../../../../database/operations/permissions/authorized-tables.js";
 import type { Tables } from "../../../../database/operations/operation.js";
 import type { Authentication } from "../../../../node/security/gate.js";
 import { Endpoint, WAYS, type Reply } from "../../http/endpoint.js";
@@ -15,7 +15,7 @@ const HEADERS = {
   "content-type": "application/x-amz-json-1.0",
   "x-amz-target": "DynamoDB_20120810.PutItem",
 };
-const STRANGER = { accessKeyId: "AKIASTRANGER00000000", secretAccessKey: "guess" };
+const UNKNOWN_KEY = { accessKeyId: "AKIASTRANGER00000000", secretAccessKey: "guess" };
 const MISMATCH =
   "InvalidSignatureException: The request signature we calculated does not match the signature you provided. Check your AWS Secret Access Key and signing method. Consult the service documentation for details.";
 const INVALID = "UnrecognizedClientException: The security token included in the request is invalid.";
@@ -35,7 +35,7 @@ async function start(authentication: Authentication): Promise<void> {
     auditParameters: {},
   });
   endpoint = await new Endpoint({ authentication, gate: world.gate, iam: { handle } }).start();
-  endpoint.database.answer = ({ operation, context }) => {
+  endpoint.database.respond = ({ operation, context }) => {
     context.authorize?.({ action: `dynamodb:${operation}`, resource: "*" });
     return {};
   };
@@ -70,7 +70,7 @@ describe("with verify", () => {
   it.each(WAYS)("names the first of several faults, in DynamoDB's words (%s)", async (way) => {
     const { nowMs } = world.clock;
     const ask = (options: Partial<SigningOptions>) => outcome({ ...signed(options), way });
-    const wrong = { credentials: STRANGER, service: "s3" };
+    const wrong = { credentials: UNKNOWN_KEY, service: "s3" };
     expect(await outcome({ headers: HEADERS, body: "{", way })).toMatch(/^MissingAuthenticationToken/);
     expect(await ask({ ...wrong, nowMs: nowMs - 301_000 })).toBe(
       "InvalidSignatureException: Signature expired: 20261225T003959Z is now earlier than 20261225T004000Z (20261225T004500Z - 5 min.)",
@@ -81,10 +81,10 @@ describe("with verify", () => {
     expect(await ask(wrong)).toBe(
       "InvalidSignatureException: Credential should be scoped to correct service: 'dynamodb'. ",
     );
-    const otherDay = signed({ credentials: STRANGER });
+    const otherDay = signed({ credentials: UNKNOWN_KEY });
     otherDay.headers.authorization = otherDay.headers.authorization!.replace("1225/", "1224/");
     expect(await outcome(otherDay)).toMatch(/Date in Credential scope does not match YYYYMMDD/);
-    expect(await ask({ credentials: STRANGER })).toBe(INVALID);
+    expect(await ask({ credentials: UNKNOWN_KEY })).toBe(INVALID);
     const expired = world.user("old", "*", { sessionToken: "t", expiresAtMs: nowMs });
     expect(await ask({ credentials: { ...expired, sessionToken: "u" } })).toBe(INVALID);
     expect(await ask({ credentials: { ...expired, secretAccessKey: "x" } })).toBe(
@@ -125,14 +125,15 @@ describe("with verify", () => {
     const resourcePolicy = JSON.stringify({
       Statement: { Effect: "Deny", Principal: "*", Action: "*", Resource: "*", Condition },
     });
-    const need = {
+    const permission = {
       action: "dynamodb:PutItem",
       resource: "*",
       resourcePolicy,
       values: { "dynamodb:attributes": () => numbers(200) },
     };
-    endpoint.database.answer = ({ context }) =>
-      new AuthorizedTables({} as Tables, () => Array(count).fill(need), context.authorize!).admit() ?? {};
+    endpoint.database.respond = ({ context }) =>
+      new AuthorizedTables({} as Tables, () => Array(count).fill(permission), context.authorize!).admit() ??
+      {};
     expect(await outcome(signed())).toMatch(expected);
   });
 
@@ -197,9 +198,9 @@ describe("with verify", () => {
   it("refuses a stranger without waiting for a long body", async () => {
     const client = await RawClient.connect(endpoint.port);
     client.write(
-      rawRequest("{", { ...signed({ credentials: STRANGER }).headers, "content-length": "100000" }),
+      rawRequest("{", { ...signed({ credentials: UNKNOWN_KEY }).headers, "content-length": "100000" }),
     );
-    expect((await client.answer()).text).toContain("UnrecognizedClient");
+    expect((await client.respond()).text).toContain("UnrecognizedClient");
     expect(endpoint.memory.requests.bytes).toBe(0);
     client.socket.destroy();
   });
@@ -239,32 +240,32 @@ describe("with verify", () => {
   );
 
   it("finds a key that another node has just created", async () => {
-    world.keys.refresh = async () => world.user("new", "*", STRANGER);
-    expect(await outcome(signed({ credentials: STRANGER }))).toBe("served");
+    world.keys.refresh = async () => world.user("new", "*", UNKNOWN_KEY);
+    expect(await outcome(signed({ credentials: UNKNOWN_KEY }))).toBe("served");
   });
 
   it("does not call a key invalid when it cannot know", async () => {
     world.keys.isAttached = false;
-    expect(await outcome(signed({ credentials: STRANGER }))).toMatch(/^ServiceUnavailable/);
+    expect(await outcome(signed({ credentials: UNKNOWN_KEY }))).toMatch(/^ServiceUnavailable/);
     expect(await outcome(signed())).toBe("served");
     world.keys.isAttached = true;
     world.keys.refresh = () => Promise.reject(new Error("no majority"));
-    expect(await outcome(signed({ credentials: STRANGER }))).toMatch(/^ServiceUnavailable/);
+    expect(await outcome(signed({ credentials: UNKNOWN_KEY }))).toMatch(/^ServiceUnavailable/);
   });
 
   it("closes a flooding connection, but none that has authenticated from the same address", async () => {
     const ask = async (client: RawClient, body: string): Promise<string> => {
       client.write(rawRequest(body, signed().headers));
-      return (await client.answer()).head;
+      return (await client.respond()).head;
     };
-    const [stranger, friend] = [
+    const [anonymous, friend] = [
       await RawClient.connect(endpoint.port),
       await RawClient.connect(endpoint.port),
     ];
     await ask(friend, "{}");
-    for (let i = 0; i < 20; i++) expect(await ask(stranger, "forged")).toContain("keep-alive");
-    expect(await ask(stranger, "forged")).toContain("Connection: close");
-    await stranger.closed;
+    for (let i = 0; i < 20; i++) expect(await ask(anonymous, "forged")).toContain("keep-alive");
+    expect(await ask(anonymous, "forged")).toContain("Connection: close");
+    await anonymous.closed;
     expect(await ask(friend, "forged")).toContain("keep-alive");
     expect(await outcome(signed())).toBe("served");
   });
@@ -280,7 +281,8 @@ describe("with verify", () => {
 it("counts refusals by error code", async () => {
   await start("verify");
   const reader = world.user("reader", "dynamodb:GetItem");
-  for (const credentials of [reader, reader, STRANGER, world.alice]) await outcome(signed({ credentials }));
+  for (const credentials of [reader, reader, UNKNOWN_KEY, world.alice])
+    await outcome(signed({ credentials }));
   expect(Object.fromEntries(world.gate.counts.refused)).toEqual({
     AccessDeniedException: 2,
     UnrecognizedClientException: 1,

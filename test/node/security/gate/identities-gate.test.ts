@@ -1,9 +1,9 @@
 /** Tests the gate with real identities and the real IAM API. */
 import { beforeEach, expect, it, vi } from "vitest";
 import { IamApi } from "../../../../access/iam/iam-api.js";
-import { answerForm } from "../../../../node/http/form-requests.js";
+import { handleForm } from "../../../../node/http/form-requests.js";
 import { Gate } from "../../../../node/security/gate.js";
-import type { Pass } from "../../../../node/security/pass.js";
+import type { AuthContext } from "../../../../node/security/auth-context.js";
 import { allow, ARN, IamNode, trust, type Key } from "../../../access/iam/iam-node.js";
 import { TestGate } from "./test-gate.js";
 
@@ -16,7 +16,7 @@ beforeEach(async () => {
   mallory = await node.createUser(UserName, allow("iam:*"));
 });
 
-async function passOf(key: Key, world = new TestGate()): Promise<Pass> {
+async function authOf(key: Key, world = new TestGate()): Promise<AuthContext> {
   world.clock.nowMs = node.clock.nowMs;
   const gate = new Gate({ ...world, keys: node.identities, authentication: "verify" });
   const credentials = {
@@ -37,20 +37,20 @@ it.each([
   ["AccessDenied", () => node.iam.deleteUserPolicy({ UserName, PolicyName: "own" })],
   ["InvalidClientTokenId", () => node.iam.deleteAccessKey({ UserName, AccessKeyId: mallory.AccessKeyId })],
 ])("answers %s to a change whose caller was revoked while it waited (U6)", async (code, revoke) => {
-  const pass = await passOf(mallory);
+  const auth = await authOf(mallory);
   vi.spyOn(node.group, "refresh").mockImplementationOnce(async () => void (await revoke()));
   const form = Buffer.from("Action=CreateAccessKey");
-  const { body } = await answerForm(new IamApi(node), form, { requestId: "r", pass });
+  const { body } = await handleForm(new IamApi(node), form, { requestId: "r", auth });
   expect(Buffer.from(body).toString()).toContain(`<Code>${code}</Code>`);
 });
 
 it("refreshes old identities before GetCallerIdentity (F6)", async () => {
   const world = new TestGate();
-  const pass = await passOf(mallory, world);
+  const auth = await authOf(mallory, world);
   world.freshness.recent = async () =>
     void (await node.iam.deleteAccessKey({ UserName, AccessKeyId: mallory.AccessKeyId }));
   const form = Buffer.from("Action=GetCallerIdentity");
-  const { body } = await answerForm(new IamApi(node), form, { requestId: "r", pass });
+  const { body } = await handleForm(new IamApi(node), form, { requestId: "r", auth });
   expect(Buffer.from(body).toString()).toContain("<Code>InvalidClientTokenId</Code>");
 });
 
@@ -68,7 +68,7 @@ it("recognizes a session's retries after its role was tagged or its managed poli
     await assume({ PolicyArns: [{ arn: await node.createPolicy("second", allow("dynamodb:Scan")) }] }),
     await assume({ Policy: allow("dynamodb:Query") }),
   ];
-  const scopes = () => Promise.all(sessions.map(async (key) => (await passOf(key)).scope));
+  const scopes = () => Promise.all(sessions.map(async (key) => (await authOf(key)).scope));
   const before = await scopes();
   expect(new Set(before).size).toBe(sessions.length);
 

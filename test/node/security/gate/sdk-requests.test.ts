@@ -98,7 +98,7 @@ describe.each(RECORDED)("$operation of $sdk", ({ lines, operation }) => {
     const client = await RawClient.connect(endpoint.port);
     for (const [i, request] of [bytes, "GET / HTTP/1.1\r\nHost: a\r\n\r\n", bytes].entries()) {
       client.write(request);
-      expect((await client.answer()).status).toBe(200);
+      expect((await client.respond()).status).toBe(200);
       expect(await endpoint.handedOver()).toBe(before + Math.min(i, 1));
     }
     const call = { operation, input: JSON.parse(Buffer.from(lines.at(-1)!, "latin1").toString()) };
@@ -111,11 +111,11 @@ describe.each(RECORDED)("$operation of $sdk", ({ lines, operation }) => {
     const served = endpoint.database.calls.length;
     const client = await RawClient.connect(endpoint.port);
     client.write(bytes);
-    await client.answer();
+    await client.respond();
     for (const [at, part] of parts.entries()) {
       if (part === "value") {
         client.write(changed(bytes, at, 1));
-        const { status, text } = await client.answer();
+        const { status, text } = await client.respond();
         if (status !== 400 || !REFUSAL.test(text)) expect.fail(`byte ${at}: ${status} ${text}`);
       } else if (part !== "unsigned") {
         // Use a separate connection, because the server may wait for more bytes of the altered request.

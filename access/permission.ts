@@ -1,0 +1,41 @@
+/** The permissions that a request requires. Operations declare them, and a single gate checks them (P2). */
+
+/**
+ * Undefined means the request has no such key. Null means the value cannot be determined, which satisfies every Deny
+ * and no Allow (P6).
+ */
+export type ConditionValue = string | readonly string[] | null | undefined;
+
+export interface Permission {
+  /** Such as `dynamodb:GetItem`. */
+  readonly action: string;
+  /** An ARN, or `*`. */
+  readonly resource: string;
+  /**
+   * Keyed by lowercase condition key, such as `dynamodb:leadingkeys`. Each function is called only if a policy uses its
+   * key.
+   */
+  readonly values?: Readonly<Record<string, () => ConditionValue>> | undefined;
+  /** Policy JSON that refers to principals by their unique ids (P8). */
+  readonly resourcePolicy?: string | undefined;
+  /** A role's trust policy as JSON. Unlike a resource policy, it must allow the request. */
+  readonly trustPolicy?: string | undefined;
+  readonly resourceTags?: (() => ReadonlyMap<string, string>) | undefined;
+  readonly requestTags?: (() => ReadonlyMap<string, string>) | undefined;
+  /** Overrides the default error message if this permission is denied. */
+  readonly refusal?: string | undefined;
+}
+
+/** Checks permissions for one caller. */
+export interface Authorize {
+  /**
+   * `permissionCount` is the number of permissions that the whole request requires, 1 by default (P6). Throws CoveyError
+   * AccessDeniedException.
+   */
+  (permission: Permission, permissionCount?: number): void;
+  /**
+   * Call this before checking permissions. If this node's copy of the keys and policies is stale (F6), it returns a
+   * promise that resolves after a refresh, or rejects with CoveyError if the caller's key no longer exists.
+   */
+  readonly confirm?: (() => Promise<void> | undefined) | undefined;
+}

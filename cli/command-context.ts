@@ -1,0 +1,33 @@
+/** Dependencies that the host program provides to the commands. */
+import type { Clock } from "../core/clock.js";
+
+/** Writes a log line for a long-running command. */
+export type Log = (what: object, message: string) => void;
+
+export interface CommandContext {
+  readonly clock: Clock;
+  /** "host:port" of the admin port that a locally started node would use. */
+  readonly adminAddress: string;
+  /** "host:port" of that node's DynamoDB endpoint. */
+  readonly httpAddress: string;
+  /** Writes to standard output. */
+  readonly print: (text: string) => void;
+  readonly createLog: (name: string) => Log;
+  /** Prompts the user. Throws CommandError if there is no terminal. */
+  readonly confirm: (question: string) => Promise<boolean>;
+}
+
+/** Exit codes for a command that failed or timed out. */
+export const EXIT_FAILED = 1;
+export const EXIT_TIMEOUT = 2;
+
+/** An expected command failure, printed as one line without a stack trace. */
+export class CommandError extends Error {
+  readonly exitCode: number;
+
+  constructor(message: string, exitCode = EXIT_FAILED) {
+    super(message);
+    this.name = "CommandError";
+    this.exitCode = exitCode;
+  }
+}

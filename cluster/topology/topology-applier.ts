@@ -1,0 +1,84 @@
+/**
+ * Holds a node's current topology. It accepts newer topologies from any source, since they are already committed,
+ * persists each one before anything acts on it, and then reconfigures replication. Topologies are applied one at a
+ * time, and superseded ones are skipped. Skipping is safe because a later topology also rejects all older epochs (R29,
+ * R30).
+ */
+import type { Epoch, NodeId } from "../../core/ids.js";
+import type { ReplicationDriver } from "../../replication/replication-driver.js";
+import { configurationOf, systemConfigurationOf, type Configuration } from "../../ring/configuration.js";
+import { memberOf, type Topology } from "../../ring/topology.js";
+import type { Store } from "../../storage/store.js";
+import { storeTopology } from "./topology-record.js";
+
+export interface TopologyApplierOptions {
+  readonly self: NodeId;
+  readonly store: Store;
+  readonly replication: ReplicationDriver;
+  /** The topology that replication was started with. */
+  readonly topology: Topology;
+  /** Called once a newer topology is persisted and active. */
+  readonly onChange: (topology: Topology, before: Topology) => void;
+  readonly fail: (error: unknown) => void;
+}
+
+/** Returns the replication configurations, indexed by partition, with the system group's last. */
+export function configurationsOf(topology: Topology): Configuration[] {
+  return [...topology.partitions.map(configurationOf), systemConfigurationOf(topology)];
+}
+
+export class TopologyApplier {
+  readonly #options: TopologyApplierOptions;
+  #topology: Topology;
+  /** The newest topology that is waiting to be applied. */
+  #offered: Topology | undefined;
+  #newestEpoch: Epoch;
+  #work: Promise<void> = Promise.resolve();
+
+  constructor(options: TopologyApplierOptions) {
+    this.#options = options;
+    this.#topology = options.topology;
+    this.#newestEpoch = options.topology.epoch;
+  }
+
+  /** The newest topology that is persisted and active. */
+  get topology(): Topology {
+    return this.#topology;
+  }
+
+  /** The highest epoch offered so far, which may not be active yet. */
+  get newestEpoch(): Epoch {
+    return this.#newestEpoch;
+  }
+
+  /** Persists the topology that replication was started with. */
+  start(): Promise<void> {
+    return storeTopology(this.#options.store, this.#topology);
+  }
+
+  /** Queues a committed topology to be applied. It is ignored unless it is newer. */
+  offer(topology: Topology): void {
+    if (topology.clusterId !== this.#topology.clusterId || topology.epoch <= this.#newestEpoch) return;
+    const waiting = this.#offered !== undefined;
+    this.#offered = topology;
+    this.#newestEpoch = topology.epoch;
+    if (!waiting) void this.run(() => this.#applyOffered());
+  }
+
+  /** Runs `task` serially with other tasks and with topology updates. */
+  run(task: () => Promise<void>): Promise<void> {
+    this.#work = this.#work.then(task).catch(this.#options.fail);
+    return this.#work;
+  }
+
+  async #applyOffered(): Promise<void> {
+    const topology = this.#offered!;
+    const before = this.#topology;
+    const { self, store, replication, onChange } = this.#options;
+    this.#offered = undefined;
+    await storeTopology(store, topology);
+    if (memberOf(topology, self) !== undefined) await replication.reconfigure(configurationsOf(topology));
+    this.#topology = topology;
+    onChange(topology, before);
+  }
+}

@@ -1,0 +1,71 @@
+/**
+ * Determines which indexes and streams a write must update (X1). The partition's own record is authoritative, because a
+ * leader with a stale catalog would skip a new index and leave outdated rows in it forever.
+ */
+import {
+  derivedDataOf,
+  numbersOf,
+  liveDerivedData,
+  type DerivedData,
+  type LiveDerivedData,
+} from "../tables/derived-data.js";
+import { readDerivedList, type DerivedList } from "../records/table-statistics-record.js";
+import type { TableDefinition } from "../tables/table-definition.js";
+
+export interface AdoptedDerivedData {
+  readonly fed: LiveDerivedData;
+  /** Set if this entry must also adopt the list from the leader's catalog. */
+  readonly adopts: DerivedList | undefined;
+}
+
+/** Returns the list that a partition would adopt for this table definition. */
+export function derivedListOf(table: TableDefinition): DerivedList {
+  const derived = derivedDataOf(table);
+  const { revision, lastId } = derived;
+  return { revision, lastId, numbers: numbersOf(liveDerivedData(derived)) };
+}
+
+/**
+ * Returns the indexes and streams that a write must update, or `undefined` if there are none. Returns "outdated" if
+ * this node's catalog is older than the partition's record and so may be missing some. `record` is the table's
+ * statistics record; the table must not be closed.
+ *
+ * A partition adopts the leader's list with its first entry for the table. It does so again if the catalog shows that
+ * it had adopted a newer list, which an unsafe recovery has since rolled back. Otherwise a stream would miss every
+ * write until the repair.
+ */
+export function adoptedDerivedData(
+  record: Uint8Array | undefined,
+  table: TableDefinition,
+): AdoptedDerivedData | "outdated" | undefined {
+  const list = readDerivedList(record);
+  if (table.derived !== undefined) {
+    const { adopted = 0 } = table.derived;
+    if (record === undefined || (list?.revision ?? 0) < adopted)
+      return { fed: openOf(table.derived), adopts: derivedListOf(table) };
+  }
+  if (list === undefined) return undefined;
+  const known = derivedDataOf(table);
+  if (known.revision < list.revision) return "outdated";
+  if (list.numbers.length === 0) return undefined;
+  if (known.revision === list.revision) return { fed: openOf(known), adopts: undefined };
+  const isFed = ({ id }: { readonly id: number }): boolean => list.numbers.includes(id);
+  const { globalIndexes, streams, expiry } = known;
+  return {
+    fed: {
+      globalIndexes: globalIndexes.filter(isFed),
+      stream: streams.find(isFed),
+      expiry: expiry !== undefined && isFed(expiry) ? expiry : undefined,
+    },
+    adopts: undefined,
+  };
+}
+
+const OPEN = new WeakMap<DerivedData, LiveDerivedData>();
+
+/** Cached, because every write to the table calls it. */
+function openOf(derived: DerivedData): LiveDerivedData {
+  let open = OPEN.get(derived);
+  if (open === undefined) OPEN.set(derived, (open = liveDerivedData(derived)));
+  return open;
+}

@@ -1,0 +1,438 @@
+/**
+ * Evaluates transaction commands on a partition's leader. Each command writes at most one entry. Commands may arrive
+ * late or more than once, so log indexes and attempts are used to detect stale ones. See T1 to T17 in docs/protocol.md.
+ */
+import { bytesToMapKey } from "../../core/bytes.js";
+import { TransactionBudget } from "../../core/items/work-budget.js";
+import type { Effect, Evaluation, WriteCommand, WriteContext } from "../../replication/machine.js";
+import { lockKey } from "../../replication/log/locks.js";
+import { BATCH_BYTES_MAX, MEBIBYTE } from "../../replication/message-limits.js";
+import type { ItemWriteCommand } from "../commands/item-command.js";
+import type {
+  ClaimCommand,
+  DecideCommand,
+  FinishCommand,
+  PrepareCommand,
+  RefuseCommand,
+  SettleCommand,
+  TransactCommand,
+  TransactionAction,
+  TransactionCommand,
+} from "../commands/transaction-command.js";
+import {
+  encodeTransactionResult,
+  withoutItems,
+  type TransactionResult,
+} from "../commands/transaction-result.js";
+import {
+  FINISH_BYTES_MAX,
+  TRANSACTION_ENTRY_BYTES_MAX,
+  TRANSACTION_ITEMS_BYTES_MAX,
+} from "../commands/size-limits.js";
+import { decodeWriteResult, encodeWriteResult } from "../commands/write-result.js";
+import { statisticsKey, tableIdOfItemKey } from "../records/record-key.js";
+import { isClosedTable } from "../records/table-statistics-record.js";
+import {
+  claimKey,
+  decodeDated,
+  decodeFence,
+  decodeRecord,
+  encodeCommitted,
+  encodeDated,
+  encodeFence,
+  encodeLock,
+  encodePrepared,
+  fenceKey,
+  isFenced,
+  recordKey,
+  refusalKey,
+  sameAttempt,
+  type Attempt,
+  type CommittedRecord,
+  type Fence,
+  type PreparedItem,
+  type PreparedRecord,
+} from "../records/transaction-record.js";
+import type { TableLookup } from "../tables/table-catalog.js";
+import type { TableDefinition } from "../tables/table-definition.js";
+import { Draft, distinctKeys } from "./draft.js";
+import { bytesOfEffects } from "./entry-size.js";
+import { evaluateItemWrite, keysOfItemWrite, tableNotFound, type WriteRole } from "./item-write.js";
+import type { OutboxBound } from "./outbox-bound.js";
+import { applyPrepared } from "./prepared-write.js";
+
+export interface ParticipantInputs {
+  readonly tables: TableLookup;
+  readonly outboxBound: OutboxBound | undefined;
+  /** Maximum bytes that one `finish` entry applies (T17). */
+  readonly finishBytesMax: number;
+}
+
+const TOO_EARLY: Evaluation = { kind: "tooEarly" };
+
+export function participantWrite(command: TransactionCommand, inputs: ParticipantInputs): WriteCommand {
+  const record = recordKey(command.token);
+  const evaluated = (
+    keys: readonly Uint8Array[],
+    evaluate: (transaction: TransactionWrite) => Evaluation,
+  ): WriteCommand => {
+    const loaded = distinctKeys([record, ...keys]);
+    return {
+      keys: loaded,
+      evaluate: (context) =>
+        evaluate(new TransactionWrite(command.token, new Draft(loaded, context.values), context, inputs)),
+    };
+  };
+  const rowsOf = (keys: readonly Uint8Array[]): readonly Uint8Array[] =>
+    keys.flatMap((key) => rowsOfItem(key, inputs.tables));
+  const rowsOfActions = (actions: readonly TransactionAction[]): readonly Uint8Array[] =>
+    rowsOf(actions.map(({ write }) => write.key));
+
+  switch (command.step) {
+    case "transact":
+      return evaluated(rowsOfActions(command.actions), (one) => one.transact(command));
+    case "prepare":
+      return evaluated(
+        [
+          refusalKey(command.operationId),
+          fenceKey(command.attempt.nodeId),
+          ...rowsOfActions(command.actions),
+        ],
+        (one) => one.prepare(command),
+      );
+    case "decide":
+      return evaluated([fenceKey(command.attempt.nodeId), ...rowsOf(command.keys)], (one) =>
+        one.decide(command),
+      );
+    case "finish":
+      return evaluated(rowsOf(command.keys), (one) => one.finish(command));
+    case "settle":
+      return evaluated([fenceKey(command.attempt.nodeId)], (one) => one.settle(command));
+    case "refuse":
+      return evaluated([], (one) => one.refuse(command));
+    case "claim":
+      return claimWrite(command);
+    case "forget":
+      return {
+        keys: command.rows.map(({ key }) => key),
+        evaluate: ({ values }) => {
+          const same = command.rows.filter(
+            ({ value }, i) => values[i] !== undefined && Buffer.compare(value, values[i]) === 0,
+          );
+          return logged(
+            same.map(({ key }) => ({ key })),
+            { kind: "finished" },
+          );
+        },
+      };
+  }
+}
+
+/** For an unknown or deleted table, only the item's row and the statistics record are loaded. */
+function rowsOfItem(key: Uint8Array, tables: TableLookup): readonly Uint8Array[] {
+  const id = tableIdOfItemKey(key);
+  const table = tables.byId(id);
+  return table === undefined ? [key, statisticsKey(id)] : keysOfItemWrite(key, table);
+}
+
+/** The first request to claim a token owns it (T13). */
+function claimWrite({ token, hash, tableIds }: ClaimCommand): WriteCommand {
+  const key = claimKey(token);
+  return {
+    keys: [key, ...tableIds.map(statisticsKey)],
+    evaluate: ({ values: [claim, ...tables], agreedMs }) => {
+      // Do not claim the token, because the request may be retried with a different hash on a new table of the same
+      // name (F4).
+      if (tables.some(isClosedTable)) return resultOnly({ kind: "finished" });
+      if (claim !== undefined) {
+        const isSame = Buffer.compare(decodeDated(claim).content, hash) === 0;
+        return resultOnly({ kind: isSame ? "finished" : "mismatch" });
+      }
+      const timeMs = agreedMs();
+      if (timeMs === undefined) return TOO_EARLY;
+      return logged([{ key, value: encodeDated(timeMs, hash) }], { kind: "finished" });
+    },
+  };
+}
+
+/** Evaluates one transaction command in one partition. */
+class TransactionWrite {
+  readonly #token: string;
+  readonly #draft: Draft;
+  readonly #context: WriteContext;
+  readonly #inputs: ParticipantInputs;
+
+  constructor(token: string, draft: Draft, context: WriteContext, inputs: ParticipantInputs) {
+    this.#token = token;
+    this.#draft = draft;
+    this.#context = context;
+    this.#inputs = inputs;
+  }
+
+  /** Runs a single-partition transaction as one entry, without locks (T1). */
+  transact({ hash, actions }: TransactCommand): Evaluation {
+    const record = this.#record;
+    if (record?.kind === "committed") return resultOnly(committedResult(record, hash));
+    // Single-partition requests are never prepared, so the token must belong to another request.
+    if (record?.kind === "prepared") return resultOnly({ kind: "mismatch" });
+    const results = this.#evaluate(actions);
+    if (results === undefined) return TOO_EARLY;
+    if (!results.every(isPositive))
+      return refused(
+        results,
+        actions.some(({ write }) => isClosedTable(this.#tableRecordOf(write.key))),
+      );
+    const timeMs = this.#context.agreedMs();
+    if (timeMs === undefined) return TOO_EARLY;
+    this.#draft.add([
+      {
+        key: recordKey(this.#token),
+        value: encodeCommitted({ kind: "committed", hash, timeMs, attempt: undefined, places: [] }),
+      },
+    ]);
+    return logged(this.#draft.effects, this.#granted(results));
+  }
+
+  /** Checks the actions, then locks their items and stores the new values (T3, T4, T9, T11). */
+  prepare(command: PrepareCommand): Evaluation {
+    const { hash, attempt, decider, isDecider, actions, operationId } = command;
+    const record = this.#record;
+    if (isDecider) {
+      if (record?.kind === "committed") return resultOnly(committedResult(record, hash));
+      const refusal = this.#draft.get(refusalKey(operationId));
+      if (refusal !== undefined)
+        return resultOnly({ kind: "refused", reasons: decodeDated(refusal).content });
+      const fence = this.#fenceOf(attempt);
+      if (fence && isFenced(attempt, fence)) return resultOnly({ kind: "fenced", fence });
+    }
+    // All attempts of a request use the same decider, and only the decider stores a decision. Anything else means that
+    // another request is using this token.
+    const isOther = record?.kind === "committed" || (record !== undefined && record.decider !== decider);
+    if (isOther) return resultOnly({ kind: "mismatch" });
+    if (record?.kind === "prepared" && !sameAttempt(record.attempt, attempt))
+      return resultOnly({ kind: "inProgress", attempt: record.attempt });
+    const results = this.#evaluate(actions, record?.kind === "prepared");
+    if (results === undefined) return TOO_EARLY;
+    // This attempt is already prepared, so its items have not changed.
+    if (record?.kind === "prepared")
+      return resultOnly({ kind: "evaluated", isGranted: true, index: record.index, results });
+    if (!results.every(isPositive)) return refused(results);
+    const { index } = this.#context.position;
+    const changes = new Map(this.#draft.effects.map((effect) => [bytesToMapKey(effect.key), effect]));
+    const items = actions.map(({ write: { key } }): PreparedItem => {
+      const effect = changes.get(bytesToMapKey(key));
+      return { key, change: effect && { stored: effect.value } };
+    });
+    const lock = encodeLock({ token: this.#token, attempt, index, decider });
+    return logged(
+      [
+        {
+          key: recordKey(this.#token),
+          value: encodePrepared({ kind: "prepared", attempt, index, decider, items }),
+        },
+        ...items.map(({ key }) => ({ key: lockKey(key), value: lock })),
+      ],
+      this.#granted(results),
+    );
+  }
+
+  /** Commits the transaction at the decider and applies the decider's changes (T5, T17). */
+  decide({ hash, attempt, places }: DecideCommand): Evaluation {
+    const record = this.#record;
+    if (record?.kind === "committed" && sameAttempt(record.attempt, attempt))
+      return resultOnly(committedResult(record, hash));
+    const isNamed =
+      record?.kind === "prepared" &&
+      sameAttempt(record.attempt, attempt) &&
+      places.some(({ partition, index }) => partition === record.decider && index === record.index);
+    if (!isNamed) return resultOnly({ kind: "canceled" });
+    const timeMs = this.#context.agreedMs();
+    if (timeMs === undefined) return TOO_EARLY;
+    const left = this.#apply(record, FINISH_BYTES_MAX);
+    if (left === "tooEarly") return TOO_EARLY;
+    // The changes do not fit in one entry, so cancel while still undecided. The cancellation must be logged, or a late
+    // duplicate of this command could still commit.
+    if (left !== "done") return this.#cancel(attempt, record);
+    const committed: CommittedRecord = { kind: "committed", hash, timeMs, attempt, places };
+    this.#draft.add([
+      ...locksOf(record).map((key) => ({ key })),
+      { key: recordKey(this.#token), value: encodeCommitted(committed) },
+    ]);
+    return logged(this.#draft.effects, committed);
+  }
+
+  /** Applies the committed prepare or drops any other, then releases the locks (T6, T17). */
+  finish({ attempt, index }: FinishCommand): Evaluation {
+    const record = this.#record;
+    if (record?.kind !== "prepared" || !sameAttempt(record.attempt, attempt))
+      return resultOnly({ kind: "finished" });
+    const left = index === record.index ? this.#apply(record, this.#inputs.finishBytesMax) : "done";
+    if (left === "tooEarly") return TOO_EARLY;
+    if (left !== "done") {
+      this.#draft.add([{ key: recordKey(this.#token), value: encodePrepared({ ...record, items: left }) }]);
+      return logged(this.#draft.effects, { kind: "unfinished" });
+    }
+    this.#draft.add(this.#dropped(record));
+    return logged(this.#draft.effects, { kind: "finished" });
+  }
+
+  /** Returns an attempt's outcome, canceling it if it is still undecided (T8, T9). */
+  settle({ attempt }: SettleCommand): Evaluation {
+    const record = this.#record;
+    if (record?.kind === "committed" && sameAttempt(record.attempt, attempt)) return resultOnly(record);
+    const isPrepared = record?.kind === "prepared" && sameAttempt(record.attempt, attempt);
+    return this.#cancel(attempt, isPrepared ? record : undefined);
+  }
+
+  /** Records a refusal at the decider, so that no earlier attempt can still succeed (T12). */
+  refuse({ operationId, attempt, reasons }: RefuseCommand): Evaluation {
+    const record = this.#record;
+    if (record?.kind === "committed") return resultOnly(record);
+    if (record?.kind === "prepared" && !sameAttempt(record.attempt, attempt))
+      return resultOnly({ kind: "inProgress", attempt: record.attempt });
+    const timeMs = this.#context.agreedMs();
+    if (timeMs === undefined) return TOO_EARLY;
+    const effects: Effect[] = record === undefined ? [] : [...this.#dropped(record)];
+    effects.push({ key: refusalKey(operationId), value: encodeDated(timeMs, reasons) });
+    return logged(effects, { kind: "refused", reasons });
+  }
+
+  #tableRecordOf(itemKey: Uint8Array): Uint8Array | undefined {
+    return this.#draft.get(statisticsKey(tableIdOfItemKey(itemKey)));
+  }
+
+  /** Drops the attempt's prepare, if any, and fences the attempt (T9). Discards the draft. */
+  #cancel(attempt: Attempt, prepared: PreparedRecord | undefined): Evaluation {
+    const effects = prepared === undefined ? [] : [...this.#dropped(prepared)];
+    if (!isFenced(attempt, this.#fenceOf(attempt)))
+      effects.push({ key: fenceKey(attempt.nodeId), value: encodeFence(attempt) });
+    return logged(effects, { kind: "canceled" });
+  }
+
+  #fenceOf({ nodeId }: Attempt): Fence | undefined {
+    const value = this.#draft.get(fenceKey(nodeId));
+    return value && decodeFence(value);
+  }
+
+  get #record(): PreparedRecord | CommittedRecord | undefined {
+    const value = this.#draft.get(recordKey(this.#token));
+    return value && decodeRecord(value);
+  }
+
+  /** Returns each action's result or refusal, or `undefined` if this node is not ready to evaluate them. */
+  #evaluate(actions: readonly TransactionAction[], isHeldByUs = false): readonly Uint8Array[] | undefined {
+    const results: Uint8Array[] = [];
+    const oldBytes = this.#itemBytes(actions);
+    // A single action has the same limit as a plain write, and a prepare that was already granted must not fail now.
+    const budget = actions.length === 1 || isHeldByUs ? undefined : new TransactionBudget();
+    for (const [number, { isCheck, write }] of actions.entries()) {
+      if (!isHeldByUs && this.#context.lockOf(write.key) !== undefined) {
+        results.push(CONFLICT);
+        continue;
+      }
+      const evaluation = this.#evaluateOne(write, { number, isCheck, isDecided: false, budget });
+      if (evaluation.kind === "tooEarly") return undefined;
+      if (evaluation.kind === "write") this.#draft.add(evaluation.effects);
+      results.push(evaluation.result);
+    }
+    return bytesOfEffects(this.#draft.effects) > TRANSACTION_ENTRY_BYTES_MAX ||
+      oldBytes + this.#itemBytes(actions) > TRANSACTION_ITEMS_BYTES_MAX
+      ? results.map((result) => (isPositive(result) ? TOO_LARGE : result))
+      : results;
+  }
+
+  #itemBytes(actions: readonly TransactionAction[]): number {
+    const written = actions.filter(({ isCheck }) => !isCheck);
+    return written.reduce((sum, { write }) => sum + (this.#draft.get(write.key)?.length ?? 0), 0);
+  }
+
+  #apply({ items }: PreparedRecord, bytesMax: number): ReturnType<typeof applyPrepared> {
+    return applyPrepared(items, {
+      draft: this.#draft,
+      context: this.#context,
+      tables: this.#inputs.tables,
+      bytesMax,
+      evaluate: (write, number) => this.#evaluateOne(write, { number, isCheck: false, isDecided: true }),
+    });
+  }
+
+  #evaluateOne(write: ItemWriteCommand, part: WriteRole): Evaluation {
+    const { tables, outboxBound } = this.#inputs;
+    const table = usableTable(write.key, tables);
+    if (table === "unknown") return TOO_EARLY;
+    if (table === "dropped") return tableNotFound(this.#tableRecordOf(write.key));
+    const keys = keysOfItemWrite(write.key, table);
+    // This node did not know the table when the rows were loaded.
+    if (!keys.every((key) => this.#draft.isLoaded(key))) return TOO_EARLY;
+    const values = keys.map((key) => this.#draft.get(key));
+    const context = { ...this.#context, values };
+    return evaluateItemWrite(write, table, context, part.isDecided ? undefined : outboxBound, part);
+  }
+
+  #granted(results: readonly Uint8Array[]): TransactionResult {
+    return { kind: "evaluated", isGranted: true, index: this.#context.position.index, results };
+  }
+
+  /** Returns the effects that delete a prepare and release its locks. */
+  #dropped(record: PreparedRecord): readonly Effect[] {
+    return [...locksOf(record).map((key) => ({ key })), { key: recordKey(this.#token) }];
+  }
+}
+
+const CONFLICT = encodeWriteResult({
+  kind: "refused",
+  code: "TransactionConflictException",
+  message: "Transaction is ongoing for the item",
+});
+const TOO_LARGE = encodeWriteResult({
+  kind: "refused",
+  code: "ValidationException",
+  message: `The transaction is too large for one partition: more than ${TRANSACTION_ITEMS_BYTES_MAX / MEBIBYTE} MB of old and new items, or more than ${TRANSACTION_ENTRY_BYTES_MAX / MEBIBYTE} MB with indexes and stream records`,
+});
+
+function usableTable(key: Uint8Array, tables: TableLookup): TableDefinition | "unknown" | "dropped" {
+  const id = tableIdOfItemKey(key);
+  const table = tables.byId(id);
+  if (table !== undefined && table.deletedAtMs === undefined) return table;
+  return tables.hasIssued(id) ? "dropped" : "unknown";
+}
+
+function locksOf({ items }: PreparedRecord): readonly Uint8Array[] {
+  return items.map(({ key }) => lockKey(key));
+}
+
+function committedResult(record: CommittedRecord, hash: Uint8Array): TransactionResult {
+  return Buffer.compare(record.hash, hash) === 0 ? record : { kind: "mismatch" };
+}
+
+function isPositive(result: Uint8Array): boolean {
+  return decodeWriteResult(result).kind === "written";
+}
+
+/** Above this total size, the items are omitted from failed-condition results. */
+const REASONS_BYTES_MAX = BATCH_BYTES_MAX;
+
+/**
+ * Rejects the actions. Throttling is marked as transient, so that it does not become the permanent result for retries
+ * (R11).
+ */
+function refused(results: readonly Uint8Array[], isPermanent = false): Evaluation {
+  const isTransient = results.some((result) => {
+    const decoded = decodeWriteResult(result);
+    return decoded.kind === "refused" && decoded.code === "ThrottlingException";
+  });
+  const bytes = results.reduce((sum, one) => sum + one.length, 0);
+  const reasons = bytes > REASONS_BYTES_MAX ? withoutItems(results) : results;
+  const result = encodeTransactionResult({ kind: "evaluated", isGranted: false, index: 0, results: reasons });
+  return { kind: "result", result, isTransient, isPermanent };
+}
+
+function resultOnly(result: TransactionResult): Evaluation {
+  return { kind: "result", result: encodeTransactionResult(result) };
+}
+
+function logged(effects: readonly Effect[], result: TransactionResult): Evaluation {
+  return effects.length === 0
+    ? resultOnly(result)
+    : { kind: "write", effects, result: encodeTransactionResult(result) };
+}

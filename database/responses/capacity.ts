@@ -1,0 +1,151 @@
+/**
+ * Computes read and write capacity the way DynamoDB does, and builds the ConsumedCapacity member of a response. Covey
+ * does not bill for capacity; it reports the numbers because they help with planning and applications log them.
+ */
+import type { IndexUnits } from "../commands/write-result.js";
+import { derivedDataOf } from "../tables/derived-data.js";
+import type { TableDefinition, TableIndex } from "../tables/table-definition.js";
+import type { CountUnits } from "../tables/table-meter.js";
+
+const READ_UNIT_BYTES = 4096;
+const WRITE_UNIT_BYTES = 1024;
+
+export type ReturnConsumedCapacity = "INDEXES" | "TOTAL" | "NONE" | undefined;
+
+/** Returns the write units for an item or index entry of size `bytes`, at least 1. */
+export function writeUnits(bytes: number): number {
+  return Math.max(1, Math.ceil(bytes / WRITE_UNIT_BYTES));
+}
+
+/**
+ * Returns the read units for reading `bytes` in one request. A point read that finds nothing costs the same as one that
+ * finds a small item.
+ */
+export function readUnits(
+  bytes: number,
+  options: { readonly strong: boolean; readonly least: number },
+): number {
+  const units = Math.max(options.least, Math.ceil(bytes / READ_UNIT_BYTES));
+  return options.strong ? units : units / 2;
+}
+
+/** The capacity that a request consumed on one table. */
+export interface Consumption {
+  readonly table: TableDefinition;
+  /** Units consumed by the table itself, excluding its indexes. */
+  readonly tableUnits: number;
+  readonly indexUnits?: readonly IndexUnits[] | undefined;
+}
+
+interface Units {
+  readonly CapacityUnits: number;
+}
+
+export interface ConsumedCapacity extends Units {
+  readonly TableName: string;
+  readonly Table?: Units;
+  readonly LocalSecondaryIndexes?: Readonly<Record<string, Units>>;
+  readonly GlobalSecondaryIndexes?: Readonly<Record<string, Units>>;
+}
+
+/**
+ * Reports the total to `count` and returns the ConsumedCapacity member, or `undefined` if the client did not ask for
+ * it. Indexes that consumed nothing are omitted.
+ */
+export function consumedCapacity(
+  asked: ReturnConsumedCapacity,
+  consumption: Consumption,
+  count: CountUnits,
+): ConsumedCapacity | undefined {
+  const { table, tableUnits, indexUnits = [] } = consumption;
+  let total = tableUnits;
+  for (const { units } of indexUnits) total += units;
+  count(table.name, total);
+  if (asked !== "TOTAL" && asked !== "INDEXES") return undefined;
+  if (asked === "TOTAL") return { TableName: table.name, CapacityUnits: total };
+  const local = namedUnits(table.localIndexes, indexUnits);
+  const global = namedUnits(derivedDataOf(table).globalIndexes, indexUnits);
+  return {
+    TableName: table.name,
+    CapacityUnits: total,
+    Table: { CapacityUnits: tableUnits },
+    ...(local && { LocalSecondaryIndexes: local }),
+    ...(global && { GlobalSecondaryIndexes: global }),
+  };
+}
+
+/** Adds ReadCapacityUnits or WriteCapacityUnits next to each CapacityUnits, because transactions report both. */
+export function withReadWriteUnits(capacity: ConsumedCapacity, kind: "Read" | "Write"): ConsumedCapacity {
+  const twice = <T extends Units>(units: T): T => ({
+    ...units,
+    [`${kind}CapacityUnits`]: units.CapacityUnits,
+  });
+  const byName = (indexes: Readonly<Record<string, Units>>): Record<string, Units> =>
+    Object.fromEntries(Object.entries(indexes).map(([name, units]) => [name, twice(units)]));
+  const { Table: table, LocalSecondaryIndexes: local, GlobalSecondaryIndexes: global } = capacity;
+  return {
+    ...twice(capacity),
+    ...(table && { Table: twice(table) }),
+    ...(local && { LocalSecondaryIndexes: byName(local) }),
+    ...(global && { GlobalSecondaryIndexes: byName(global) }),
+  };
+}
+
+/**
+ * Keys the units by index name. Skips any global index that the written partition knows about but this node's catalog
+ * does not have yet.
+ */
+function namedUnits(
+  indexes: readonly TableIndex[],
+  indexUnits: readonly IndexUnits[],
+): Readonly<Record<string, Units>> | undefined {
+  const named = indexes.flatMap(({ id, name }) => {
+    const found = indexUnits.find(({ indexId }) => indexId === id);
+    return found === undefined ? [] : [[name, { CapacityUnits: found.units }] as const];
+  });
+  return named.length === 0 ? undefined : Object.fromEntries(named);
+}
+
+/** Sums the index units of several writes to the same table. */
+export function mergeIndexUnits(lists: readonly (readonly IndexUnits[])[]): readonly IndexUnits[] {
+  const sums = new Map<number, number>();
+  for (const { indexId, units } of lists.flat()) sums.set(indexId, (sums.get(indexId) ?? 0) + units);
+  return [...sums].map(([indexId, units]) => ({ indexId, units }));
+}
+
+/** Sums the consumed capacity of several requests per table. */
+export function mergeCapacities(
+  capacities: readonly (ConsumedCapacity | undefined)[],
+): readonly ConsumedCapacity[] {
+  const merged = new Map<string, ConsumedCapacity>();
+  for (const one of capacities) {
+    if (one === undefined) continue;
+    const other = merged.get(one.TableName);
+    merged.set(one.TableName, other === undefined ? one : sumOfCapacities(other, one));
+  }
+  return [...merged.values()];
+}
+
+function sumOfCapacities(a: ConsumedCapacity, b: ConsumedCapacity): ConsumedCapacity {
+  const sum = (x: Units | undefined, y: Units | undefined): Units => ({
+    CapacityUnits: (x?.CapacityUnits ?? 0) + (y?.CapacityUnits ?? 0),
+  });
+  const byName = (
+    x: Readonly<Record<string, Units>> = {},
+    y: Readonly<Record<string, Units>> = {},
+  ): Readonly<Record<string, Units>> | undefined => {
+    const names = new Set([...Object.keys(x), ...Object.keys(y)]);
+    return names.size === 0
+      ? undefined
+      : Object.fromEntries([...names].map((name) => [name, sum(x[name], y[name])]));
+  };
+  const local = byName(a.LocalSecondaryIndexes, b.LocalSecondaryIndexes);
+  const global = byName(a.GlobalSecondaryIndexes, b.GlobalSecondaryIndexes);
+  return {
+    TableName: a.TableName,
+    ...sum(a, b),
+    ...((a.Table ?? b.Table) && { Table: sum(a.Table, b.Table) }),
+    ...(local && { LocalSecondaryIndexes: local }),
+    ...(global && { GlobalSecondaryIndexes: global }),
+  };
+}

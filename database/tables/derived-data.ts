@@ -1,0 +1,221 @@
+/**
+ * A table's derived data: its global indexes, streams and expiry index. Each has an id that is part of its row keys and
+ * is therefore never reused within the table.
+ */
+import { CoveyError } from "../../core/errors.js";
+import type { Epoch } from "../../core/ids.js";
+import type { KeyAttribute } from "../expressions/expressions.js";
+import type { OnDemandThroughput, ProjectionType, Throughput } from "./index-settings.js";
+
+/** Lower ids are reserved for local indexes, so an id identifies an index of either kind. */
+export const FIRST_DERIVED_ID = 16;
+const LAST_DERIVED_ID = 0xffff;
+/** More ids than a table could have assigned in the entries lost by an unsafe recovery. */
+const DERIVED_IDS_SKIPPED = 100;
+
+/**
+ * `building`: partitions adopt it, then its rows are made from the items that are there. `closing`: partitions drop it, then
+ * its rows are deleted. See jobs/indexes/schema-changer.ts.
+ */
+export type IndexState = "building" | "active" | "closing";
+
+export interface GlobalIndex {
+  readonly id: number;
+  readonly name: string;
+  readonly state: IndexState;
+  /** In state `building`, true once every partition has adopted the index and the backfill can run (X2). */
+  readonly backfilling?: boolean;
+  /** 1 to 4 attributes. A query must specify all of them. */
+  readonly partition: readonly KeyAttribute[];
+  /** 0 to 4 attributes, most significant first. */
+  readonly sort: readonly KeyAttribute[];
+  readonly projection: ProjectionType;
+  /** The non-key attributes of an INCLUDE projection. */
+  readonly included: readonly string[];
+  /** Zero with PAY_PER_REQUEST. */
+  readonly throughput: Throughput;
+  /** The throughput before the last UpdateTable; see `TableDefinition`. */
+  readonly replacedThroughput?: Throughput & { readonly atRevision: number };
+  readonly onDemandThroughput?: OnDemandThroughput | undefined;
+}
+
+export type StreamView = "KEYS_ONLY" | "NEW_IMAGE" | "OLD_IMAGE" | "NEW_AND_OLD_IMAGES";
+
+export interface TableStream {
+  readonly id: number;
+  readonly view: StreamView;
+  readonly createdAtMs: number;
+  /** When the stream was disabled. It gets no new records, and existing ones stay readable for 24 hours. */
+  readonly disabledAtMs?: number;
+  /** The table revision that enabled or disabled the stream. Absent means the first revision. */
+  readonly changedBy?: number;
+}
+
+export interface Expiry {
+  readonly id: number;
+  readonly state: IndexState;
+  /** The attribute that holds an item's expiry time, in seconds since the epoch. */
+  readonly attribute: string;
+}
+
+export interface DerivedData {
+  /** The table revision that last changed the indexes or streams. */
+  readonly revision: number;
+  /** The highest id assigned so far. */
+  readonly lastId: number;
+  /** The revision that every partition has adopted. Absent means the first revision. */
+  readonly adopted?: number;
+  /** Topology epoch of the last unsafe recovery that has been repaired, if any. */
+  readonly repaired?: Epoch;
+  /** When the indexes were last checked against the items, if ever. */
+  readonly repairedAtMs?: number;
+  readonly globalIndexes: readonly GlobalIndex[];
+  /** Oldest first. Only the last one can be enabled. */
+  readonly streams: readonly TableStream[];
+  readonly expiry?: Expiry;
+}
+
+/** The revision of a newly created table. */
+const FIRST_REVISION = 1;
+
+/** The part of a table definition that this file uses. */
+interface WithDerivedData {
+  readonly revision: number;
+  /** Absent if the table has never had derived data. */
+  readonly derived?: DerivedData;
+}
+
+const NO_DERIVED_DATA: DerivedData = Object.freeze({
+  revision: 0,
+  lastId: FIRST_DERIVED_ID - 1,
+  globalIndexes: [],
+  streams: [],
+});
+
+export function derivedDataOf(table: Pick<WithDerivedData, "derived">): DerivedData {
+  return table.derived ?? NO_DERIVED_DATA;
+}
+
+/**
+ * Returns the table with new indexes and streams, for use in `TableCatalog.change`. Partitions adopt the list by
+ * revision, so every change to what they maintain must go through this function.
+ */
+export function withDerivedData<T extends WithDerivedData>(table: T, derived: DerivedData): T {
+  return { ...table, derived: { ...derived, revision: table.revision + 1 } };
+}
+
+/** Returns the initial index list of a new table, or `undefined` if it has no global indexes. */
+export function initialDerivedData(indexes: readonly Omit<GlobalIndex, "id">[]): DerivedData | undefined {
+  if (indexes.length === 0) return undefined;
+  return { ...indexes.reduce(addGlobalIndex, NO_DERIVED_DATA), revision: FIRST_REVISION };
+}
+
+/** Adds a global index. Throws LimitExceededException once the table has used all 65,520 ids. */
+export function addGlobalIndex(derived: DerivedData, index: Omit<GlobalIndex, "id">): DerivedData {
+  const id = nextDerivedId(derived);
+  return { ...derived, lastId: id, globalIndexes: [...derived.globalIndexes, { ...index, id }] };
+}
+
+export function changeGlobalIndex(
+  derived: DerivedData,
+  id: number,
+  change: Partial<Omit<GlobalIndex, "id">>,
+): DerivedData {
+  const globalIndexes = derived.globalIndexes.map((index) =>
+    index.id === id ? { ...index, ...change } : index,
+  );
+  return { ...derived, globalIndexes };
+}
+
+/** Returns the next id, which the caller must store as `lastId`. */
+function nextDerivedId({ lastId }: DerivedData): number {
+  if (lastId < LAST_DERIVED_ID) return lastId + 1;
+  throw new CoveyError(
+    "LimitExceededException",
+    "This table has reached its lifetime limit of indexes, streams and expiry attributes",
+  );
+}
+
+/** Skips ids that may have been assigned in entries lost by an unsafe recovery. */
+export function skipDerivedIds(derived: DerivedData): DerivedData {
+  return { ...derived, lastId: Math.min(derived.lastId + DERIVED_IDS_SKIPPED, LAST_DERIVED_ID) };
+}
+
+/** The indexes and stream that an item write must update. */
+export interface LiveDerivedData {
+  readonly globalIndexes: readonly GlobalIndex[];
+  readonly stream: TableStream | undefined;
+  readonly expiry: Expiry | undefined;
+}
+
+/** Returns the indexes that are not closing and the stream that is enabled. */
+export function liveDerivedData({ globalIndexes, streams, expiry }: DerivedData): LiveDerivedData {
+  return {
+    globalIndexes: globalIndexes.filter(({ state }) => state !== "closing"),
+    stream: streams.find(({ disabledAtMs }) => disabledAtMs === undefined),
+    expiry: expiry?.state === "closing" ? undefined : expiry,
+  };
+}
+
+export function numbersOf({ globalIndexes, stream, expiry }: LiveDerivedData): readonly number[] {
+  return [...globalIndexes, ...(stream ? [stream] : []), ...(expiry ? [expiry] : [])].map(({ id }) => id);
+}
+
+/** Returns the most recent stream, even if it has been disabled. */
+export function latestStream(table: Pick<WithDerivedData, "derived">): TableStream | undefined {
+  return derivedDataOf(table).streams.at(-1);
+}
+
+interface StreamChange {
+  /** The table revision that makes the change. */
+  readonly changedBy: number;
+  readonly nowMs: number;
+}
+
+/**
+ * Adds a stream; no other stream may be enabled. Throws LimitExceededException once the table has used all 65,520 ids.
+ */
+export function addStream(
+  derived: DerivedData,
+  view: StreamView,
+  { changedBy, nowMs }: StreamChange,
+): DerivedData {
+  const { streams } = derived;
+  // The creation time is the stream's label, so it must be unique.
+  const createdAtMs = Math.max(nowMs, (streams.at(-1)?.createdAtMs ?? 0) + 1);
+  const id = nextDerivedId(derived);
+  return { ...derived, lastId: id, streams: [...streams, { id, view, createdAtMs, changedBy }] };
+}
+
+export function disableStream(derived: DerivedData, { changedBy, nowMs }: StreamChange): DerivedData {
+  const streams = derived.streams.map((stream) =>
+    stream.disabledAtMs === undefined ? { ...stream, disabledAtMs: nowMs, changedBy } : stream,
+  );
+  return { ...derived, streams };
+}
+
+/** Whether every partition has adopted the latest change to the stream. */
+export function isStreamSettled({ adopted = FIRST_REVISION }: DerivedData, stream: TableStream): boolean {
+  return (stream.changedBy ?? FIRST_REVISION) <= adopted;
+}
+
+/** Removes a stream whose records have been deleted. */
+export function removeStream(derived: DerivedData, id: number): DerivedData {
+  return { ...derived, streams: derived.streams.filter((stream) => stream.id !== id) };
+}
+
+/** Enables TTL on `attribute`. Items start to expire once the expiry index has been backfilled. */
+export function addExpiry(derived: DerivedData, attribute: string): DerivedData {
+  const id = nextDerivedId(derived);
+  return { ...derived, lastId: id, expiry: { id, attribute, state: "building" } };
+}
+
+/** Items do not expire any more. `SchemaChanger` forgets the index when its rows are gone. */
+export function closeExpiry(derived: DerivedData, expiry: Expiry): DerivedData {
+  return { ...derived, expiry: { ...expiry, state: "closing" } };
+}
+
+/** Returns the global index with this name, even if it is being created or deleted. */
+export function globalIndexNamed(table: WithDerivedData, name: string): GlobalIndex | undefined {
+  return derivedDataOf(table).globalIndexes.find((index) => index.name === name);
+}

@@ -1,0 +1,126 @@
+/**
+ * The partitions that take part in transactions, as whoever deals with one uses them: its coordinator, a reader that has met a lock,
+ * or the job that recovers abandoned transactions.
+ */
+import type { LogIndex, PartitionId } from "../../core/ids.js";
+import type { Partitions, WriteOptions } from "../../replication/partitions.js";
+import { encodeReadRequest } from "../commands/read-request.js";
+import { encodeTransaction, type TransactionCommand } from "../commands/transaction-command.js";
+import { decodeTransactionResult, type TransactionResult } from "../commands/transaction-result.js";
+import {
+  decodeRecord,
+  sameAttempt,
+  type Attempt,
+  type PrepareLocation,
+  type TransactionRecord,
+} from "../records/transaction-record.js";
+
+/** Identifies one attempt of a transaction. */
+export interface AttemptRef {
+  readonly token: string;
+  readonly attempt: Attempt;
+}
+
+export type CallOptions = Pick<WriteOptions, "deadlineMs" | "session" | "trace">;
+
+/** The final outcome of an attempt. */
+export type Settled =
+  | { readonly kind: "committed"; readonly places: readonly PrepareLocation[]; readonly hash: Uint8Array }
+  | { readonly kind: "canceled" };
+
+/** All methods are safe to retry, and throw CoveyError if a partition does not reply in time. */
+export class ParticipantClient {
+  readonly #partitions: Partitions;
+
+  constructor(partitions: Partitions) {
+    this.#partitions = partitions;
+  }
+
+  get partitionCount(): number {
+    return this.#partitions.partitionCount;
+  }
+
+  async send(
+    partition: PartitionId,
+    command: TransactionCommand,
+    options: WriteOptions,
+  ): Promise<TransactionResult> {
+    return decodeTransactionResult(
+      await this.#partitions.write(partition, encodeTransaction(command), options),
+    );
+  }
+
+  /** Reads a partition's record of a transaction. A prepared record includes the item keys but not the new values. */
+  async readRecord(
+    partition: PartitionId,
+    token: string,
+    options: CallOptions,
+  ): Promise<TransactionRecord | undefined> {
+    const request = encodeReadRequest({ kind: "record", token });
+    const record = await this.#partitions.read(partition, request, { ...options, consistency: "strong" });
+    return record.length === 0 ? undefined : decodeRecord(record);
+  }
+
+  /** Returns an attempt's final outcome. An attempt that is still undecided is canceled (T8). */
+  async settle(decider: PartitionId, { token, attempt }: AttemptRef, options: CallOptions): Promise<Settled> {
+    const result = await this.send(decider, { kind: "transaction", step: "settle", token, attempt }, options);
+    return result.kind === "committed" ? result : { kind: "canceled" };
+  }
+
+  /** Makes a partition apply its part of a committed transaction (T6). `keys` identifies the items prepared there. */
+  async finish(
+    { partition, index }: PrepareLocation,
+    { token, attempt }: AttemptRef,
+    keys: readonly Uint8Array[],
+    options: CallOptions,
+  ): Promise<void> {
+    const command = { kind: "transaction", step: "finish", token, attempt, index, keys } as const;
+    // Omit the caller's operation id, because each repetition must be a new command that applies the next part (T17).
+    const { deadlineMs, session, trace } = options;
+    let result: TransactionResult;
+    do result = await this.send(partition, command, { deadlineMs, session, trace });
+    while (result.kind === "unfinished");
+  }
+
+  /** Makes a partition discard the prepare of a canceled attempt. */
+  async drop(partition: PartitionId, attempt: AttemptRef, options: CallOptions): Promise<void> {
+    await this.finish({ partition, index: 0 }, attempt, [], options);
+  }
+
+  /**
+   * Finishes or drops a prepare for a caller that does not have the original request. The item keys are read from the
+   * partition, unless it has already finished.
+   */
+  async finishFromRecord(
+    partition: PartitionId,
+    attempt: AttemptRef,
+    settled:
+      | { readonly kind: "canceled" }
+      | { readonly kind: "committed"; readonly places: readonly PrepareLocation[] },
+    options: CallOptions,
+  ): Promise<void> {
+    const record = await this.readRecord(partition, attempt.token, options);
+    if (record?.kind !== "prepared" || !sameAttempt(record.attempt, attempt.attempt)) return;
+    const index = settled.kind === "committed" ? indexAt(partition, settled.places) : 0;
+    const keys = record.items.map(({ key }) => key);
+    await this.finish({ partition, index }, attempt, keys, options);
+  }
+
+  /** Resolves once every partition other than the decider has applied its part (T7). */
+  async finishAll(
+    decider: PartitionId,
+    attempt: AttemptRef,
+    places: readonly PrepareLocation[],
+    options: CallOptions,
+  ): Promise<void> {
+    const settled = { kind: "committed", places } as const;
+    const others = places.filter(({ partition }) => partition !== decider);
+    await Promise.all(
+      others.map(({ partition }) => this.finishFromRecord(partition, attempt, settled, options)),
+    );
+  }
+}
+
+function indexAt(partition: PartitionId, places: readonly PrepareLocation[]): LogIndex {
+  return places.find((place) => place.partition === partition)?.index ?? 0;
+}

@@ -1,0 +1,357 @@
+/**
+ * Runs one TransactWriteItems as a two-phase commit over the partitions' logs. The first action's partition is the
+ * decider (T2). All state is stored in partition rows, so if this node dies, any other node can finish or cancel the
+ * transaction.
+ */
+import { CoveyError, errorForRetriedWrite, unknownOutcome } from "../../core/errors.js";
+import type { PartitionId } from "../../core/ids.js";
+import type { RequestContext } from "../database.js";
+import type { TransactionAction } from "../commands/transaction-command.js";
+import {
+  decodeReasons,
+  encodeReasons,
+  withoutItems,
+  type TransactionResult,
+} from "../commands/transaction-result.js";
+import type { Attempt, CommittedRecord, PrepareLocation } from "../records/transaction-record.js";
+import type { Attempts } from "./attempts.js";
+import type { CallOptions, ParticipantClient, Settled } from "./participant-client.js";
+
+export interface TransactionRequest {
+  /** Distinguishes retries from new transactions, even across operation ids (T11). */
+  readonly token: string;
+  /** Stays the same across retries of one operation (T12). */
+  readonly operationId: string;
+  /** Hash of the whole request. */
+  readonly hash: Uint8Array;
+  readonly actions: readonly PlacedAction[];
+}
+
+export interface PlacedAction {
+  readonly partition: PartitionId;
+  readonly action: TransactionAction;
+}
+
+export interface TransactionOutcome {
+  readonly isCommitted: boolean;
+  /** Each action's result or refusal; see `write-result.ts`. `undefined` if the token was already committed. */
+  readonly results: readonly Uint8Array[] | undefined;
+}
+
+/** One partition's actions and their positions in the request. */
+interface Part {
+  readonly partition: PartitionId;
+  readonly actions: readonly TransactionAction[];
+  readonly positions: readonly number[];
+}
+
+type PrepareResult = TransactionResult | { readonly kind: "failed"; readonly error: CoveyError };
+
+const ROUNDS_MAX = 5;
+
+export class TransactionCoordinator {
+  readonly #participants: ParticipantClient;
+  readonly #request: TransactionRequest;
+  readonly #context: RequestContext;
+  readonly #options: CallOptions;
+  readonly #attempts: Attempts;
+  readonly #parts: readonly Part[];
+  readonly #decider: PartitionId;
+
+  constructor(
+    request: TransactionRequest,
+    context: RequestContext,
+    coordinator: {
+      readonly participants: ParticipantClient;
+      readonly attempts: Attempts;
+    },
+  ) {
+    this.#participants = coordinator.participants;
+    this.#attempts = coordinator.attempts;
+    this.#request = request;
+    this.#context = context;
+    const { deadlineMs, session, trace } = context;
+    this.#options = { deadlineMs, session, trace };
+    this.#parts = partsOf(request.actions);
+    this.#decider = request.actions[0]!.partition;
+  }
+
+  /** Whether the transaction needs two-phase commit. Otherwise it is a single entry (T1). */
+  get isTwoPhase(): boolean {
+    return this.#parts.length > 1;
+  }
+
+  /**
+   * Runs the transaction. Throws CoveyError if it failed for a reason other than its actions, or if the outcome is
+   * unknown (R10). A two-phase transaction waits for `claim` before going beyond its prepares (T13).
+   */
+  async run(claim?: Promise<void>): Promise<TransactionOutcome> {
+    if (this.#parts.length === 1) return await this.#runSinglePartition();
+    for (let round = 0; round < ROUNDS_MAX; round++) {
+      const outcome = await this.#runTwoPhase(claim);
+      if (outcome !== undefined) return outcome;
+    }
+    if (this.#context.retry !== true) throw inProgress();
+    throw unknownOutcome(this.#decider, "an earlier attempt of the transaction may still be under way");
+  }
+
+  /** Runs a single-partition transaction as one entry (T1). */
+  async #runSinglePartition(): Promise<TransactionOutcome> {
+    const { token, hash, actions } = this.#request;
+    const command = { kind: "transaction", step: "transact", token, hash } as const;
+    const result = await this.#participants.send(
+      this.#decider,
+      { ...command, actions: actions.map(({ action }) => action) },
+      this.#context,
+    );
+    switch (result.kind) {
+      case "evaluated":
+        return { isCommitted: result.isGranted, results: result.results };
+      case "committed":
+        return await this.#committedBefore(result);
+      default:
+        throw mismatch();
+    }
+  }
+
+  /** Makes one two-phase attempt. Returns `undefined` if the caller should make another. */
+  async #runTwoPhase(claim: Promise<void> | undefined): Promise<TransactionOutcome | undefined> {
+    const attempt = this.#attempts.next();
+    const results = await Promise.all(this.#parts.map((part) => this.#prepare(part, attempt)));
+    await claim?.catch(async (error: unknown) => {
+      await this.#drop(attempt);
+      throw error instanceof CoveyError ? this.#notDone(error) : error;
+    });
+    if (results.every(isGranted)) {
+      const places = results.map(({ index }, i): PrepareLocation => ({
+        partition: this.#parts[i]!.partition,
+        index,
+      }));
+      const decided = await this.#decide(attempt, places);
+      if (decided !== undefined) {
+        await this.#finish(attempt, decided);
+        return { isCommitted: true, results: this.#inOrder(results) };
+      }
+    }
+    // This attempt will never commit. Release its locks before returning, or the next attempt or request would conflict
+    // with them.
+    const [outcome] = await Promise.all([this.#afterRefusal(results, attempt), this.#drop(attempt)]);
+    return outcome;
+  }
+
+  /** What cannot be dropped now is left to transaction recovery (T8). */
+  #drop(attempt: Attempt): Promise<unknown> {
+    const { token } = this.#request;
+    return Promise.allSettled(
+      this.#parts.map(({ partition }) =>
+        this.#participants.drop(partition, { token, attempt }, this.#options),
+      ),
+    );
+  }
+
+  async #prepare({ partition, actions }: Part, attempt: Attempt): Promise<PrepareResult> {
+    const { token, hash, operationId } = this.#request;
+    const decider = this.#decider;
+    try {
+      return await this.#participants.send(
+        partition,
+        {
+          kind: "transaction",
+          step: "prepare",
+          token,
+          hash,
+          operationId,
+          attempt,
+          decider,
+          isDecider: partition === decider,
+          actions,
+        },
+        this.#options,
+      );
+    } catch (error) {
+      if (error instanceof CoveyError) return { kind: "failed", error };
+      throw error;
+    }
+  }
+
+  /**
+   * Asks the decider to commit (T5). Returns the locations of the prepares, or `undefined` if the attempt was canceled.
+   * Throws if the outcome is unknown.
+   */
+  async #decide(
+    attempt: Attempt,
+    places: readonly PrepareLocation[],
+  ): Promise<readonly PrepareLocation[] | undefined> {
+    const { token, hash } = this.#request;
+    const keys = this.#keysAt(this.#decider);
+    const command = { kind: "transaction", step: "decide", token, hash, attempt, places, keys } as const;
+    let result: TransactionResult | Settled;
+    try {
+      result = await this.#participants.send(this.#decider, command, this.#options);
+    } catch (error) {
+      if (!(error instanceof CoveyError)) throw error;
+      result = await this.#orUnknown(
+        this.#participants.settle(this.#decider, { token, attempt }, this.#options),
+      );
+    }
+    return result.kind === "committed" ? result.places : undefined;
+  }
+
+  /** Waits until all other partitions have applied their parts (T7). */
+  async #finish(attempt: Attempt, places: readonly PrepareLocation[]): Promise<void> {
+    const { token } = this.#request;
+    const others = places.filter(({ partition }) => partition !== this.#decider);
+    const finished = others.map((place) =>
+      this.#participants.finish(place, { token, attempt }, this.#keysAt(place.partition), this.#options),
+    );
+    await this.#orUnknown(Promise.all(finished));
+  }
+
+  async #afterRefusal(
+    results: readonly PrepareResult[],
+    attempt: Attempt,
+  ): Promise<TransactionOutcome | undefined> {
+    const fence = results.find((result) => result.kind === "fenced")?.fence;
+    if (fence !== undefined) this.#attempts.skipPast(fence);
+    const before = results.find((result) => result.kind === "committed");
+    if (before !== undefined) return await this.#committedBefore(before);
+    if (results.some(({ kind }) => kind === "mismatch")) throw mismatch();
+    const refused = results.find((result) => result.kind === "refused");
+    if (refused !== undefined) return { isCommitted: false, results: decodeReasons(refused.reasons) };
+    const other = results.find((result) => result.kind === "inProgress");
+    if (other !== undefined) return await this.#settleOtherAttempt(other.attempt);
+    if (results.some((result) => result.kind === "evaluated" && !result.isGranted))
+      return await this.#refuse(results, attempt);
+    const failed = results.find((result) => result.kind === "failed");
+    if (failed !== undefined) throw this.#notDone(failed.error);
+    return undefined; // The attempt was fenced, or another node settled it.
+  }
+
+  /**
+   * Reports a refusal. An earlier attempt may have committed or may still be in flight, so the refusal is first
+   * recorded at the decider, which either blocks that attempt or returns its commit (T11, T12).
+   */
+  async #refuse(
+    replies: readonly PrepareResult[],
+    attempt: Attempt,
+  ): Promise<TransactionOutcome | undefined> {
+    const results = this.#inOrder(replies);
+    const { token, operationId } = this.#request;
+    const isHeard =
+      replies[this.#parts.findIndex(({ partition }) => partition === this.#decider)]!.kind !== "failed";
+    if (this.#context.retry !== true && isHeard) return { isCommitted: false, results };
+    const reasons = encodeReasons(withoutItems(results));
+    const noted = await this.#orUnknown(
+      this.#participants.send(
+        this.#decider,
+        { kind: "transaction", step: "refuse", token, operationId, attempt, reasons },
+        this.#options,
+      ),
+    );
+    if (noted.kind === "committed") return await this.#committedBefore(noted);
+    if (noted.kind === "inProgress") return await this.#settleOtherAttempt(noted.attempt);
+    return { isCommitted: false, results };
+  }
+
+  /** Handles a token that another attempt has already committed. */
+  async #committedBefore({
+    hash,
+    attempt,
+    places,
+  }: Pick<CommittedRecord, "hash" | "attempt" | "places">): Promise<TransactionOutcome> {
+    if (Buffer.compare(hash, this.#request.hash) !== 0) throw mismatch();
+    // Send `finish` even if every partition is done, because the replies give eventual reads the log index to wait for
+    // (R37).
+    if (attempt !== undefined) await this.#finish(attempt, places);
+    return { isCommitted: true, results: undefined };
+  }
+
+  /**
+   * Handles another attempt that is in progress with the same token. If this request is a retry, the client has
+   * abandoned that attempt, so it is settled.
+   */
+  async #settleOtherAttempt(attempt: Attempt): Promise<TransactionOutcome | undefined> {
+    if (this.#context.retry !== true) throw inProgress();
+    const other = { token: this.#request.token, attempt };
+    const settled = await this.#orUnknown(this.#participants.settle(this.#decider, other, this.#options));
+    if (settled.kind === "committed") return await this.#committedBefore({ ...settled, attempt });
+    await this.#orUnknown(
+      Promise.all(
+        this.#parts.map(({ partition }) => this.#participants.drop(partition, other, this.#options)),
+      ),
+    );
+    return undefined;
+  }
+
+  /**
+   * Returns the results of all actions in request order. Actions whose partition did not evaluate them get an empty
+   * result.
+   */
+  #inOrder(replies: readonly PrepareResult[]): readonly Uint8Array[] {
+    const results = this.#request.actions.map((): Uint8Array => NO_RESULT);
+    for (const [i, result] of replies.entries())
+      if (result.kind === "evaluated")
+        for (const [j, position] of this.#parts[i]!.positions.entries())
+          results[position] = result.results[j]!;
+    return results;
+  }
+
+  #keysAt(partition: PartitionId): readonly Uint8Array[] {
+    const part = this.#parts.find((one) => one.partition === partition)!;
+    return part.actions.map(({ write }) => write.key);
+  }
+
+  /**
+   * Builds the error for an attempt that was never decided and so had no effect. On a retry, an earlier attempt's
+   * outcome is still unknown (R11).
+   */
+  #notDone(error: CoveyError): CoveyError {
+    const code = error.outcome === "none" ? error.code : "ServiceUnavailable";
+    const certain = new CoveyError(code, error.message, {
+      cause: error,
+      ...(error.details && { details: error.details }),
+    });
+    return this.#context.retry === true ? errorForRetriedWrite(certain) : certain;
+  }
+
+  /** Reports any failure of `work` as an unknown outcome, because the transaction may already have committed (R10). */
+  async #orUnknown<T>(work: Promise<T>): Promise<T> {
+    try {
+      return await work;
+    } catch (error) {
+      if (!(error instanceof CoveyError)) throw error;
+      throw unknownOutcome(this.#decider, `the transaction could not be completed in time: ${error.message}`);
+    }
+  }
+}
+
+const NO_RESULT = new Uint8Array(0);
+
+function partsOf(actions: readonly PlacedAction[]): readonly Part[] {
+  const parts = new Map<PartitionId, { actions: TransactionAction[]; positions: number[] }>();
+  for (const [position, { partition, action }] of actions.entries()) {
+    const part = parts.get(partition) ?? { actions: [], positions: [] };
+    parts.set(partition, part);
+    part.actions.push(action);
+    part.positions.push(position);
+  }
+  return Array.from(parts, ([partition, part]) => ({ partition, ...part }));
+}
+
+function isGranted(result: PrepareResult): result is Extract<TransactionResult, { kind: "evaluated" }> {
+  return result.kind === "evaluated" && result.isGranted;
+}
+
+function inProgress(): CoveyError {
+  return new CoveyError(
+    "TransactionInProgressException",
+    "The transaction with the given request token is already in progress.",
+  );
+}
+
+export function mismatch(): CoveyError {
+  return new CoveyError(
+    "IdempotentParameterMismatchException",
+    "Specified idempotent token was used with different request parameters within the idempotency window",
+  );
+}

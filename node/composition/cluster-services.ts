@@ -1,0 +1,355 @@
+/**
+ * The services that a node runs once it belongs to a cluster: its replicas, its copy of the system group, the topology
+ * driver, and the database on top of them.
+ */
+import { randomUUID } from "node:crypto";
+import { randomTableKey } from "../../access/sealing/table-keyring.js";
+import type { NodeId, PartitionId } from "../../core/ids.js";
+import { createDatabase, type DatabaseWithJobs } from "../../database/create-database.js";
+import type { Database } from "../../database/database.js";
+import type { Jobs } from "../../database/jobs/jobs.js";
+import type { KeyRotation } from "../../database/jobs/key-rotation.js";
+import { createMachine } from "../../database/machine.js";
+import { mayBeCached } from "../../database/tables/cache-tag.js";
+import { skipLostNumbers, TableCatalog } from "../../database/tables/table-catalog.js";
+import type { TableMeter } from "../../database/tables/table-meter.js";
+import type { GossipDriver } from "../../gossip/gossip-driver.js";
+import { isLive } from "../../gossip/wire/member.js";
+import { ReplicationDriver } from "../../replication/replication-driver.js";
+import { DEFAULT_REPLICATION_SETTINGS, type ReplicationSettings } from "../../replication/settings.js";
+import type { RingView } from "../../replication/catch-up/stand-ins.js";
+import { SystemGroupFollower } from "../../replication/system-group/follower.js";
+import { SystemMachine } from "../../replication/system-group/system-machine.js";
+import { votersOf } from "../../ring/configuration.js";
+import { RingOrder } from "../../ring/stand-ins.js";
+import { lastRecoveryOf, type Topology } from "../../ring/topology.js";
+import type { CachedStore } from "../../storage/cache/cached-store.js";
+import type { NodeConfig } from "../config/settings.js";
+import type { ProcessContext } from "./process-context.js";
+import { StartupCatchUp } from "./startup-catch-up.js";
+import type { PeerTransport } from "../peer/peer-transport.js";
+import { ignoredSettings, refoundingWarnings } from "./bootstrap-settings.js";
+import { remainingWarnings } from "../../cluster/changes/topology-warnings.js";
+import { pendingUpdates, updateWarning } from "../../cluster/topology/member-updates.js";
+import { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
+import { Recovery } from "../../cluster/topology/recovery.js";
+import { TopologyDriver } from "../../cluster/topology/topology-driver.js";
+import { configurationsOf } from "../../cluster/topology/topology-applier.js";
+
+/** Time after startup by which a node has learned of every member through gossip. */
+const DISCOVERY_MS = 10_000;
+
+export interface ClusterServicesOptions extends ProcessContext {
+  readonly transport: PeerTransport;
+  readonly gossip: GossipDriver;
+  readonly store: CachedStore;
+  /** The newest known topology. This node is a member of it. */
+  readonly topology: Topology;
+  readonly diskStalled: () => boolean;
+  /** Returns true if the store may have lost synced writes (R16). */
+  readonly distrusted: () => boolean;
+  readonly meter: TableMeter;
+  /** This node's advertised DynamoDB endpoint. */
+  readonly endpoint: string;
+  /** Called when a newer topology takes effect on this node. */
+  readonly onTopology: (topology: Topology, before: Topology) => void;
+  readonly fail: (error: unknown) => void;
+}
+
+/** Returns the default replication settings, overridden by those that operators can change. */
+function replicationSettingsOf(config: NodeConfig): ReplicationSettings {
+  const { requestTimeoutMs, scrubIntervalMs, scrubBytesPerSecond } = config;
+  const { quorumReadAfterMs, standInAfterMs, hintWindowMs, hintBytesMax, catchUpBytesPerSecond } = config;
+  return {
+    ...DEFAULT_REPLICATION_SETTINGS,
+    requestTimeoutMs,
+    scrubIntervalMs,
+    scrubBytesPerSecond,
+    quorumReadAfterMs,
+    standInAfterMs,
+    hintWindowMs,
+    hintBytesMax,
+    catchUpBytesPerSecond,
+  };
+}
+
+export class ClusterServices {
+  readonly replication: ReplicationDriver;
+  readonly topology: TopologyDriver;
+  readonly recovery: Recovery;
+  readonly admin: TopologyAdmin;
+  readonly startupCatchUp: StartupCatchUp;
+  readonly #options: ClusterServicesOptions;
+  readonly #startedMs: number;
+  readonly #systemGroup: SystemGroupFollower;
+  #tables: TableCatalog | undefined;
+  #database: DatabaseWithJobs | undefined;
+  #loggedWarnings: readonly string[] = [];
+
+  constructor(options: ClusterServicesOptions) {
+    this.#options = options;
+    this.#startedMs = options.clock.monotonicMs();
+    this.replication = this.#createReplication();
+    this.#systemGroup = new SystemGroupFollower({
+      replication: this.replication,
+      clock: options.clock,
+      peers: () =>
+        this.topology.topology.members
+          .map(({ nodeId }) => nodeId)
+          .filter((id) => options.transport.isLinked(id)),
+      fail: options.fail,
+    });
+    this.topology = this.#createTopology();
+    this.startupCatchUp = new StartupCatchUp({
+      self: options.directory.nodeId,
+      clock: options.clock,
+      isLive: (nodeId) => options.gossip.members().some((one) => one.nodeId === nodeId && isLive(one)),
+      isLinked: (nodeId) => options.transport.isLinked(nodeId),
+      replicas: () => this.replication.replicas(),
+      topology: () => this.topology.topology,
+      followedIndex: () => this.#systemGroup.version,
+    });
+    this.recovery = new Recovery({
+      self: options.directory.nodeId,
+      clock: options.clock,
+      transport: options.transport,
+      replication: this.replication,
+      topology: this.topology,
+      isDead: ({ nodeId }) => this.#isDead(nodeId),
+      log: (what, message) => options.logger.warn(what, message),
+    });
+    this.admin = new TopologyAdmin(this.topology, this.recovery, () => [
+      ...ignoredSettings(options.config, this.topology.topology),
+      ...refoundingWarnings(options.config, this.topology.topology),
+    ]);
+  }
+
+  /** Resolves when this node's replicas are loaded from disk. Peer messages must not be delivered before that. */
+  async start(): Promise<void> {
+    await this.replication.start();
+    await this.#systemGroup.start();
+    this.#options.identities?.attach(this.#systemGroup, this.#options.topology.arnScope);
+    await this.topology.start();
+    this.#logWarnings();
+    this.#openDatabase();
+  }
+
+  /** One warning for each of this node's settings that the cluster does not follow. */
+  get unappliedSettings(): string[] {
+    const { config, directory } = this.#options;
+    const { topology } = this.topology;
+    const updates = pendingUpdates(topology, (nodeId) => (nodeId === directory.nodeId ? config : undefined));
+    return [
+      ...updates.map((update) => updateWarning(topology, update)),
+      ...ignoredSettings(config, topology),
+    ];
+  }
+
+  /** Why this node is not ready although it has started, or "". */
+  get startupNotReadyReason(): string {
+    return this.startupCatchUp.notReadyReason || (this.#options.secretLoader?.startupNotReadyReason() ?? "");
+  }
+
+  /** Creates and starts the database. Call once, after `start`. */
+  startDatabase(): Database {
+    this.#database!.start();
+    return this.#database!;
+  }
+
+  /** Available after `start`. */
+  get jobs(): Jobs {
+    return this.#database!.jobs;
+  }
+
+  /** Available after `start`. */
+  get keys(): KeyRotation {
+    return this.jobs.keyRotation;
+  }
+
+  /**
+   * Hands leadership to other nodes before shutdown. This node then forwards requests to them. Resolves to true if it
+   * no longer leads any partition that another node could take over.
+   */
+  async resign(timeoutMs: number): Promise<boolean> {
+    this.#options.gossip.updateSelf({ status: { draining: true } });
+    return this.replication.resign(timeoutMs);
+  }
+
+  /** Undoes `resign`. */
+  resume(): void {
+    this.#options.gossip.updateSelf({ status: { draining: false } });
+    this.replication.resume();
+  }
+
+  async stop(): Promise<void> {
+    // Background work may be waiting for an unreachable majority, for example when all nodes stop. Stopping replication
+    // concurrently ends that wait.
+    await Promise.all([this.#database?.stop(), this.replication.stop()]);
+    await this.topology.stop();
+  }
+
+  /** Logs each warning when it first applies. A single node, as used in development, is not advised to add nodes. */
+  #logWarnings(): void {
+    const { config, logger } = this.#options;
+    const { topology } = this.topology;
+    const warnings = [
+      ...(topology.members.length > 1 ? remainingWarnings(topology) : []),
+      ...this.unappliedSettings,
+      ...refoundingWarnings(config, topology),
+    ];
+    for (const warning of warnings) if (!this.#loggedWarnings.includes(warning)) logger.warn(warning);
+    this.#loggedWarnings = warnings;
+  }
+
+  #openDatabase(): void {
+    const { config, clock, random, directory, secretLoader, store } = this.#options;
+    const { endpoint, identities, logger, meter, topology, transport } = this.#options;
+    const { replication } = this;
+    const secrets = secretLoader?.secrets;
+    const sealing = secrets && {
+      secrets,
+      notes: store.cache,
+      newKey: config.encryptAtRest ? randomTableKey : undefined,
+    };
+    this.#tables = new TableCatalog(this.#systemGroup, () => lastRecoveryOf(this.topology.topology), sealing);
+    store.cache.admits = (key) => mayBeCached(this.#tables!, key);
+    const membersBehind = (version: number): string[] =>
+      this.topology.topology.members
+        .filter(({ nodeId }) => nodeId !== directory.nodeId)
+        .filter(({ nodeId }) => replication.appliedBy(nodeId, replication.systemPartition) < version)
+        .map(({ name }) => name);
+    this.#database = createDatabase({
+      partitions: replication,
+      local: replication,
+      tables: this.#tables,
+      lastRecovery: () => lastRecoveryOf(this.topology.topology),
+      isFirstReplica: (partition) => this.#isFirstReplica(partition),
+      keys: { secrets, newKey: randomTableKey, membersBehind },
+      logger,
+      meter,
+      clock,
+      random,
+      newUuid: randomUUID,
+      coordinator: { nodeId: directory.nodeId, startId: directory.startId, bootCount: directory.bootCount },
+      isLinked: (nodeId) => transport.isLinked(nodeId),
+      account: identities && (() => identities.catalog.account),
+      config: { ...topology.arnScope, endpoint },
+    });
+    secretLoader?.protect(this.keys);
+  }
+
+  #createReplication(): ReplicationDriver {
+    const {
+      config,
+      directory,
+      clock,
+      random,
+      logger,
+      tracer,
+      transport,
+      store,
+      topology,
+      diskStalled,
+      distrusted,
+      fail,
+    } = this.#options;
+    return new ReplicationDriver({
+      diskStalled,
+      distrusted,
+      hasDamagedTail: () => directory.hasDamagedTail,
+      isLossAccepted: directory.isLossAccepted,
+      continueTrace: tracer?.continueTrace,
+      self: directory.nodeId,
+      startId: directory.startId,
+      store,
+      clock,
+      random,
+      transport,
+      settings: replicationSettingsOf(config),
+      // The dependency is circular: the machine needs the catalog, which needs the system group, which needs
+      // replication. Lazy access is safe because replication receives no messages until all three exist.
+      machine: createMachine({
+        clock,
+        tables: {
+          byId: (id) => this.#tables!.byId(id),
+          hasIssued: (id) => this.#tables!.hasIssued(id),
+        },
+        outboxes: { fullness: (itemToken, rowToken) => this.jobs.feed.fullness(itemToken, rowToken) },
+        config: topology.arnScope,
+      }),
+      systemMachine: new SystemMachine(),
+      configurations: configurationsOf(topology),
+      neighbourhood: this.#neighbourhood(),
+      isLeaving: (nodeId) => this.#isLeaving(nodeId),
+      onFailure: fail,
+      onCommandBug: (partition, err) => logger.error({ partition, err }, "unhandled error in command"),
+      onSystemApplied: (index, keys) => this.#systemGroup.applied(index, keys),
+      onCorruption: (found) => {
+        if (found.kind === "rowDiffers") logger.error(found, "row differs between replicas");
+        else logger.error({ partition: found.partition, err: found.cause }, "replica quarantined");
+      },
+      onOutbox: (partition, added) => this.#database?.jobs.feed.notice(partition, added),
+      onEpochMismatch: (peer, partition, epoch) => this.topology.onEpochMismatch(peer, partition, epoch),
+    });
+  }
+
+  #neighbourhood(): RingView {
+    let known: { readonly topology: Topology; readonly ring: RingOrder } | undefined;
+    return {
+      ringOf: (partition) => {
+        const { topology } = this.topology;
+        if (known?.topology !== topology) known = { topology, ring: new RingOrder(topology) };
+        return known.ring.of(partition);
+      },
+      isDead: (nodeId) => this.#isDead(nodeId),
+    };
+  }
+
+  /** Returns true if this node is the partition's first replica, ignoring dead nodes. */
+  #isFirstReplica(partition: PartitionId): boolean {
+    const { nodeId: self } = this.#options.directory;
+    const voters = votersOf(this.replication.configurationOf(partition));
+    return voters.find((nodeId) => nodeId === self || !this.#isDead(nodeId)) === self;
+  }
+
+  #isLeaving(nodeId: NodeId): boolean {
+    const member = this.#options.gossip.members().find((known) => known.nodeId === nodeId);
+    return member !== undefined && (!isLive(member) || member.status.draining);
+  }
+
+  #isDead(nodeId: NodeId): boolean {
+    const { gossip, transport, clock } = this.#options;
+    if (transport.isLinked(nodeId)) return false;
+    const member = gossip.members().find((known) => known.nodeId === nodeId);
+    if (member !== undefined) return !isLive(member);
+    // Just after startup, an unknown node may be alive but not yet discovered.
+    return clock.monotonicMs() - this.#startedMs >= DISCOVERY_MS;
+  }
+
+  #createTopology(): TopologyDriver {
+    const { config, directory, clock, logger, transport, store, topology, onTopology, fail } = this.#options;
+    return new TopologyDriver({
+      self: directory.nodeId,
+      clusterName: config.clusterName,
+      clock,
+      store,
+      transport,
+      replication: this.replication,
+      systemGroup: this.#systemGroup,
+      topology,
+      joining: {
+        policy: { rebalance: config.joinPolicy, replace: config.replacePolicy },
+        isDead: ({ nodeId }) => this.#isDead(nodeId),
+      },
+      lineageChanges: () => skipLostNumbers(this.#systemGroup),
+      runningAs: (nodeId) =>
+        this.#options.gossip.members().find((one) => one.nodeId === nodeId && isLive(one)),
+      onChange: (after, before) => {
+        onTopology(after, before);
+        this.#logWarnings();
+      },
+      log: (what, message) => logger.info(what, message),
+      fail,
+    });
+  }
+}

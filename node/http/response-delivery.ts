@@ -1,0 +1,39 @@
+/**
+ * Delivers responses through `node:http`. A response stays charged to memory until it is delivered, and a client that
+ * reads it too slowly is disconnected.
+ */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Clock } from "../../core/clock.js";
+import type { MemoryAccount } from "../memory/memory-account.js";
+import type { HttpLimits } from "./limits.js";
+import { sendResponse, type Reply } from "./response.js";
+
+export interface DeliveryOptions {
+  readonly clock: Clock;
+  readonly limits: Pick<HttpLimits, "httpSendTimeoutMs">;
+  readonly memory: MemoryAccount;
+}
+
+export function deliverResponse(
+  { socket }: IncomingMessage,
+  response: ServerResponse,
+  reply: Reply,
+  { clock, limits, memory }: DeliveryOptions,
+): void {
+  sendResponse(response, reply);
+  const { heldBytes, owner } = reply;
+  if (socket.destroyed) return memory.responses.of(owner).release(heldBytes);
+  if (heldBytes === 0 && socket.writableLength === 0) return;
+  const cancel = clock.after(limits.httpSendTimeoutMs, () => socket.destroy());
+  let isHeld = true;
+  const end = (): void => {
+    if (!isHeld) return;
+    isHeld = false;
+    cancel();
+    socket.off("close", end);
+    memory.responses.of(owner).release(heldBytes);
+  };
+  response.once("finish", end);
+  // A response queued behind another on the same connection gets no event when the socket closes.
+  socket.once("close", end);
+}

@@ -1,0 +1,110 @@
+/**
+ * Checks on every open, before anything else is written, that the store is the one that the node last used (R16).
+ *
+ * The store generation is recorded both in the store itself and in covey.json. The writes happen in this order, so that
+ * a crash between any two steps is harmless:
+ *
+ *   1. covey.json: mark the store as distrusted if it is not sound.
+ *   2. The store: write this node's store id and a generation above all known ones, and sync.
+ *   3. covey.json: write that generation, and sync.
+ *   4. Only now may replicas vote.
+ *
+ * There are no false alarms, because covey.json never has a generation before the store does (2 before 3). A crash
+ * between 2 and 3 leaves the store ahead of covey.json, which counts as sound. So does the very first open, when
+ * covey.json has no generation yet.
+ *
+ * No loss goes unnoticed either. Any store that has voted is recorded in covey.json (3 before 4), so its absence is
+ * detected. And a problem is recorded (1) before the new generation hides it (2).
+ */
+import type { StoreId } from "../../core/ids.js";
+import {
+  decodeGeneration,
+  GENERATION_KEY,
+  encodeGeneration,
+  checkStore,
+  type StoreFinding,
+  type StoreStart,
+} from "./store-generation.js";
+import type { Store } from "../store.js";
+
+/**
+ * Tracks a store's state outside the store. Implemented by the data directory. Every returned promise resolves once the
+ * change is on stable storage.
+ */
+export interface GenerationRecord extends StoreStart {
+  /**
+   * The current store generation. Before the store is opened, this is the latest known generation, or 0 for a new
+   * store.
+   */
+  readonly storeGeneration: number;
+  /** How many times the node has started. */
+  readonly bootCount: number;
+  /** True if an operator has accepted data loss for this start, in which case only another node's store is rejected. */
+  readonly isLossAccepted: boolean;
+  /** The reason that the store may not vote, or undefined if it may. */
+  readonly distrusted: string | undefined;
+  distrust(reason: string): Promise<void>;
+  /** Records that this start covers all generations up to `startGeneration`, and that the store is now at the next one. */
+  recordStart(startGeneration: number): Promise<void>;
+  /** Notes a new generation without syncing it, since the store has already recorded it. */
+  noteGeneration(generation: number): void;
+  /** Raises this start's boot count above `bootCount`, which gossip and peers may remember. */
+  startAfter(bootCount: number): Promise<void>;
+}
+
+const REASONS: Readonly<Record<Exclude<StoreFinding, "sound">, string>> = {
+  missing: "the store was missing and has been replaced by an empty one",
+  foreign: "the store belonged to another node and has been replaced by an empty one",
+  older: "the store is an older copy",
+};
+
+/**
+ * Checks the store and claims it for this node, marking it as distrusted if it is not sound. A foreign store is left
+ * untouched, and the caller must replace it with an empty one and call again. Throws MalformedRecordError.
+ */
+export async function admitStore(store: Store, generationRecord: GenerationRecord): Promise<StoreFinding> {
+  const { storeId, storeGeneration: generation } = generationRecord;
+  const record = await store.get(store.nodeFamily, GENERATION_KEY);
+  const found = record === undefined ? undefined : decodeGeneration(record);
+  const judged = checkStore(found, { storeId, generation });
+  const finding = generationRecord.isLossAccepted && judged !== "foreign" ? "sound" : judged;
+  if (finding !== "sound") await generationRecord.distrust(REASONS[finding]);
+  if (finding === "foreign") return finding;
+  await beginAfter(store, generationRecord, found?.generation ?? 0);
+  return finding;
+}
+
+/**
+ * Distrusts the store when another node remembers a later generation than this start found, which means that the whole
+ * data directory is an older copy.
+ */
+export async function distrustOlderCopy(generationRecord: GenerationRecord): Promise<void> {
+  await generationRecord.distrust(REASONS.older);
+}
+
+/**
+ * Advances the boot count and store generation past the values that another node remembers, so that this node no longer
+ * looks like an older copy. Use it only if the store is distrusted, was distrusted at startup, or has had its loss
+ * accepted.
+ */
+export async function advancePast(
+  store: Store,
+  generationRecord: GenerationRecord,
+  remembered: { readonly generation: number; readonly bootCount: number },
+): Promise<void> {
+  await generationRecord.startAfter(remembered.bootCount);
+  await beginAfter(store, generationRecord, remembered.generation);
+}
+
+/** The generation must never decrease, or a node that remembers a higher one would treat the store as an older copy. */
+async function beginAfter(store: Store, generationRecord: GenerationRecord, known: number): Promise<void> {
+  const generation = Math.max(known, generationRecord.storeGeneration);
+  await writeGeneration(store, generationRecord.storeId, generation + 1);
+  await generationRecord.recordStart(generation);
+}
+
+/** Writes the generation record. Resolves when it and all earlier writes are on stable storage. */
+export function writeGeneration(store: Store, storeId: StoreId, generation: number): Promise<void> {
+  const value = encodeGeneration({ storeId, generation });
+  return store.write([{ family: store.nodeFamily, key: GENERATION_KEY, value }], { sync: "always" });
+}

@@ -1,0 +1,97 @@
+/** Checks every operation against the table in docs/security/policies.md. */
+import { readFileSync } from "node:fs";
+import { describe, expect, it, vi } from "vitest";
+import type { Permission } from "../../../../access/permission.js";
+import { OPERATIONS } from "../../../../database/operations/index.js";
+import { allow, asAlice, policy, TABLES } from "../../../support/policies.js";
+import { SingleNode } from "../../../support/single-node.js";
+import { tableRequest } from "../../../support/tables.js";
+import { Game, itemCalls, keyed, query, scan, sql, TableName, where, type Call } from "./game.js";
+
+function everyCall({ streamArn, shard, iterator }: Game): Call[] {
+  const ResourceArn = TABLES + TableName;
+  const Tags = [{ Key: "a", Value: "b" }];
+  const Policy = policy({ ...allow("*"), Principal: "*" });
+  const each = (names: string, input: object) => names.split(" ").map((name): Call => [name, input]);
+  return [
+    ...itemCalls("alice"),
+    scan(),
+    scan({ IndexName: "ByGame" }),
+    query({ IndexName: "ByScore" }),
+    sql(`SELECT * FROM Scores.ByGame ${where()}`),
+    ...each("ListTables ListStreams DescribeLimits DescribeEndpoints", {}),
+    ...each("DescribeTable DescribeTimeToLive DescribeContinuousBackups", { TableName }),
+    ...each("TagResource UntagResource ListTagsOfResource", { ResourceArn, Tags, TagKeys: ["a"] }),
+    ...[ResourceArn, streamArn].flatMap((arn) =>
+      each("PutResourcePolicy GetResourcePolicy DeleteResourcePolicy", { ResourceArn: arn, Policy }),
+    ),
+    ...each("DescribeStream GetShardIterator", shard),
+    ["GetRecords", { ShardIterator: iterator }],
+    ["CreateTable", tableRequest("Other", "pk:S", { request: { Tags, ResourcePolicy: Policy } })],
+    ["UpdateTable", { TableName, DeletionProtectionEnabled: false }],
+    ["UpdateTimeToLive", { TableName, TimeToLiveSpecification: { Enabled: true, AttributeName: "ends" } }],
+    ["DeleteTable", { TableName }],
+  ];
+}
+
+function documented(): string[] {
+  const page = readFileSync(new URL("../../../../docs/security/policies.md", import.meta.url), "utf8");
+  const rows = page.replaceAll("`", "").matchAll(/^\| ([A-Z]\w+) \| (.+) \| (table.+) \|(.*)\|$/gm);
+  return [...rows].flatMap(([, operation, actions, resources, keys]) =>
+    actions!
+      .split(", ")
+      .flatMap((action) =>
+        resources!
+          .split(", ")
+          .map((resource) => `${operation} dynamodb:${action} ${resource} ${keys!.trim().toLowerCase()}`),
+      ),
+  );
+}
+
+function rowOf(operation: string, { action, resource, values = {}, requestTags }: Permission): string {
+  const keys = Object.keys(values)
+    .filter((key) => values[key]!() && key !== "dynamodb:firstpartitionkeyvalues")
+    .map((key) => key.replace("dynamodb:", ""));
+  if (requestTags?.().size) keys.push("aws:requesttag", "aws:tagkeys");
+  const form = resource
+    .replace(TABLES, "table/")
+    .replace(/Scores|Other/, "T")
+    .replace(/By\w+$/, "I")
+    .replace(/\d{4}-.*/, "L");
+  return `${operation} ${action} ${form} ${keys.join(", ")}`;
+}
+
+describe("every operation", () => {
+  it("needs what the documentation says", async () => {
+    const game = await Game.start();
+    const rows = new Set<string>();
+    for (const [name, input] of everyCall(game))
+      await game.run(name, input, { authorize: (permission) => rows.add(rowOf(name, permission)) });
+    expect([...rows].sort()).toEqual(documented().sort());
+    expect(new Set([...rows].map((row) => row.split(" ")[0]))).toEqual(game.database.operations);
+  });
+
+  it("is denied by default, in the same words whether or not the table exists", async () => {
+    const game = await Game.start();
+    const empty = new SingleNode();
+    await game.refuses(asAlice(), ...everyCall(game));
+    for (const call of everyCall(game)) {
+      expect(await empty.run(...call, asAlice()).catch(String)).toBe(
+        await game.run(...call, asAlice()).catch(String),
+      );
+    }
+  });
+
+  it("works out its needs once, and only if policies are enforced", async () => {
+    const game = await Game.start();
+    const permissions = vi.spyOn(
+      OPERATIONS.find(({ name }) => name === "GetItem")!,
+      "permissions",
+    );
+    await game.allows({}, keyed("GetItem"));
+    expect(permissions).not.toHaveBeenCalled();
+    await game.allows(asAlice(allow("*")), keyed("GetItem"));
+    expect(permissions).toHaveBeenCalledOnce();
+    permissions.mockRestore();
+  });
+});

@@ -1,0 +1,44 @@
+/** Tests which indexes and streams a partition maintains after losing the end of its log. */
+import { expect, it } from "vitest";
+import { RecordKind } from "../../../core/record-kind.js";
+import { statisticsKey } from "../../../database/records/record-key.js";
+import { readDerivedList } from "../../../database/records/table-statistics-record.js";
+import { derivedDataOf, withDerivedData, FIRST_DERIVED_ID } from "../../../database/tables/derived-data.js";
+import { SingleNode } from "../../support/single-node.js";
+import { createTable } from "../../support/tables.js";
+
+const TableName = "Things";
+
+it("feeds a stream again with the next write, although it has lost that it adopted it", async () => {
+  const node = new SingleNode({ partitionCount: 1 });
+  const put = (value: string) =>
+    node.run("PutItem", { TableName, Item: { pk: { S: "a" }, v: { S: value } } });
+  const streamRows = async () =>
+    (await node.partitions.rows(0)).filter(({ key }) => key[0] === RecordKind.stream).length;
+  await createTable(node, TableName, "pk:S");
+  await put("1");
+  const { table } = await node.tables.change(TableName, ({ table: now }) =>
+    withDerivedData(now, {
+      ...derivedDataOf(now),
+      lastId: FIRST_DERIVED_ID,
+      streams: [{ id: FIRST_DERIVED_ID, view: "KEYS_ONLY", createdAtMs: 0 }],
+    }),
+  );
+  await put("2");
+  // The partition has not adopted the stream yet.
+  expect(await streamRows()).toBe(0);
+  const { revision } = derivedDataOf(table);
+  await node.tables.change(TableName, ({ table: now }) => ({
+    ...now,
+    derived: { ...derivedDataOf(now), adopted: revision },
+  }));
+  await put("3");
+  expect(await streamRows()).toBe(1);
+  const key = Buffer.from(statisticsKey(table.id));
+  const record = (await node.partitions.rows(0)).find((row) => key.equals(row.key))?.value;
+  expect(readDerivedList(record)).toEqual({
+    revision,
+    lastId: FIRST_DERIVED_ID,
+    numbers: [FIRST_DERIVED_ID],
+  });
+});

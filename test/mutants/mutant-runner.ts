@@ -1,0 +1,172 @@
+/**
+ * Builds mutants by transpiling the sources into a temporary directory, without type checks, and applying each mutant's
+ * patches. The production code needs no hooks for this.
+ */
+import { spawn } from "node:child_process";
+import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import ts from "typescript";
+import { HEAP_FLAGS } from "../simulator/seeds/heap-flags.js";
+import type { SeedFailure, SeedOutcome } from "../simulator/seeds/seed-run.js";
+import { patched, type Mutant } from "./mutant.js";
+
+/** The folders needed to run a simulated cluster. */
+const FOLDERS = [
+  "core",
+  "ring",
+  "storage",
+  "replication",
+  "cluster",
+  "access",
+  "database",
+  "test/checkers",
+  "test/support",
+  "test/simulator",
+  "test/explorer",
+];
+/** Timeout for mutants that loop forever. Hard-to-catch mutants can take minutes on a busy machine. */
+const RUN_MS_MAX = 900_000;
+
+/** File contents, keyed by repository path. */
+type Sources = ReadonlyMap<string, string>;
+
+interface SeedRange {
+  readonly from: number;
+  readonly seeds: number;
+}
+
+/**
+ * `productFails` means that the unmodified code fails the seed too. In that case `failure` comes from the unmodified
+ * code, and the result is inconclusive.
+ */
+type Verdict =
+  | { readonly kind: "survived" }
+  | { readonly kind: "caught" | "productFails"; readonly seed: number; readonly failure: SeedFailure };
+
+export class MutantRunner {
+  readonly #directory: string;
+  /** Snapshot of the sources taken by `open`. All mutants are built from it. */
+  readonly #sources: Sources;
+
+  private constructor(directory: string, sources: Sources) {
+    this.#sources = sources;
+    this.#directory = directory;
+  }
+
+  /** Compiles the unmodified code once. `root` is the repository root. */
+  static async open(root: string): Promise<MutantRunner> {
+    const workshop = new MutantRunner(
+      await mkdtemp(join(tmpdir(), "covey-mutants-")),
+      await readSources(root),
+    );
+    await writeFile(join(workshop.#directory, "package.json"), '{"type":"module"}');
+    await symlink(join(root, "node_modules"), join(workshop.#directory, "node_modules"));
+    for (const [path, source] of workshop.#sources) await compile(workshop.original, path, source);
+    return workshop;
+  }
+
+  /** Directory of the unmodified build. */
+  get original(): string {
+    return join(this.#directory, "original");
+  }
+
+  async close(): Promise<void> {
+    await rm(this.#directory, { recursive: true, force: true });
+  }
+
+  /**
+   * Runs a mutant. It counts as caught only if the unmodified code passes the first seed that the mutant fails. Throws
+   * if a patch does not apply.
+   */
+  async judge(mutant: Mutant, range: SeedRange): Promise<Verdict> {
+    const outcome = await this.firstFailure(await this.#make(mutant), range, mutant.foundBy);
+    if (outcome?.failure === undefined) return { kind: "survived" };
+    const { seed, failure } = outcome;
+    const control = await this.firstFailure(this.original, { from: seed, seeds: 1 }, mutant.foundBy);
+    if (control?.failure === undefined) return { kind: "caught", seed, failure };
+    return { kind: "productFails", seed, failure: control.failure };
+  }
+
+  /** Builds the mutant and returns its directory. Throws if a patch does not apply. */
+  async #make(mutant: Mutant): Promise<string> {
+    const sources = patchedSources(this.#sources, mutant);
+    const directory = await mkdtemp(join(this.#directory, `${mutant.name.replace(/\W+/g, "-")}-`));
+    await cp(this.original, directory, { recursive: true });
+    for (const [file, source] of sources) await compile(directory, file, source);
+    return directory;
+  }
+
+  /** Runs the seeds in a child process. Returns the first one that fails, or undefined if all pass. */
+  async firstFailure(
+    directory: string,
+    range: SeedRange,
+    foundBy: Mutant["foundBy"] = "log",
+  ): Promise<SeedOutcome | undefined> {
+    const explores = foundBy === "explorer";
+    const main = join(directory, `test/${explores ? "explorer" : "simulator"}/first-failure.js`);
+    const args = ["--from", `${range.from}`, "--seeds", `${range.seeds}`];
+    const output = await run(main, explores ? args : [...args, "--simulation", foundBy]);
+    return (JSON.parse(output) as SeedOutcome | null) ?? undefined;
+  }
+}
+
+/** Reads every source file that a mutant may patch. `root` is the repository root. */
+export async function readSources(root: string): Promise<Sources> {
+  const sources = new Map<string, string>();
+  for (const folder of FOLDERS) {
+    for (const name of await readdir(join(root, folder), { recursive: true })) {
+      const isSource = name.endsWith(".ts") && !name.endsWith(".d.ts") && !name.endsWith(".test.ts");
+      if (!isSource) continue;
+      const path = join(folder, name);
+      const source = await readFile(join(root, path), "utf8");
+      sources.set(path, source);
+    }
+  }
+  return sources;
+}
+
+/** Returns the patched files, keyed by path. Throws if a patch does not apply. */
+export function patchedSources(original: Sources, { patches }: Mutant): Map<string, string> {
+  const sources = new Map<string, string>();
+  for (const patch of patches) {
+    const { file } = patch;
+    const source = sources.get(file) ?? original.get(file);
+    if (source === undefined) throw new Error(`there is no ${file}`);
+    sources.set(file, patched(source, patch));
+  }
+  return sources;
+}
+
+/** Transpiles `source` into `directory`, keeping its repository path. */
+export async function compile(directory: string, path: string, source: string): Promise<void> {
+  const { outputText } = ts.transpileModule(source, {
+    compilerOptions: {
+      module: ts.ModuleKind.ESNext,
+      target: ts.ScriptTarget.ES2023,
+      verbatimModuleSyntax: true,
+    },
+  });
+  const compiled = join(directory, path.replace(/\.ts$/, ".js"));
+  await mkdir(dirname(compiled), { recursive: true });
+  await writeFile(compiled, outputText);
+}
+
+/** Runs a script and returns its stdout. Rejects if the script fails or times out. */
+function run(script: string, args: readonly string[]): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const child = spawn(process.execPath, [...HEAP_FLAGS, script, ...args], {
+      stdio: ["ignore", "pipe", "pipe"],
+      timeout: RUN_MS_MAX,
+    });
+    let output = "";
+    let errors = "";
+    child.stdout.on("data", (chunk: Buffer) => (output += chunk.toString()));
+    child.stderr.on("data", (chunk: Buffer) => (errors += chunk.toString()));
+    child.on("error", reject);
+    child.on("close", (code, signal) => {
+      if (code === 0) resolve(output);
+      else reject(new Error(`the mutant ended with ${signal ?? code}: ${errors}`));
+    });
+  });
+}

@@ -1,0 +1,28 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import { SystemClock } from "../../../core/system.js";
+import { createStoresService, StoreQueryClient } from "../../../node/peer/store-query-client.js";
+import { startFixture } from "../grpc/grpc-fixture.js";
+import { CutProxy } from "./cut-proxy.js";
+
+it("replaces a connection that has gone silent", async () => {
+  const own = { storeId: "store-b", generation: 1, bootCount: 1, startId: "", startGeneration: 0 };
+  const services = [createStoresService("b", () => ({ own, yours: undefined }))];
+  const node = await startFixture({ services, shutdownGraceMs: 50 });
+  const proxy = await CutProxy.start(node.address);
+  const clock = new SystemClock();
+  const questions = new StoreQueryClient("store-a", clock);
+  onTestFinished(async () => {
+    questions.close();
+    await proxy.stop();
+    await node.stop();
+  });
+  const ask = () => questions.ask({ nodeId: "b", storeId: "store-b", address: proxy.address });
+  await expect.poll(ask, { timeout: 5_000 }).toMatchObject({ own });
+
+  proxy.hang();
+  // Shorten each request's deadline.
+  const early = vi.spyOn(clock, "wallMs").mockImplementation(() => Date.now() - 980);
+  for (let i = 0; i < 5; i++) expect(await ask()).toBe("later");
+  early.mockRestore();
+  await expect.poll(ask, { timeout: 5_000 }).toMatchObject({ own });
+});

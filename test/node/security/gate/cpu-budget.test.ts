@@ -1,0 +1,169 @@
+/** Tests the CPU budget for a principal's rejected requests (W9). */
+import { constants } from "node:http2";
+import { gzipSync } from "node:zlib";
+import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import type { Credentials } from "../../../../core/signature.js";
+import type { RequestContext } from "../../../../database/database.js";
+import { covey } from "../../../../proto/generated/covey.js";
+import { databaseService, pipelineMethod } from "../../../../proto/services.js";
+import { Endpoint } from "../../http/endpoint.js";
+import { RawClient } from "../../http/raw-client.js";
+import { framed, getItem, GrpcPort, statusOf } from "./signed-clients.js";
+import { TestGate } from "./test-gate.js";
+
+let world: TestGate;
+let nobody: Credentials;
+let costMs: number;
+beforeEach(() => {
+  world = new TestGate();
+  nobody = world.user("nobody", "s3:*");
+  costMs = 40;
+});
+
+function respond({ context, input }: { context: RequestContext; input: unknown }): object {
+  world.clock.nowMs += costMs;
+  const { action = "dynamodb:GetItem" } = input as { action?: string };
+  context.authorize!({ action, resource: "*" });
+  return {};
+}
+
+function roleSession(name: string, action: string): Credentials {
+  const { principal } = world.known.get(world.user(name, action).accessKeyId)!;
+  const roleArn = "arn:aws:iam::000000000000:role/app";
+  return world.user(name, action, { principal: { ...principal, kind: "session", roleArn } });
+}
+
+describe("over HTTP", () => {
+  let client: RawClient;
+  beforeEach(async () => {
+    const limits = { requestBytesMax: 16_000_000 };
+    const endpoint = await new Endpoint({
+      authentication: "verify",
+      gate: world.gate,
+      limits,
+      memoryBytesMax: 2 ** 29,
+    }).start();
+    endpoint.database.respond = respond;
+    client = await RawClient.connect(endpoint.port);
+    return () => endpoint.stop();
+  });
+
+  /** Sends the request `times` times and resolves to the last response's body. */
+  async function send(request: Buffer, times = 1): Promise<string> {
+    let text = "";
+    for (let i = 0; i < times; i++) {
+      client.write(request);
+      ({ text } = await client.respond());
+    }
+    return /#(\w+)/.exec(text)?.[1] ?? "served";
+  }
+
+  it("throttles that principal alone, and only for a while", async () => {
+    expect(await send(getItem(world, nobody), 6)).toBe("AccessDeniedException");
+    expect(await send(getItem(world, nobody))).toBe("ThrottlingException");
+    expect(await send(getItem(world, world.alice), 10)).toBe("served");
+    world.clock.nowMs += 1_000;
+    expect(await send(getItem(world, nobody))).toBe("AccessDeniedException");
+    expect(world.logLines).toEqual([expect.stringContaining("user/nobody")]);
+  });
+
+  it("does not throttle between allowed requests, even after a pause of the process", async () => {
+    for (costMs of [40, 40, 40, 40, 40, 40, 40, 5_000, 5_000]) {
+      await send(getItem(world, nobody));
+      expect(await send(getItem(world, nobody, '{"action":"s3:Get"}'))).toBe("served");
+    }
+  });
+
+  it("throttles a role's sessions without rights together, and spares its others", async () => {
+    const revoked = getItem(world, roleSession("revoked", "s3:*"));
+    expect(await send(revoked, 12)).toBe("ThrottlingException");
+    expect(await send(getItem(world, roleSession("honest", "*")))).toBe("served");
+    expect(await send(revoked)).toBe("ThrottlingException");
+    expect(await send(getItem(world, roleSession("other", "s3:*")), 7)).toBe("ThrottlingException");
+  });
+
+  it("serves an allowed request whose unpacking has used up the allowance", async () => {
+    await send(getItem(world, nobody), 5);
+    const body = gzipSync('{"action":"s3:Get"}'.padEnd(15e6));
+    expect(await send(getItem(world, nobody, body, { "content-encoding": "gzip" }))).toBe("served");
+  });
+
+  it("counts unpacking", async () => {
+    const request = getItem(world, nobody, gzipSync(Buffer.alloc(15e6, 0xff)), {
+      "content-encoding": "gzip",
+    });
+    expect(await send(request, 15)).toBe("ThrottlingException");
+  });
+});
+
+describe("over gRPC", () => {
+  const { path } = databaseService.GetItem;
+  let port: GrpcPort;
+  beforeEach(async () => {
+    port = await GrpcPort.start(world);
+    port.fixture.database.respond = respond;
+    return () => port.fixture.stop();
+  });
+  const call = (who: Credentials) => statusOf(port.open(port.connect(), path, who).end(framed()));
+
+  it("counts unary calls", async () => {
+    for (let i = 0; i < 6; i++) expect(await call(nobody)).toBe("7");
+    expect([await call(nobody), await call(world.alice)]).toEqual(["8", "0"]);
+  });
+
+  it("counts decoding, and stops it on calls that are open already", async () => {
+    const early = port.open(port.connect(), path, nobody);
+    const decode = vi.spyOn(covey.v1.GetItemRequest, "decode").mockImplementation(() => {
+      world.clock.nowMs += costMs;
+      throw new RangeError("too many fields");
+    });
+    onTestFinished(() => decode.mockRestore());
+    for (let i = 0; i < 6; i++) await call(nobody);
+    expect(await statusOf(early.end(framed()))).toBe("8");
+    expect(decode).toHaveBeenCalledTimes(6);
+  });
+
+  it.each([
+    ["GetItemRequest", path],
+    ["PipelineRequest", pipelineMethod.path],
+  ] as const)("serves an allowed %s whose decoding has used up the allowance", async (type, method) => {
+    // A single expensive rejection is tolerated.
+    costMs = 300;
+    expect(await call(nobody)).toBe("7");
+    const somebody = world.user("nobody", "*");
+    const decode = vi.spyOn(covey.v1[type], "decode").mockImplementation(() => {
+      world.clock.nowMs += costMs;
+      return { calls: [{ id: 1, operation: "GetItem", body: Buffer.from("{}") }] } as never;
+    });
+    onTestFinished(() => decode.mockRestore());
+    expect(await statusOf(port.open(port.connect(), method, somebody).end(framed()))).toBe("0");
+  });
+
+  it("ends a pipeline in the middle of a frame, with an unknown outcome", async () => {
+    const calls = Array(100).fill({ operation: "GetItem", body: Buffer.from("{}") });
+    const stream = port.open(port.connect(), pipelineMethod.path, nobody);
+    expect(await statusOf(stream.end(framed(pipelineMethod.requestSerialize({ calls }))))).toBe("2");
+    expect(port.fixture.database.executions).toHaveLength(6);
+  });
+
+  it("closes a connection that sends a message byte by byte", async () => {
+    costMs = 39.7;
+    for (let i = 0; i < 5; i++) await call(nobody);
+    const session = port.connect();
+    const stream = port.open(session, path, nobody);
+    for (const byte of framed(Buffer.alloc(1_000)).subarray(0, -1))
+      await new Promise((written) => stream.write(Buffer.of(byte), written));
+    await expect.poll(() => session.destroyed, { timeout: 10_000 }).toBe(true);
+  });
+
+  it("closes a connection whose calls are only opened and reset", async () => {
+    const session = port.connect();
+    for (let round = 0; round < 16 && !session.closed; round++) {
+      const streams = Array.from({ length: 50 }, () => port.open(session, pipelineMethod.path, nobody));
+      await statusOf(port.open(session, "/unknown", nobody));
+      for (const stream of streams) stream.close(constants.NGHTTP2_CANCEL);
+    }
+    expect(session.closed).toBe(true);
+    expect(await call(nobody)).toBe("8");
+  });
+});

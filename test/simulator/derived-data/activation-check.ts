@@ -1,0 +1,70 @@
+/** Checks that a newly active index has rows for all items that existed before it was created (X10). */
+import { decodeKeyValue } from "../../../core/items/key-encoding.js";
+import { RecordKind } from "../../../core/record-kind.js";
+import { encodeReadRequest } from "../../../database/commands/read-request.js";
+import { decodeKeys } from "../../../database/commands/read-result.js";
+import { addressOfGlobalIndexKey, rangeOfDerived } from "../../../database/records/derived-key.js";
+import { plainPartitionKey } from "../../../database/tables/partition-key.js";
+import { derivedDataOf, FIRST_DERIVED_ID, type GlobalIndex } from "../../../database/tables/derived-data.js";
+import type { TableDefinition } from "../../../database/tables/table-definition.js";
+import { InvariantViolation } from "../../checkers/violation.js";
+import type { SimulatedNode } from "../node.js";
+import { request } from "../request.js";
+import type { DatabaseCluster } from "./database-cluster.js";
+import { INDEX_KINDS, QUIET_KEYS, THINGS } from "./things.js";
+
+export class ActivationCheck {
+  readonly #cluster: DatabaseCluster;
+  /** Ids of indexes already seen as active, including the table's initial indexes. */
+  readonly #known = new Set(INDEX_KINDS.map((_, i) => FIRST_DERIVED_ID + i));
+  /** Number of index activations checked. */
+  count = 0;
+
+  constructor(cluster: DatabaseCluster) {
+    this.#cluster = cluster;
+  }
+
+  /** Polls for newly active indexes. Call this often. */
+  check(): void {
+    const { world } = this.#cluster;
+    for (const node of this.#cluster.nodesUp) {
+      const table = this.#cluster.databaseOf(node).tables.byName(THINGS)?.table;
+      if (table === undefined) continue;
+      for (const index of derivedDataOf(table).globalIndexes) {
+        if (index.state !== "active" || this.#known.has(index.id)) continue;
+        this.#known.add(index.id);
+        this.#check(node, table, index).catch((error: unknown) => world.fail(error));
+      }
+    }
+  }
+
+  async #check(node: SimulatedNode, seen: TableDefinition, { id, name, sort }: GlobalIndex): Promise<void> {
+    const found = new Set<string>();
+    const range = rangeOfDerived(RecordKind.globalIndex, seen.id, id);
+    const keys = encodeReadRequest({ kind: "keys", ...range, limit: 1_000 });
+    for (const { partition } of this.#cluster.partitions) {
+      if (!node.isUp) return;
+      const outcome = await request(this.#cluster.world, node, (partitions) =>
+        partitions.read(partition, keys, { consistency: "strong" }),
+      );
+      if (outcome.kind !== "ok") return;
+      for (const key of decodeKeys(outcome.result))
+        found.add(
+          decodeKeyValue(
+            "S",
+            plainPartitionKey(seen, addressOfGlobalIndexKey(key, sort.length).item.partitionKey),
+          ).S!,
+        );
+    }
+    // Rows may legitimately be missing if the index was deleted or an unsafe recovery discarded log entries.
+    const { table } = this.#cluster.databaseOf(node).tables.byName(THINGS) ?? {};
+    const isThere =
+      table !== undefined &&
+      derivedDataOf(table).globalIndexes.some((one) => one.id === id && one.state === "active");
+    if (!isThere || this.#cluster.lastRecovery > 0) return;
+    this.count++;
+    const missing = QUIET_KEYS.filter((key) => !found.has(key));
+    if (missing.length > 0)
+      throw new InvariantViolation("X10", `${name} is active and lacks the rows of ${missing.join(", ")}`);
+  }
+}
