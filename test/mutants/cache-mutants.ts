@@ -102,7 +102,7 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
     " || !isInOneCollection(this.#layout, range)",
     "",
   ]),
-  mutant("M5", "it answers for a failed store", [STORE, "() => this.cache.stop()", "() => undefined"]),
+  mutant("M5", "it serves reads for a failed store", [STORE, "() => this.cache.stop()", "() => undefined"]),
   mutant(
     "M6",
     "an opened row is taken for its next version",
@@ -111,13 +111,13 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   ),
   mutant(
     "M7",
-    "a replica that is behind answers",
+    "a replica that is behind serves reads",
     [REPLICA, " && this.#currentReads.isCurrent(afterIndex)", ""],
     "log",
   ),
   mutant(
     "M7",
-    "it answers strong reads at once",
+    "it serves strong reads without asking the leader",
     ["replication/requests/client-requests.ts", `consistency === "strong" || trace`, "trace"],
     "log",
   ),

@@ -72,7 +72,7 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
-    name: "a repair leaves rows of attachments that the table has no more",
+    name: "a repair leaves rows of deleted indexes",
     rule: "X12",
     foundBy,
     patches: [{ file: TABLE_REPAIR, from: "if (!progress.isScrub) await this.#restore();", to: "" }],
@@ -84,8 +84,9 @@ export const DERIVED_DATA_MUTANTS: readonly Mutant[] = [
     patches: [{ file: TABLE_REPAIR, from: "      await this.#fence(index);\n", to: "" }],
   },
   {
-    name: "a repair does not fill items without a row",
+    name: "a repair does not backfill items without a row",
     rule: "X12",
+    seed: 76,
     foundBy,
     patches: [{ file: TABLE_REPAIR, from: "      await this.#forward(index);\n", to: "" }],
   },

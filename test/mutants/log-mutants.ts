@@ -14,6 +14,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: "promises are not synced",
     rule: "R1, R14",
+    seed: 420,
     patches: [{ file: TURNS, from: SYNC, to: `const sync = turn.promise ? "none" : "group";` }],
   },
   {
@@ -22,8 +23,9 @@ export const LOG_MUTANTS: readonly Mutant[] = [
     patches: [{ file: TURNS, from: SYNC, to: `const sync = turn.promise ? "always" : "none";` }],
   },
   {
-    name: "answers leave before the write that they tell of",
+    name: "replies are sent before their write is durable",
     rule: "R14",
+    seed: 44,
     patches: [
       {
         file: PARTITION,
@@ -35,6 +37,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: "a leader counts its own entries before they are durable",
     rule: "R14",
+    seed: 45,
     patches: [
       {
         file: PROPOSER,
@@ -58,6 +61,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: "a restarted leader continues its ballot",
     rule: "R1",
+    seed: 162,
     patches: [
       {
         file: PROMISE,
@@ -98,6 +102,7 @@ export const LOG_MUTANTS: readonly Mutant[] = [
   {
     name: "a union of logs: a new leader adds what it lacks to what it has",
     rule: "R2",
+    seed: 50,
     patches: [
       {
         file: CAMPAIGN,

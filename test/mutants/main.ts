@@ -34,7 +34,7 @@ const { range, jobs, mutants } = orUsage(USAGE, () => {
     mutants: chosen,
   };
 });
-const workshop = await MutantRunner.open(process.cwd());
+const runner = await MutantRunner.open(process.cwd());
 /** The unmodified code must pass this many seeds. Otherwise, catching a mutant proves nothing. */
 const CONTROL_SEEDS = 30;
 let survivors = 0;
@@ -42,7 +42,7 @@ let unjudged = 0;
 
 async function judge(mutant: Mutant): Promise<void> {
   const startedMs = performance.now();
-  const verdict = await workshop.judge(mutant, range);
+  const verdict = await runner.judge(mutant, range);
   const seconds = ((performance.now() - startedMs) / 1_000).toFixed();
   const label = `${mutant.rule.padEnd(9)} ${mutant.name}`;
   if (verdict.kind === "survived") {
@@ -60,16 +60,12 @@ async function judge(mutant: Mutant): Promise<void> {
   }
   const [first = ""] = failure.message.split("\n");
   console.log(
-    `seed ${String(seed).padStart(3)} (${seed - range.from + 1} seeds, ${seconds} s): ${label} | ${failure.invariant}: ${first.slice(0, 140)}`,
+    `seed ${String(seed).padStart(3)} (${seconds} s): ${label} | ${failure.invariant}: ${first.slice(0, 140)}`,
   );
 }
 
 async function control(simulation: Mutant["foundBy"]): Promise<void> {
-  const outcome = await workshop.firstFailure(
-    workshop.original,
-    { ...range, seeds: CONTROL_SEEDS },
-    simulation,
-  );
+  const outcome = await runner.firstFailure(runner.original, { ...range, seeds: CONTROL_SEEDS }, simulation);
   if (outcome?.failure !== undefined)
     throw new Error(
       `the product itself fails at seed ${outcome.seed} (${simulation}): ${outcome.failure.message}`,
@@ -90,7 +86,7 @@ async function work(): Promise<void> {
 try {
   await Promise.all(Array.from({ length: jobs }, work));
 } finally {
-  await workshop.close();
+  await runner.close();
 }
 if (survivors > 0) console.log(`${survivors} mutants survived`);
 if (unjudged > 0) console.log(`${unjudged} mutants were not judged, because the product itself fails`);

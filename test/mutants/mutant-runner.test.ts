@@ -1,4 +1,4 @@
-/** Tests that the harness behind `npm run sim:mutants` can catch a mutant. */
+/** Tests that the harness behind `npm run test:long mutants` can catch a mutant. */
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { ALL_MUTANTS as all } from "./all-mutants.js";
@@ -6,22 +6,21 @@ import { patched } from "./mutant.js";
 import { compile, MutantRunner } from "./mutant-runner.js";
 
 describe("mutants", () => {
-  let workshop: MutantRunner;
+  let runner: MutantRunner;
 
   beforeAll(async () => {
-    workshop = await MutantRunner.open(process.cwd());
+    runner = await MutantRunner.open(process.cwd());
   });
-  afterAll(() => workshop.close());
+  afterAll(() => runner.close());
 
   test.each([
-    { name: "one replica is a quorum for commits", from: 1, within: 20, by: /I12|I3|I1|I5/ },
-    // Catching this mutant requires a power cut between a promise and the next sync, while the leader is unaware of the
-    // promise. That is rare, and adding faults changes which seeds trigger it. To find a new seed, run `npm run
-    // sim:mutants -- --only "promises are not synced"`.
-    { name: "promises are not synced", from: 411, within: 20, by: /I12|I1|assertion/ },
-  ])("are caught within $within seeds: $name", async ({ name, from, within, by }) => {
+    { name: "one replica is a quorum for commits", by: /I12|I3|I1|I5/ },
+    // Few seeds catch this one, so it depends on the mutant's `seed`. If a change to the simulator breaks that, find a
+    // new one with `npm run test:long mutants -- --only "promises are not synced"`.
+    { name: "promises are not synced", by: /I12|I1|assertion/ },
+  ])("are caught: $name", async ({ name, by }) => {
     const mutant = all.find((one) => one.name === name)!;
-    const verdict = await workshop.judge(mutant, { from, seeds: within });
+    const verdict = await runner.judge(mutant, { from: 1, seeds: 20 });
     expect(verdict.kind === "caught" && verdict.failure.invariant).toMatch(by);
   });
 
@@ -31,11 +30,10 @@ describe("mutants", () => {
     const from = "switch (simulation) {";
     const to = `if (simulation === "bootstrap" && seed === 32) throw new Error("a rare bug"); ${from}`;
     const source = await readFile(file, "utf8");
-    await compile(workshop.original, file, patched(source, { file, from, to }));
-    onTestFinished(() => compile(workshop.original, file, source));
+    await compile(runner.original, file, patched(source, { file, from, to }));
+    onTestFinished(() => compile(runner.original, file, source));
 
-    const judge = (seeds: number) =>
-      workshop.judge({ ...harmless, foundBy: "bootstrap" }, { from: 31, seeds });
+    const judge = (seeds: number) => runner.judge({ ...harmless, foundBy: "bootstrap" }, { from: 31, seeds });
     expect(await judge(1)).toEqual({ kind: "survived" });
     expect(await judge(2)).toMatchObject({ kind: "productFails", seed: 32 });
   });

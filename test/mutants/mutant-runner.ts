@@ -56,14 +56,11 @@ export class MutantRunner {
 
   /** Compiles the unmodified code once. `root` is the repository root. */
   static async open(root: string): Promise<MutantRunner> {
-    const workshop = new MutantRunner(
-      await mkdtemp(join(tmpdir(), "covey-mutants-")),
-      await readSources(root),
-    );
-    await writeFile(join(workshop.#directory, "package.json"), '{"type":"module"}');
-    await symlink(join(root, "node_modules"), join(workshop.#directory, "node_modules"));
-    for (const [path, source] of workshop.#sources) await compile(workshop.original, path, source);
-    return workshop;
+    const runner = new MutantRunner(await mkdtemp(join(tmpdir(), "covey-mutants-")), await readSources(root));
+    await writeFile(join(runner.#directory, "package.json"), '{"type":"module"}');
+    await symlink(join(root, "node_modules"), join(runner.#directory, "node_modules"));
+    for (const [path, source] of runner.#sources) await compile(runner.original, path, source);
+    return runner;
   }
 
   /** Directory of the unmodified build. */
@@ -80,7 +77,10 @@ export class MutantRunner {
    * if a patch does not apply.
    */
   async judge(mutant: Mutant, range: SeedRange): Promise<Verdict> {
-    const outcome = await this.firstFailure(await this.#make(mutant), range, mutant.foundBy);
+    const directory = await this.#make(mutant);
+    const ranges = mutant.seed === undefined ? [range] : [{ from: mutant.seed, seeds: 1 }, range];
+    let outcome: SeedOutcome | undefined;
+    for (const seeds of ranges) outcome ??= await this.firstFailure(directory, seeds, mutant.foundBy);
     if (outcome?.failure === undefined) return { kind: "survived" };
     const { seed, failure } = outcome;
     const control = await this.firstFailure(this.original, { from: seed, seeds: 1 }, mutant.foundBy);

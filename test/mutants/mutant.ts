@@ -19,6 +19,11 @@ export interface Mutant {
   readonly patches: readonly Patch[];
   /** The simulation (or the explorer) that should catch this mutant. Defaults to `log`. */
   readonly foundBy?: Simulation | "explorer";
+  /**
+   * For a mutant that few seeds catch: a seed that did, which is tried first. Changing a simulation changes what each
+   * seed does, so if this one no longer works, the run searches the range as usual.
+   */
+  readonly seed?: number;
 }
 
 /** Applies a patch to `source`. Throws unless the patch matches exactly once. */

@@ -35,6 +35,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
   {
     name: "a quorum read without the pending check",
     rule: "R8",
+    seed: 81,
     patches: [
       {
         file: "replication/consensus/quorum-read.ts",
@@ -44,7 +45,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
-    name: "a quorum read that one voter answers",
+    name: "one voter is enough for a quorum read",
     rule: "R8",
     patches: [
       {
@@ -66,7 +67,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
-    name: "negative answers are given at once",
+    name: "refusals do not wait for a quorum",
     rule: "R7",
     patches: [
       {
@@ -95,6 +96,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
   {
     name: "what was in flight is remembered when the ballot is lost",
     rule: "R6",
+    seed: 265,
     patches: [{ file: PIPELINE, from: "this.#overlay.clear();", to: "" }],
   },
   {
@@ -166,6 +168,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
   {
     name: "what may repeat a forgotten operation is executed",
     rule: "R11",
+    seed: 112,
     patches: [
       { file: TABLE, from: "return beganMs <= this.#forgottenMs;", to: "return beganMs === Infinity;" },
     ],
@@ -183,7 +186,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
-    name: "another command under the same operation id is answered",
+    name: "another command with the same operation id gets the first result",
     rule: "R11",
     patches: [
       {
@@ -196,6 +199,7 @@ export const REQUEST_MUTANTS: readonly Mutant[] = [
   {
     name: "catching up copies entries that are not committed",
     rule: "R9",
+    seed: 80,
     patches: [
       { file: CATCH_UP, from: "entries: committed,", to: "entries," },
       {

@@ -14,6 +14,7 @@ export const STORE_MUTANTS: readonly Mutant[] = [
   {
     name: "a missing store keeps its vote",
     rule: "R16",
+    seed: 211,
     patches: [
       {
         file: GENERATION,
@@ -25,6 +26,7 @@ export const STORE_MUTANTS: readonly Mutant[] = [
   {
     name: "an older store keeps its vote",
     rule: "R16",
+    seed: 357,
     patches: [
       {
         file: GENERATION,
@@ -37,6 +39,7 @@ export const STORE_MUTANTS: readonly Mutant[] = [
   {
     name: "an older copy of a data directory keeps its vote",
     rule: "R16",
+    seed: 511,
     patches: [NOBODY_REMEMBERS],
   },
   {
@@ -75,6 +78,7 @@ export const STORE_MUTANTS: readonly Mutant[] = [
   {
     name: "all starts of a node have the same boot id",
     rule: "R38",
+    seed: 112,
     patches: [{ file: "core/ids.ts", from: ".readUInt32BE() & 0x7fffffff", to: ".length" }],
   },
 ];

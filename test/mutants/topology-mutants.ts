@@ -111,7 +111,7 @@ export const TOPOLOGY_MUTANTS: readonly Mutant[] = [
     ],
   },
   {
-    name: "a node founds a cluster with whoever is there",
+    name: "a node bootstraps without waiting for all expected nodes",
     rule: "R34",
     foundBy: "bootstrap",
     patches: [{ file: READINESS, from: "if (missing > 0) {", to: "if (missing > self.expect) {" }],

@@ -31,7 +31,7 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
     from: "asked.atMs = Infinity;",
     to: "",
   }),
-  mutant("R18", "a late answer with entries ends a transfer", ...CHECKS_PER_TRANSFER, {
+  mutant("R18", "a late reply with entries ends a transfer", ...CHECKS_PER_TRANSFER, {
     file: CATCH_UP,
     from: " || this.#asked.transferId !== undefined",
     to: "",
@@ -43,7 +43,7 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
   }),
   mutant(
     "R18",
-    "a chunk of the last transfer answers a request for entries",
+    "a chunk of the last transfer is taken as the reply to a request for entries",
     { file: CATCH_UP, from: "chunk.transferId !== asked.transferId", to: "chunk.transferId !== this.lastId" },
     {
       file: CATCH_UP,
