@@ -18,7 +18,7 @@ const measurement: Measurement = {
   verifiedItems: 0,
 };
 
-test("words stand on the left of their columns, figures on the right", () => {
+test("text is left-aligned in its column and numbers are right-aligned", () => {
   const header = ["n", "protocol", "operation", "ops/s"];
   expect(tableLines([header, ["1", "http", "Query", "7"]])).toEqual([
     "n  protocol  operation  ops/s",

@@ -85,7 +85,7 @@ describe("operations (I5)", () => {
     for (const value of [2, 6]) expect(() => checkCounters([{ ...counter, value }])).toThrow(/^I5: c is /);
   });
 
-  test("give the first answer when they are repeated, and none to another payload", () => {
+  test("return the original result when repeated, and reject a different payload", () => {
     const repeated = { operationId: "a", first: "1" };
     checkRepetition({ ...repeated, samePayload: true, second: "1" });
     checkRepetition({ ...repeated, samePayload: false, second: undefined });
@@ -122,7 +122,7 @@ test("requests must be served within the deadline after healing (I14)", () => {
   const probe = { what: "a write", sentMs: 100 };
   checkProgress([{ ...probe, repliedMs: 200 }], 100);
   expect(() => checkProgress([{ ...probe, repliedMs: 201 }], 100)).toThrow(/^I14: .* took 101 ms/);
-  expect(() => checkProgress([{ ...probe, repliedMs: undefined }], 100)).toThrow(/was not answered/);
+  expect(() => checkProgress([{ ...probe, repliedMs: undefined }], 100)).toThrow(/got no response/);
 });
 
 test("one replica's eventual reads must not go back; another replica or another life may be behind", () => {

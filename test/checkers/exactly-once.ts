@@ -47,12 +47,12 @@ export function checkCounters(counters: readonly CounterTotal[]): void {
 
 export function checkRepetition({ operationId, samePayload, first, second }: Repetition): void {
   if (samePayload && first !== second) {
-    throw new InvariantViolation("I5", `${operationId} was answered ${first}, and when repeated ${second}`);
+    throw new InvariantViolation("I5", `${operationId} returned ${first}, but ${second} when repeated`);
   }
   if (!samePayload && second !== undefined) {
     throw new InvariantViolation(
       "I5",
-      `${operationId} was sent again with another payload and answered ${second}`,
+      `${operationId} was sent again with another payload and returned ${second}`,
     );
   }
 }

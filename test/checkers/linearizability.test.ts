@@ -67,7 +67,7 @@ describe("the search for an order that explains a history", () => {
     expect(checkLinearizable(misled).outcome).toBe("linearizable");
   });
 
-  test("accepts what a register really did, and finds any single answer that was changed to a value never written", () => {
+  test("accepts a real register's history, and detects any single result changed to a value that was never written", () => {
     fc.assert(
       fc.property(fc.array(fc.boolean(), { minLength: 2, maxLength: 30 }), fc.nat(), (steps, pick) => {
         let state: number | null = null;

@@ -12,7 +12,7 @@ export function checkProgress(probes: readonly Probe[], deadlineMs: number): voi
   for (const { what, sentMs, repliedMs } of probes) {
     const tookMs = (repliedMs ?? Infinity) - sentMs;
     if (tookMs <= deadlineMs) continue;
-    const how = repliedMs === undefined ? "was not answered" : `took ${tookMs.toFixed(0)} ms`;
+    const how = repliedMs === undefined ? "got no response" : `took ${tookMs.toFixed(0)} ms`;
     throw new InvariantViolation("I14", `after healing ${what} ${how}; the deadline is ${deadlineMs} ms`);
   }
 }

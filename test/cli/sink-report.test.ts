@@ -69,7 +69,7 @@ describe("the log of a sink", () => {
   });
 });
 
-it("serves the figures of a sink", async () => {
+it("serves a sink's metrics", async () => {
   const address = { host: "127.0.0.1", port: 0 };
   const metrics = await serveSinkMetrics(address, () => ({ delivered: 5, refused: 2, behindMs: 1_500 }));
   try {

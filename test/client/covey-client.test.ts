@@ -52,7 +52,7 @@ describe("CoveyClient", () => {
   });
 
   /**
-   * Gives every node the same topology. All nodes hold all partitions, and `proposer` picks each partition's leader.
+   * Gives every node the same topology. All nodes hold all partitions, and `leader` picks each partition's leader.
    */
   function tell(epoch: number, leader: (partition: number) => number, dead: readonly number[] = []): void {
     const topologyView = {
@@ -302,7 +302,7 @@ describe("CoveyClient", () => {
     expect(error).toMatchObject({ code: "ServiceUnavailable", outcome: "none", message });
   });
 
-  it("asks another node when one does not answer", async () => {
+  it("tries another node when one does not respond", async () => {
     const client = connect({ attemptTimeoutMs: 100 });
     const leader = partitionOf("x") % 3;
     respondToAll((_execution, node) => (node === leader ? new Promise(() => {}) : {}));
@@ -312,7 +312,7 @@ describe("CoveyClient", () => {
     expect(asked.filter(Boolean).length).toBeGreaterThan(1);
   });
 
-  it("refuses requests beyond its bound at once", async () => {
+  it("immediately rejects requests beyond its limit", async () => {
     const client = connect({ requestsInFlightMax: 3 });
     await client.putItem(chat("x"));
     const results = await Promise.allSettled(Array.from({ length: 5 }, () => client.putItem(chat("x"))));
@@ -322,7 +322,7 @@ describe("CoveyClient", () => {
     }
   });
 
-  it("keeps to its window of calls in flight and answers all the same", async () => {
+  it("limits the calls in flight to its window and still completes them all", async () => {
     const client = connect({ callsInFlightMax: 4 });
     let running = 0;
     let most = 0;
@@ -352,7 +352,7 @@ describe("CoveyClient", () => {
     expect(seen).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
-  it("fails what is not answered when it is closed, and takes no more", async () => {
+  it("fails pending requests when it is closed, and rejects new ones", async () => {
     const client = connect();
     await client.getItem({ tableName: "chat", key: { chat_id: "x", message_id: 1 } });
     respondToAll(() => new Promise(() => {}));

@@ -58,7 +58,7 @@ describe("native values", () => {
   });
 });
 
-describe("a number that is answered", () => {
+describe("a number in a response", () => {
   it.each([
     ["0", 0],
     ["-5", -5],

@@ -68,7 +68,7 @@ describe("a request in DynamoDB JSON", () => {
   });
 });
 
-describe("an answer in the client's form", () => {
+describe("a response converted to the client's format", () => {
   it("has items as native values", () => {
     expect(
       fromWire({

@@ -114,7 +114,7 @@ test("an accepted loss does not cover ballots that an earlier start may have use
   expect([a.identity.distrusted, a.hasEnded]).toEqual([expect.stringMatching(/older copy/), true]);
 });
 
-test("a node that only starts again keeps its vote, and editions rest when nothing is written", async () => {
+test("a node that merely restarts keeps its vote, and store generations do not advance without writes", async () => {
   const [a, b] = [new Node("a"), new Node("b")];
   await a.start(b);
   await b.start(a);
@@ -130,7 +130,7 @@ test("a node that only starts again keeps its vote, and editions rest when nothi
   expect([a.identity.storeGeneration, b.identity.storeGeneration]).toEqual(generations);
 });
 
-test("nodes ask each other at once when something was written, and hardly ever otherwise", async () => {
+test("nodes poll each other immediately after a write, and rarely otherwise", async () => {
   const [a, b] = [new Node("a"), new Node("b")];
   await a.start(b);
   await b.start(a);

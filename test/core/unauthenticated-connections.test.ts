@@ -17,14 +17,14 @@ function port(connectionsMax: number, bytesMax?: number) {
   return { unauthenticated, closed, open };
 }
 
-it("closes the oldest stranger of the address with most connections", () => {
+it("closes the oldest unauthenticated connection of the address with the most connections", () => {
   const { unauthenticated, closed, open } = port(5);
   unauthenticated.trust(open("b1"));
   ["a1", "b2", "b3", "b4", "c1", "d1"].forEach(open);
   expect(closed).toEqual(["b2", "b3", "a1"]);
 });
 
-it("closes strangers of the address with most bytes until the rest fits", () => {
+it("closes unauthenticated connections of the address with the most bytes until the rest fit", () => {
   const { unauthenticated, closed, open } = port(100, 100);
   for (const [name, bytes] of Object.entries({ b0: 0, a1: 35, b1: 20, b2: 20, b3: 20, c1: 30 }))
     unauthenticated.hold(open(name), bytes);

@@ -244,7 +244,7 @@ describe("Covey and dynalite", () => {
   beforeAll(() => oracle.start());
   afterAll(() => oracle.stop());
 
-  it("answer random requests alike", async () => {
+  it("return the same responses to random requests", async () => {
     let table = 0;
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: STEPS }), async (steps) => {

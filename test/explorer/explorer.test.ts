@@ -13,7 +13,7 @@ const twoLeaders: ExplorerOptions = {
 };
 
 describe("every order of messages between three replicas", () => {
-  test("keeps what was committed, when two replicas propose at once", () => {
+  test("preserves committed entries when two replicas propose concurrently", () => {
     const { violation, worlds, worldsWithTwoBallots } = explore(twoLeaders);
     expect(violation).toBeUndefined();
     expect(worlds).toBeGreaterThan(10_000);

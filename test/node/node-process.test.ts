@@ -126,7 +126,7 @@ describe("a signal", () => {
     expect(node.stops).toBe(1);
   });
 
-  it("that comes a second time ends the process at once", async () => {
+  it("that arrives a second time ends the process immediately", async () => {
     const { host, clock, done } = launch(() => Promise.resolve({ refused: never, stop: () => never }));
     await done;
     host.emit("SIGINT");

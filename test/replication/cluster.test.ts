@@ -35,7 +35,7 @@ describe("a partition on three nodes", () => {
     }
   });
 
-  test("a hundred increments of one register in flight at once all count", async () => {
+  test("applies all of a hundred concurrent increments of one register", async () => {
     const { world, cluster } = await threeNodes(2);
     const adds = Array.from({ length: 100 }, (_, i) =>
       cluster.nodes[i % 3]!.driver.write(1, encodeCommand({ kind: "add", key: "n", value: 1 }), {}),
@@ -97,7 +97,7 @@ describe("a partition on three nodes", () => {
     expect(led()).toBeGreaterThan(0);
   });
 
-  test("everything acknowledged is there after all nodes lost power at once", async () => {
+  test("keeps every acknowledged write when all nodes lose power simultaneously", async () => {
     const { world, cluster } = await threeNodes(4);
     for (let i = 0; i < 20; i++) {
       const command = encodeCommand({ kind: "put", key: `k${i}`, value: i });

@@ -164,7 +164,7 @@ test.each([
   for (const i of [0, 5, 11]) expect((await write(b, sizes(i), `op${i}`)).length).toBe(sizes(i).resultBytes);
 });
 
-describe("an oversized payload fails at once, is counted and logged, and the partition goes on", () => {
+describe("an oversized payload fails immediately and is counted and logged, and the partition keeps working", () => {
   const bytes = PAYLOAD_BYTES_MAX + 1;
   test.each([
     ["write", "request", () => commandOf({}, bytes), "ValidationException"],

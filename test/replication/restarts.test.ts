@@ -54,7 +54,7 @@ test("two starts share no request id and no operation id", async () => {
   expect(forwards[1]!.operationId).not.toBe(forwards[0]!.operationId);
 });
 
-test("a replica that lost its memory does not get its vote from answers to an earlier start", async () => {
+test("a replica that lost its state does not regain its vote from replies to an earlier start", async () => {
   await put(n1, "x", 1);
   await restart(n3, { distrusted: true });
   await pass(10_000);

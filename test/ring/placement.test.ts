@@ -158,7 +158,7 @@ describe("a placement", () => {
   });
 });
 
-describe("the figures of ADR 4", () => {
+describe("the numbers in ADR 4", () => {
   test("stand in the document as they are measured", () => {
     const document = readFileSync(new URL("../../docs/adr/0004-placement.md", import.meta.url), "utf8");
     expect(document).toContain(statsTable());

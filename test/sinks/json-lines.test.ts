@@ -40,7 +40,7 @@ describe("JSON lines in a folder", () => {
   });
 });
 
-it("a folder that cannot be made is reported at once", needs("linux"), async () => {
+it("a folder that cannot be created is reported immediately", needs("linux"), async () => {
   await expect(Folder.open("/proc/x/y", makeDirectories)).rejects.toThrow(
     "cannot create the folder /proc/x/y (ENOENT)",
   );

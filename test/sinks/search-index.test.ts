@@ -69,7 +69,7 @@ describe("a search index", () => {
     }
   });
 
-  it("is tried again when something else answers", async () => {
+  it("is retried when a different service responds", async () => {
     const receiver = await new Receiver().start();
     const astray = new SearchIndex({
       streamArn: STREAM_ARN,

@@ -45,7 +45,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
 
     afterEach(() => subject.dispose());
 
-    it("answers undefined for a key that was never written", async () => {
+    it("returns undefined for a key that was never written", async () => {
       expect(await store.get(0, bytes("k"))).toBeUndefined();
     });
 
@@ -67,14 +67,14 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect(values.map(text)).toEqual(families.map((family) => `in ${family}`));
     });
 
-    it("answers many keys in the order asked, with undefined where there is none", async () => {
+    it("returns many keys' values in request order, with undefined for missing keys", async () => {
       await store.write([put(1, "a", "1"), put(1, "c", "3")], { sync: "none" });
       const values = await store.getMany(1, [bytes("c"), bytes("b"), bytes("a"), bytes("c")]);
       expect(values.map(text)).toEqual(["3", undefined, "1", "3"]);
       expect(await store.getMany(1, [])).toEqual([]);
     });
 
-    it("answers more keys at once than one batch takes", async () => {
+    it("reads more keys in one call than fit in a batch", async () => {
       const keys = Array.from({ length: 1500 }, (_, i) => `key ${i}`);
       await store.write(
         keys.map((key) => put(2, key, key)),
@@ -305,7 +305,7 @@ export function describeStore(name: string, open: () => Promise<StoreUnderTest>)
       expect(text(await subject.store.get(0, bytes("k")))).toBe("v");
     });
 
-    it("answers any history of writes as the model does", { timeout: 60_000 }, async () => {
+    it("matches the model after any history of writes", { timeout: 60_000 }, async () => {
       const key = fc.uint8Array({ minLength: 1, maxLength: 3 }).map((raw) => raw.map((byte) => byte & 0xc1));
       const mutation = fc.record({
         family: fc.nat({ max: 1 }),

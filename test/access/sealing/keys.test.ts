@@ -1,4 +1,4 @@
-/** The known answers come from Python. These bytes are on disk: a change needs a new data format. */
+/** The test vectors come from Python. These bytes are on disk: a change needs a new data format. */
 import { randomBytes } from "node:crypto";
 import sodium from "sodium-native";
 import { afterEach, expect, it, vi } from "vitest";
@@ -12,7 +12,7 @@ const VALUE = Buffer.from("a value");
 
 afterEach(() => vi.restoreAllMocks());
 
-it("a lookup key gives the known answers", () => {
+it("a lookup key matches the test vectors", () => {
   const key = new LookupKey(KEY);
   expect(key.seal(Buffer.from("a partition key")).toString("hex")).toBe(
     "6101ca2dcfc4535e368e5037c48ec2fe9dfde28e6427a68d925c79f924a53a",
@@ -30,7 +30,7 @@ it("a lookup key opens what it has sealed, and notices every change", () => {
   for (const bytes of tampered(key.seal(PLACE))) expect(key.open(bytes)).toBeUndefined();
 });
 
-it("a value key opens the known answer, and notices every change", () => {
+it("a value key decrypts the test vector and detects any tampering", () => {
   const key = new ValueKey(5, KEY);
   const nonce = "000102030405060708090a0b0c0d0e0f1011121314151617";
   const sealed = Buffer.from(`00000005${nonce}246b60f7cf1fa16028657cd0e0379ef7e8fdf3f011bc9c`, "hex");

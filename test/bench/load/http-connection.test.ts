@@ -21,7 +21,7 @@ async function connect(onRequest: (socket: Socket) => void): Promise<HttpConnect
 
 const ask = Buffer.from("ask");
 
-test("an answer in pieces is put together, one after the other on a connection", async () => {
+test("reassembles fragmented responses that follow each other on one connection", async () => {
   const connection = await connect((socket) => {
     const pieces = ["HTTP/1.1 400 Bad Re", "quest\r\nContent-Length: 4\r", "\n\r\nab", "cd"];
     for (const [i, piece] of pieces.entries()) setTimeout(() => socket.write(piece), i * 5);
@@ -32,7 +32,7 @@ test("an answer in pieces is put together, one after the other on a connection",
   }
 });
 
-test("an answer without a length fails, and so does all that follows", async () => {
+test("a response without a length fails, and so does every later request", async () => {
   const connection = await connect((socket) => socket.write("HTTP/1.1 200 OK\r\n\r\n"));
   await expect(connection.exchange(ask)).rejects.toThrow("Content-Length");
   await expect(connection.exchange(ask)).rejects.toThrow("Content-Length");

@@ -10,7 +10,7 @@ test("what was acknowledged last is what a sample expects", () => {
   expect(revisions.sample(10)).toEqual([{ item: 4, revision: last }]);
 });
 
-test("an item whose last write was not answered is not in a sample", () => {
+test("a sample leaves out an item whose last write got no response", () => {
   const revisions = new Revisions();
   revisions.begin(4);
   revisions.acknowledge(4);

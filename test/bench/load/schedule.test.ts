@@ -32,7 +32,7 @@ test("a slow server gets every request, and waiting for a connection counts as l
   expect((await run({ workers: 1, rate: 500 }, 5)).latenciesMs).toEqual([5, 8, 11, 14, 17]);
 });
 
-test("without a rate, a worker asks again when it is answered", async () => {
+test("without a rate, a worker sends its next request when the response arrives", async () => {
   expect((await run({ workers: 2 }, 4)).sentMs).toEqual([0, 0, 4, 4, 8, 8]);
 });
 

@@ -75,7 +75,7 @@ export const links: readonly Nemesis[] = [
         while (!isOver) {
           cluster.network.partition([[victim!], others]);
           await Promise.race([over, delay(FLAP_MS)]);
-          cluster.network.mend();
+          cluster.network.heal();
           await Promise.race([over, delay(FLAP_MS)]);
           flaps++;
         }
@@ -106,7 +106,7 @@ export const links: readonly Nemesis[] = [
         await cluster.clockOf(victim!);
         const tookMs = performance.now() - askedMs;
         // The delay applies in both directions.
-        assertFaultEffective(`an answer took ${tookMs} ms`, tookMs >= 2 * (DELAY.ms - DELAY.jitterMs));
+        assertFaultEffective(`a response took ${tookMs} ms`, tookMs >= 2 * (DELAY.ms - DELAY.jitterMs));
         return `${DELAY.ms} ± ${DELAY.jitterMs} ms to and from ${victim}`;
       } finally {
         await cluster.network.delay(victim!);
@@ -134,7 +134,7 @@ async function dropping(cluster: Cluster, task: () => Promise<string>): Promise<
     assertFaultEffective("no packet was lost", dropped > 0);
     return `${how}; ${dropped} packets lost`;
   } finally {
-    cluster.network.mend();
+    cluster.network.heal();
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * Stands in for `covey start` in tests of the launcher: listens on its admin port, is ready at once, and ends on SIGTERM or
+ * Stands in for `covey start` in tests of the launcher: listens on its admin port, is ready immediately, and ends on SIGTERM or
  * with its standard input. What it does wrong is asked for by the word after its own path, for the node named in the next:
  *
  *     node fake-node.js well -        start …

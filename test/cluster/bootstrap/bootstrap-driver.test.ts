@@ -11,7 +11,7 @@ let directory: string;
 let file: string;
 
 beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), "covey-founding-"));
+  directory = await mkdtemp(join(tmpdir(), "covey-bootstrap-"));
   file = join(directory, "bootstrap.json");
 });
 afterEach(() => rm(directory, { recursive: true }));

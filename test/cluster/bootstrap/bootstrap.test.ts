@@ -73,7 +73,7 @@ describe("the explorer finds two clusters when", () => {
   const pairs: World = { expect: 2, identities: identities("a", "b", "c"), roundMax: 2, faultsMax: 0 };
   const wiped: World = { expect: 2, identities: identities("a", "b", "a2"), roundMax: 2, faultsMax: 1 };
   const mutants: Record<string, [World, Mutation]> = {
-    "a pledge is replaced by founders who do not bear its names": [
+    "an accepted proposal is replaced by one that names other bootstrap nodes": [
       pairs,
       {
         beforeStep: (state, message) =>
@@ -82,7 +82,7 @@ describe("the explorer finds two clusters when", () => {
             : state,
       },
     ],
-    "an old answer about a formed cluster is believed": [
+    "a node trusts a stale reply about a formed cluster": [
       wiped,
       {
         heedsOldMessages: true,
@@ -92,15 +92,18 @@ describe("the explorer finds two clusters when", () => {
             : state,
       },
     ],
-    "an answer about a formed cluster is believed by a node that has since pledged itself to the next": [
+    "a node trusts a reply about a formed cluster after it has accepted a proposal for the next one": [
       { expect: 3, identities: identities("a", "b", "c", "a2"), roundMax: 2, faultsMax: 1 },
       {
         beforeStep: (state, message) =>
           message?.kind === "formed" ? { ...state, record: { ...state.record, accepted: undefined } } : state,
       },
     ],
-    "a node answers before its pledge is on disk": [{ ...pairs, faultsMax: 1 }, { sendsEarly: true }],
-    "a restarted node has forgotten its pledge": [
+    "a node replies before its accepted proposal is on disk": [
+      { ...pairs, faultsMax: 1 },
+      { sendsEarly: true },
+    ],
+    "a restarted node has forgotten its accepted proposal": [
       { ...pairs, faultsMax: 1 },
       { afterRestart: ({ promised }) => ({ promised }) },
     ],
@@ -227,7 +230,7 @@ describe("nodes that expect three", () => {
     expect([...nodes.formed.keys()].sort()).toEqual(["a", "b", "c"]);
   });
 
-  test("form it under another founder when the first one hangs in the middle", () => {
+  test("form the cluster under another proposer when the first one hangs midway", () => {
     const nodes = new Nodes();
     for (const nodeId of ["a", "b", "c"]) nodes.start(nodeId);
     nodes.run(50);
@@ -240,7 +243,7 @@ describe("nodes that expect three", () => {
     expect(nodes.formed.size).toBe(3);
   });
 
-  test("wait for a founder that was wiped before the end, and go on with its next life", () => {
+  test("wait for a bootstrap node that was wiped midway, and continue when it restarts", () => {
     const nodes = new Nodes();
     for (const nodeId of ["a", "b", "c"]) nodes.start(nodeId);
     nodes.unreachable.add("c");

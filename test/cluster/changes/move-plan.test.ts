@@ -43,7 +43,7 @@ describe("a plan", () => {
     expect(new Set(plan.moves.map(({ from, to }) => `${from} ${to}`))).toEqual(new Set(["d f"]));
   });
 
-  test("makes a joining member active at once if it gets no partition, but not before there is a plan", () => {
+  test("immediately activates a joining member that gets no partition, but not before a plan exists", () => {
     const join = { kind: "join", member: describeMember("e") } as const;
     const joined = changed(topologyOf([..."abc"], { partitionCount: 1 }), join);
     expect(memberOf(joined, "e")?.state).toBe("joining");

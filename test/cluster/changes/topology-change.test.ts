@@ -4,7 +4,7 @@ import { memberOf } from "../../../ring/topology.js";
 import { changed, codeOf, describeMember, topologyOf } from "../../ring/topologies.js";
 
 describe("the first topology", () => {
-  test("is the same for founders in any order, at epoch 1, with every partition on three nodes", () => {
+  test("is the same for any order of the bootstrap nodes, has epoch 1, and puts every partition on three nodes", () => {
     const topology = topologyOf(["a", "b", "c"]);
     expect(topologyOf(["c", "a", "b"])).toEqual(topology);
     expect(topology).toMatchObject({ epoch: 1, votersEpoch: 1, voters: ["a", "b", "c"], fenced: [] });
@@ -42,7 +42,7 @@ describe("membership", () => {
     expect(back.members).toEqual(topology.members);
   });
 
-  test("a dead member is fenced at once and for ever, and may not be taken back", () => {
+  test("a dead member is fenced immediately and permanently, and cannot be readmitted", () => {
     const removed = changed(topology, { kind: "removeDead", nodeId: "d" });
     expect(removed.fenced).toEqual(["store-d"]);
     expect(codeOf(removed, { kind: "recommission", nodeId: "d" })).toBe("storeFenced");

@@ -1,4 +1,4 @@
-/** The known answers come from PyCryptodome and Python's hashlib. These bytes are on disk: a change needs a new data format. */
+/** The test vectors come from PyCryptodome and Python's hashlib. These bytes are on disk: a change needs a new data format. */
 import { hash } from "node:crypto";
 import { expect, it } from "vitest";
 import { Aead } from "../../../core/crypto/aead.js";
@@ -13,7 +13,7 @@ it.each([
   [7, "9d10cfcf3ba8f5555ed0394cddc10eb5560e1ac6b2f72b67a11b7203b86d0442"],
   [8_191, "a4e274634e4e952227a16d828e03e24e8465865cce42a8dca0e3a2cabbb34140"],
   [8_192, "ac7719a840dce44dead7287ff9f089d332bdfc237d861af3b7e8c4d54e737ed6"],
-])("seals %i bytes to the known answer, and opens them", (length, sha256) => {
+])("encrypts %i bytes to match the test vector, and decrypts them", (length, sha256) => {
   const plain = Buffer.alloc(length, "x");
   const sealed = aead.seal(plain, ROW, NONCE, 3);
   expect(hash("sha256", sealed.subarray(3))).toBe(sha256);

@@ -173,7 +173,7 @@ describe("the expirer", () => {
     expect(await itemsIn(0)).toBe(0);
   });
 
-  it("has few commands under way at once, and rests for as long as they took", async () => {
+  it("keeps few commands in flight, and pauses for as long as they took", async () => {
     for (let id = 0; id < 300; id++) await put(id, { N: String(nowSecond) });
     let nowMs = 0;
     let underWay = 0;

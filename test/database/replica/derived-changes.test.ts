@@ -29,7 +29,7 @@ const DERIVED: DerivedData = {
   expiry: { id: FIRST_DERIVED_ID + 2, attribute: "ttl", state: "active" },
 };
 
-describe("the attachments of a table", () => {
+describe("a table's derived data", () => {
   let node: SingleNode;
   const put = (Item: object) => node.run("PutItem", { TableName: "Things", Item });
   const rowsOf = async (kind: number) => {

@@ -15,7 +15,7 @@ describe("the table catalog", () => {
     node = new SingleNode();
   });
 
-  it("takes 100 new tables at once, and gives each an id of its own", async () => {
+  it("creates 100 tables concurrently and gives each a unique id", async () => {
     await Promise.all(NAMES.map((name) => createTable(node, name, "id:S")));
     const ids = NAMES.map((name) => node.tables.usable(name).id);
     expect(new Set(ids).size).toBe(100);
@@ -58,7 +58,7 @@ describe("the table catalog", () => {
     }
   });
 
-  it("takes the first attachments of a table for repaired, and none that it had before a recovery", async () => {
+  it("treats a table's initial derived data as repaired, but not derived data from before a recovery", async () => {
     let recovery = 0;
     const tables = new TableCatalog(node.group, () => recovery);
     await Promise.all(["old", "plain"].map((name) => createTable(node, name, "id:S")));
@@ -81,7 +81,7 @@ describe("the table catalog", () => {
     expect(derivedDataOf(tables.usable("new")).repaired).toBe(7);
   });
 
-  it("adds one table when several of a name are created at once", async () => {
+  it("adds only one table when several with the same name are created concurrently", async () => {
     const attempts = await Promise.allSettled([1, 2, 3].map(() => createTable(node, "abc", "id:S")));
     expect(attempts.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected", "rejected"]);
   });

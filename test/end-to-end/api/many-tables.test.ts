@@ -28,7 +28,7 @@ beforeAll(() => {
 });
 afterAll(() => clients.forEach((client) => client.destroy()));
 
-it("creates and deletes 100 tables at once", async () => {
+it("creates and deletes 100 tables concurrently", async () => {
   const creating = await timed(async (client, TableName) => {
     await client.send(
       new CreateTableCommand({

@@ -243,7 +243,7 @@ describe("HTTP, gRPC's unary calls and its pipeline", () => {
   });
 
   it.each(REQUESTS.map(([operation, input], i) => ({ i, operation, input })))(
-    "answer request $i, a $operation, alike",
+    "return the same response to request $i, a $operation",
     async ({ operation, input }) => {
       const responses: unknown[] = [];
       for (const [table, send] of ways) {

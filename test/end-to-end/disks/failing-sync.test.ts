@@ -29,7 +29,7 @@ describe("with syncs", needs("gcc"), () => {
   });
   beforeAll(() => createMessageTable(nodes().http[0]!, TABLE));
 
-  it("that are slow on every node, everything goes on, and no write is answered before its sync", async () => {
+  it("that are slow on every node, the cluster keeps working and acknowledges no write before its sync", async () => {
     for (const i of [0, 1, 2]) shim.control(i, { delayMs: SLOW_MS });
     const { writer, durationsMs } = timedWriter();
     await writer.more(WRITES);

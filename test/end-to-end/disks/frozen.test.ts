@@ -70,7 +70,7 @@ describe("a frozen disk", needs("loop disks"), () => {
       disks()[VICTIM]!.thaw();
     }
     console.log(
-      `frozen disk: no write was answered for ${writer.gapMsMax.toFixed()} ms, the slowest took ${writer.writeMsMax.toFixed()} ms`,
+      `frozen disk: no write was acknowledged for ${writer.gapMsMax.toFixed()} ms, the slowest took ${writer.writeMsMax.toFixed()} ms`,
     );
     await until("it is ready again", async () => (await page("readyz")).status === 200);
     await until("it is live again", async () => (await page("livez")).status === 200);

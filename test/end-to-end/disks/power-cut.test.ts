@@ -42,7 +42,7 @@ describe("a power cut", needs("loop disks"), () => {
     await expectAllFound(victim);
   });
 
-  it("of all machines at once", async () => {
+  it("hits all machines simultaneously", async () => {
     for (let round = 0; round < ROUNDS; round++) {
       const writer = startWriter([0, 1, 2]);
       await writer.more(WRITES);

@@ -1,6 +1,6 @@
 /**
  * Goal: a replica that was away gets what it missed, entry by entry while its peers keep its hints, and as a copy of the
- * partition past their bounds; and then answers for all of it by itself (alone.ts).
+ * partition past their bounds; and then serves all of it by itself (alone.ts).
  * Method: one of three nodes is killed while clients write to the others. The metrics of all tell which way it went.
  *
  * `npm run test:long handoff` keeps it away for a minute under full load, with 128 partitions, and times its recovery.

@@ -43,7 +43,7 @@ describe("with one of three nodes killed", () => {
       await Promise.all(each.map((writer) => writer.more(WRITES)));
       for (const [name, { gapMsMax, writeMsMax }] of Object.entries(writers)) {
         console.log(
-          `node ${victim} killed: ${name} had no answer for ${gapMsMax.toFixed()} ms, its slowest write took ${writeMsMax.toFixed()} ms`,
+          `node ${victim} killed: ${name} got no response for ${gapMsMax.toFixed()} ms, its slowest write took ${writeMsMax.toFixed()} ms`,
         );
         expect(writeMsMax).toBeLessThan(WRITE_MS_MAX);
       }

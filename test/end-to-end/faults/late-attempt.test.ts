@@ -57,7 +57,7 @@ describe("a first attempt that a frozen coordinator holds", () => {
     await writeMany(client, LATER_WRITES);
     client.close();
     thaw();
-    console.log(`the late attempt was answered: ${JSON.stringify(await first)}`);
+    console.log(`the late attempt returned: ${JSON.stringify(await first)}`);
     expect(await valueOf(nodes().http[other]!, "a")).toBe("2");
   });
 });

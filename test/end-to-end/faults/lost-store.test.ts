@@ -110,7 +110,7 @@ describe("a cluster of one node whose store is gone", () => {
     await createMessageTable(nodes().http[0]!, TABLE);
   });
 
-  it("waits for the others of its cluster when it does not know either how that was founded", async () => {
+  it("waits for the other nodes when it has also lost the record of how its cluster was bootstrapped", async () => {
     await nodes().kill(0);
     for (const name of ["store", "bootstrap.json"])
       rmSync(join(nodes().dataDirectory(0), name), { recursive: true });

@@ -66,13 +66,13 @@ describe("a network of namespaces", needs("network namespaces"), () => {
   }
   const ALL = ["a>b", "a>c", "b>a", "b>c", "c>a", "c>b"];
 
-  test("cuts links in one direction, and mends them", async () => {
+  test("cuts links in one direction, and heals them", async () => {
     await until("all are heard", () => heard.size === ALL.length);
     const before = network.dropped;
     network.setPacketLoss(1, "a", "b");
     expect(await listen("b>a")).toEqual(ALL.filter((link) => link !== "a>b"));
     expect(network.dropped).toBeGreaterThan(before);
-    network.mend();
+    network.heal();
     expect(await listen("a>b")).toEqual(ALL);
   });
 
@@ -84,7 +84,7 @@ describe("a network of namespaces", needs("network namespaces"), () => {
       ["b", "c"],
     ]);
     expect(await listen("a>b")).toEqual(["a>b", "b>a", "b>c", "c>b"]);
-    network.mend();
+    network.heal();
   });
 
   test("loses a share of the packets", async () => {
@@ -92,7 +92,7 @@ describe("a network of namespaces", needs("network namespaces"), () => {
     await listen("c>b", 400);
     expect(heard.get("a>b")!.length).toBeGreaterThan(100);
     expect(heard.get("a>b")!.length).toBeLessThan(300);
-    network.mend();
+    network.heal();
   });
 
   test("delays packets to and from one host", async () => {

@@ -25,7 +25,7 @@ const ROOM_MESSAGES = 100;
 describe.each([
   { signal: "SIGTERM", end: "exit code 0" },
   { signal: "SIGKILL", end: "signal SIGKILL" },
-] as const)("after $signal of all three nodes at once", ({ signal, end }) => {
+] as const)("after $signal of all three nodes simultaneously", ({ signal, end }) => {
   const nodes = useNodes();
 
   it("everything acknowledged is there when they are started again, and they go on", async () => {

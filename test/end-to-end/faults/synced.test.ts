@@ -31,12 +31,12 @@ interface Seen {
 describe.each([
   {
     durability: "fsync",
-    says: "is synced on a majority before its answer",
+    says: "is synced on a majority before it is acknowledged",
     holds: ({ synced }: Seen) => expect(synced).toBe(WRITES),
   },
   {
     durability: "os",
-    says: "is answered without waiting for a sync",
+    says: "is acknowledged without waiting for a sync",
     // Allow for each node's background syncs, and for one ballot change per group.
     holds: ({ syncs, durationMs }: Seen) =>
       expect(syncs).toBeLessThanOrEqual(NODES * (durationMs / UPKEEP_MS + 1 + PARTITIONS + 1)),

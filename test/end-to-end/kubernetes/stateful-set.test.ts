@@ -73,7 +73,7 @@ afterAll(async () => {
 });
 
 describe("the StatefulSet", needs("network namespaces", "kubectl", "prometheus"), () => {
-  it("founds a cluster from nothing but the manifests", async () => {
+  it("bootstraps a cluster from the manifests alone", async () => {
     await timed("install", async () => {
       await cluster.namespace.runJob("covey-provision-secret");
       api.onScale = (replicas) => cluster.startUpTo(replicas);
@@ -148,7 +148,7 @@ describe("the StatefulSet", needs("network namespaces", "kubectl", "prometheus")
     });
   });
 
-  it.runIf(IS_LONG)("comes back when all pods were gone at once, each with a new address", async () => {
+  it.runIf(IS_LONG)("recovers when all pods are deleted together and return with new addresses", async () => {
     await timed("restart of all", async () => {
       await cluster.scale(0);
       await cluster.scale(3);

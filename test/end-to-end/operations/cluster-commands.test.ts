@@ -41,7 +41,7 @@ async function covey(
 
 const leading = (i: number): Promise<number> => metricOf(nodes().admin[i]!, "covey_partitions_leading");
 
-it("drains a node, which leads nothing, is not ready and still answers, until it is undrained", async () => {
+it("a drained node leads nothing and is not ready, but still serves requests, until it is undrained", async () => {
   await until("every node leads something", async () =>
     (await Promise.all([0, 1, 2].map(leading))).every((partitions) => partitions > 0),
   );

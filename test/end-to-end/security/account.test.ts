@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { LocalNodes } from "../../support/local-nodes.js";
 import { tableRequest } from "../../support/tables.js";
 
-it("uses the founder's region and account on every node, and warns a node that has others", async () => {
+it("uses the bootstrap node's region and account on every node, and warns a node configured differently", async () => {
   const nodes = await LocalNodes.start({
     count: 2,
     initialMembers: 1,

@@ -91,7 +91,7 @@ function clientOf(credentials: Credentials): CoveyClient {
   return client;
 }
 
-it("answers nothing but probes and metrics over HTTP without credentials", async () => {
+it("serves only probes and metrics over HTTP without credentials", async () => {
   const missing = /^40[03] .*MissingAuthenticationToken/s;
   expect(await send(nodes.http[0]!, { body: "{}" })).toMatch(missing);
   expect(await send(nodes.http[0]!, { body: "Action=ListUsers", type: FORM })).toMatch(missing);
@@ -114,7 +114,7 @@ it("answers nothing but probes and metrics over HTTP without credentials", async
   expect(await send(`${nodes.admin[0]}/metrics`)).toMatch(/^covey_auth_refused_total\{code="Missing/m);
 });
 
-it("answers no method of any .proto file without credentials", async () => {
+it("rejects every method of every .proto file without credentials", async () => {
   const folder = join(REPOSITORY, "proto");
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) =>
     name.endsWith(".proto"),
@@ -140,7 +140,7 @@ it("answers no method of any .proto file without credentials", async () => {
   }
 });
 
-it("accepts a new key at another node at once, from an SDK that has to correct its clock too", async () => {
+it("accepts a new key on another node immediately, even from an SDK that has to correct its clock", async () => {
   const credentials = await user("lister", "dynamodb:ListTables");
   for (const [systemClockOffset, attempts] of [
     [0, 1],

@@ -49,7 +49,7 @@ function residentMebibytes(): number {
 }
 
 it(
-  "all attacks at once cost a multiple of the bound, no ordinary request, and nothing afterwards",
+  "all attacks together use a bounded amount of memory, fail no ordinary request, and leak nothing",
   needs("linux"),
   async () => {
     const before = residentMebibytes();

@@ -8,7 +8,7 @@ export type RequestOutcome =
   /** The connection was refused. */
   | { readonly kind: "refused"; readonly why: string }
   /**
-   * The request definitely had no effect. `answer` holds the error details, such as the item that failed a condition.
+   * The request definitely had no effect. `response` holds the error details, such as the item that failed a condition.
    */
   | { readonly kind: "failed"; readonly why: string; readonly response: ApiResponse }
   | { readonly kind: "unknown"; readonly why: string };

@@ -117,11 +117,11 @@ describe("three nodes that expect three", () => {
   });
 });
 
-describe("a stranger", () => {
+describe("an outside node", () => {
   it("that belongs to another cluster is refused by name, and both go on", async () => {
     const cluster = await start();
     const before = await clusterIdsNow(cluster, [0, 1, 2]);
-    let flags = ["--name", "stranger"];
+    let flags = ["--name", "outsider"];
     const outsider = await prepareBeside(cluster, { count: 1, wrapper: () => withArguments(...flags) });
     await outsider.restart(0);
     const [own] = await clusterIdsNow(outsider, [0]);
@@ -136,7 +136,7 @@ describe("a stranger", () => {
     expect(await clusterIdsNow(outsider, [0])).toEqual([own]);
     expect(await clusterIdsNow(cluster, [0, 1, 2])).toEqual(before);
     expect(await membersOf(cluster, 0)).toEqual(NAMES);
-    expect(await membersOf(outsider, 0)).toEqual(["stranger"]);
+    expect(await membersOf(outsider, 0)).toEqual(["outsider"]);
   });
 
   it("whose name is taken says whose it is, and does not disturb its holder", async () => {
@@ -151,17 +151,17 @@ describe("a stranger", () => {
     expect(await membersOf(cluster, 0)).toEqual(NAMES);
   });
 
-  it("that means a cluster of another name is told so, and founds none", async () => {
+  it("that expects a different cluster name reports the mismatch and does not bootstrap a cluster", async () => {
     const cluster = await start();
     const seed = `127.0.0.1:${cluster.gossipPort(0)}`;
     const outsider = await prepareBeside(cluster, {
       count: 1,
-      wrapper: () => withArguments("--name", "stranger", "--seeds", seed, "--cluster-name", "other"),
+      wrapper: () => withArguments("--name", "outsider", "--seeds", seed, "--cluster-name", "other"),
     });
     outsider.launch(0);
     await untilWaitingFor(outsider, 0, 'the cluster has clusterName "covey", not "other"');
     expect(await clusterIdsNow(outsider, [0])).toEqual([]);
-    expect((await membersOf(cluster, 0)).filter((name) => name !== "stranger")).toEqual(NAMES);
+    expect((await membersOf(cluster, 0)).filter((name) => name !== "outsider")).toEqual(NAMES);
   });
 });
 

@@ -4,7 +4,7 @@
  * one is killed for good and another takes its place, and the cluster shrinks to 3 again. Clients try once, and leave a
  * node alone for a second that refuses them.
  *
- * `npm run test:long growth` runs it with more of everything, for figures: a load without pauses, more partitions and data.
+ * `npm run test:long growth` runs it with more of everything, for measurements: a load without pauses, more partitions and data.
  */
 import { rmSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";

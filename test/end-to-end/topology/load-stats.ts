@@ -17,7 +17,7 @@ const SLICE_MS = 500;
 const COLUMNS = [
   "step",
   "seconds",
-  "answers/s",
+  "responses/s",
   "worst half second",
   "p50 ms",
   "p99 ms",

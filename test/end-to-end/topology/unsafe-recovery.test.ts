@@ -138,7 +138,7 @@ async function areEqual(nodes: LocalNodes): Promise<boolean> {
 async function untilRefused(endpoint: string): Promise<void> {
   const client = sdkClient(endpoint, { maxAttempts: 1 });
   const item = { id: { S: "refused" } };
-  await until("the answer says what is missing", async () => {
+  await until("the response says what is missing", async () => {
     const response = await client.send(new PutItemCommand({ TableName: TABLE, Item: item })).then(
       () => undefined,
       (error: ServiceException) => error,

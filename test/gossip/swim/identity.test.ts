@@ -51,7 +51,7 @@ const otherLife = {
   asked: { port: 9, host: "127.0.0.1" },
 } as const;
 
-test("an earlier life elsewhere that answers this one is still there: this one is a copy and yields", () => {
+test("a node yields as a copy when an earlier run of it at another address still replies", () => {
   const identity = new Identity(own);
   const replies = claimOf(recordOf(1, { bootCount: 2, incarnation: own.incarnation + 1, port: 9 }));
   expect(identity.evaluateClaim(replies, unasked, true)).toBe("askTeller");
@@ -68,7 +68,7 @@ test("an earlier life elsewhere that has not heard of this one is asked, if a me
   expect(identity.defend(before)).toEqual({ kind: "content" });
 });
 
-test("the same life somewhere else: whoever hears of the other one's later record yields once that one answers", () => {
+test("when the same run exists at two addresses, the node that sees the other's newer record yields once the other replies", () => {
   const identity = new Identity(own);
   for (const ahead of [0, 5]) {
     const later = claimOf(recordOf(1, { bootCount: 3, incarnation: own.incarnation + ahead, port: 9 }));

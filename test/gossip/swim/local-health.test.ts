@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { LocalHealth } from "../../../gossip/swim/local-health.js";
 
-test("missing nacks make a node distrust itself, answered probes make it trust itself again", () => {
+test("missing nacks lower a node's local health, and acknowledged probes restore it", () => {
   const health = new LocalHealth(8);
   health.probeFailed(3, 1);
   expect(health.score).toBe(2);
@@ -10,7 +10,7 @@ test("missing nacks make a node distrust itself, answered probes make it trust i
   expect(health.score).toBe(1);
 });
 
-test("a failed probe whose relays all answered says nothing about this node", () => {
+test("a failed probe does not affect local health if all its relays replied", () => {
   const health = new LocalHealth(8);
   health.probeFailed(3, 3);
   expect(health.score).toBe(0);

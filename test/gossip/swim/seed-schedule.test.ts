@@ -17,7 +17,7 @@ test.each(["host", "host:", ":1", "host:0", "host:65536", "::1:7946", "a b:1", "
   },
 );
 
-test("seeds are tried ever less often until one answers, then only now and then", () => {
+test("seeds are retried with backoff until one replies, and only occasionally after that", () => {
   const schedule = new SeedSchedule({ next: () => 0.5 });
   const delays = Array.from({ length: 7 }, () => schedule.nextDelayMs(false));
   expect(delays).toEqual([500, 1_000, 2_000, 4_000, 8_000, 10_000, 10_000]);

@@ -15,7 +15,7 @@ describe("suspicionTimeoutMs", () => {
     expect(Math.floor(ms)).toBe(expected);
   });
 
-  test("is the shortest at once when nobody can confirm", () => {
+  test("starts at the minimum when no other member can confirm", () => {
     expect(suspicionTimeoutMs({ minMs: 1, maxMs: 9, confirmations: 0, confirmationsNeeded: 0 })).toBe(1);
   });
 

@@ -142,21 +142,21 @@ describe("a node with a fenced store", () => {
 });
 
 describe("a ping", () => {
-  test("is answered to where it came from", () => {
+  test("is acknowledged to the address that it came from", () => {
     const effects = hear(swimOf(), PEER, { kind: "ping", sequence: 7, target: SELF.nodeId });
     expect(sent(effects, "ack")).toMatchObject([{ to: PEER.port, packet: { message: { sequence: 7 } } }]);
   });
 
-  test("for another node that had this address before stays unanswered", () => {
+  test("for a node that previously had this address gets no reply", () => {
     expect(hear(swimOf(), PEER, { kind: "ping", sequence: 7, target: "someone-else" })).toEqual([]);
   });
 
-  test("over a stream is answered over the stream", () => {
+  test("over a stream gets its reply over that stream", () => {
     const bytes = packetFrom(PEER, { kind: "ping", sequence: 7, target: SELF.nodeId });
     expect(swimOf().receive(bytes, source(PEER, "stream"), 0)).toMatchObject([{ kind: "reply" }]);
   });
 
-  test("that brings a suspicion of this node is answered with the refutation", () => {
+  test("that carries a suspicion of this node gets the refutation in its reply", () => {
     const swim = swimOf();
     const accusation = claimOf(SELF, { state: "suspect", accusers: [PEER.nodeId] });
     const ping = { kind: "ping", sequence: 7, target: SELF.nodeId } as const;
@@ -169,7 +169,7 @@ describe("a ping", () => {
   });
 });
 
-describe("a member that does not answer", () => {
+describe("a member that does not reply", () => {
   test("is pinged, then sought by relays and TCP, then suspected, then dead", () => {
     const swim = swimOf();
     meet(swim, PEER, recordOf(3), recordOf(4), recordOf(5));
@@ -191,7 +191,7 @@ describe("a member that does not answer", () => {
     );
   });
 
-  test("stays alive when a relay reports its answer", () => {
+  test("stays alive when a relay reports its ack", () => {
     const swim = swimOf();
     meet(swim, PEER, recordOf(3));
     let effects: SwimEffect[] = [];
@@ -259,7 +259,7 @@ describe("suspicion", () => {
 });
 
 describe("a request to ping in another's place", () => {
-  test("is carried out, and its answer passed on under the asker's number", () => {
+  test("is carried out, and the ack is relayed with the requester's sequence number", () => {
     const swim = swimOf();
     meet(swim, PEER, recordOf(3));
     const request = { kind: "pingRequest", sequence: 99, target: PEER.nodeId } as const;
@@ -279,10 +279,10 @@ describe("a request to ping in another's place", () => {
     ]);
   });
 
-  test("cannot aim this node at a stranger", () => {
+  test("cannot make this node ping a non-member", () => {
     const swim = swimOf();
     meet(swim, PEER);
-    const effects = hear(swim, PEER, { kind: "pingRequest", sequence: 1, target: "stranger" });
+    const effects = hear(swim, PEER, { kind: "pingRequest", sequence: 1, target: "outsider" });
     expect(packets(effects).map(({ packet }) => packet.message.kind)).toEqual(["nack"]);
   });
 });
@@ -300,7 +300,7 @@ describe("clusters and names", () => {
     expect(hear(swim, blue, { kind: "gossip" })).toEqual([]);
   });
 
-  test("a refusal from a foreign cluster is reported and never answered", () => {
+  test("a refusal from a foreign cluster is reported and gets no reply", () => {
     const refusal = { kind: "refusal", reason: "foreignCluster", holder: blue } as const;
     const effects = hear(swimOf(red), blue, refusal);
     expect(events(effects)).toMatchObject([{ kind: "foreignCluster", clusterId: "blue" }]);
@@ -334,7 +334,7 @@ describe("clusters and names", () => {
     expect(swim.members()).toHaveLength(1);
   });
 
-  test("a node that its cluster knows yields to another process under its id only when that one answers", () => {
+  test("a known member yields to another process with the same id only when that process replies", () => {
     const twin = recordOf(1, { incarnation: 50, port: 9 });
     const swim = swimOf();
     swim.receive(packetFrom(PEER, { kind: "syncReply" }, [claimOf(PEER)]), responseOf(PEER, "seed"), 0);
@@ -418,7 +418,7 @@ describe("a full exchange of state", () => {
   });
 });
 
-test("a node that leaves says so, answers on, and is not talked out of it", () => {
+test("a leaving node announces it, keeps replying, and does not refute its own departure", () => {
   const swim = swimOf();
   meet(swim, PEER);
   const effects = swim.leave(0);

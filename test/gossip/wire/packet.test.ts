@@ -120,7 +120,7 @@ test("fields that a later version appends to a record are kept and passed on", (
   expect(Buffer.from(decoded.packet.claims[0]!.recordBytes)).toEqual(extended);
 });
 
-describe("bytes from strangers", () => {
+describe("untrusted bytes", () => {
   test("garbage is refused, never thrown on", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 2_000 }), (bytes) => {

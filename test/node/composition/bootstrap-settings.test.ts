@@ -9,7 +9,7 @@ function configOf(flags: ConfigSources["flags"]) {
   return resolveConfig({ flags: { dataDirectory: "data", name: "n", ...flags }, environment: {} }).config;
 }
 
-it("warns of a founding setting that the cluster does not follow, but not of a default", () => {
+it("warns about a bootstrap setting that differs from the cluster's, unless it is a default", () => {
   expect(ignoredSettings(configOf({}), topology)).toEqual([]);
   expect(ignoredSettings(configOf({ partitions: "16", replicationFactor: "3" }), topology)).toEqual([]);
   expect(ignoredSettings(configOf({ partitions: "64", replicationFactor: "5" }), topology)).toEqual([
@@ -18,7 +18,7 @@ it("warns of a founding setting that the cluster does not follow, but not of a d
   ]);
 });
 
-it("treats the region and account id as founding settings", () => {
+it("treats the region and account id as bootstrap settings", () => {
   const arnScope = { region: "eu-west-1", accountId: "123456789012" };
   const warningsOf = (flags: ConfigSources["flags"]) =>
     ignoredSettings(configOf(flags), { ...topology, arnScope });

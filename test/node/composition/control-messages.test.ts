@@ -99,8 +99,8 @@ it("are read only up to 1 MiB when they come from outside the cluster", () => {
     },
     { topology: (from, bytes) => void read.push(`${from} ${bytes.length}`) },
   );
-  for (const from of ["member", "stranger"])
+  for (const from of ["member", "outsider"])
     for (const length of [2 ** 20, 2 ** 20 + 1])
       messages.receive(from, control("topology", "x".repeat(length)));
-  expect(read).toEqual(["member 1048576", "member 1048577", "stranger 1048576"]);
+  expect(read).toEqual(["member 1048576", "member 1048577", "outsider 1048576"]);
 });

@@ -197,7 +197,7 @@ describe("what is wrong is said in one line", () => {
     expect(() => resolve(flags)).toThrow(message);
   });
 
-  it("several at once, each with where it came from", () => {
+  it("several errors together, each with its source", () => {
     const path = file({ zone: "", logLevel: 3 });
     expect(() => resolve({ grpcPort: "-1" }, { COVEY_EXPECT: "many" }, path)).toThrow(
       /^zone = "" \(from .*covey\.json\) must be .*; expect = "many" \(from COVEY_EXPECT\) .*; grpcPort = -1 \(from --grpc-port\) .*; logLevel = 3 \(from .*covey\.json\) must be "trace" or/,

@@ -4,7 +4,7 @@ import type { Execution } from "./fake-database.js";
 import { nodeView, startFixture, type Fixture } from "./grpc-fixture.js";
 
 export interface DatabaseFixture extends Fixture {
-  /** The default implementation of `database.answer`. */
+  /** The default implementation of `database.respond`. */
   readonly execute: (execution: Execution) => Promise<unknown>;
 }
 

@@ -135,7 +135,7 @@ describe("covey.v1.Database", () => {
     });
   });
 
-  it("turns the answer into a typed response", async () => {
+  it("converts the result to a typed response", async () => {
     fixture.database.respond = () => ({
       Items: [{ id: { S: "x" }, list: { L: [{ NULL: true }, { BOOL: false }] } }],
       Count: 1,
@@ -212,7 +212,7 @@ describe("covey.v1.Database", () => {
     await expect(call).rejects.toMatchObject({ code: status.UNKNOWN });
   });
 
-  it("answers our own mistakes without their details", async () => {
+  it("reports internal errors without their details", async () => {
     fixture.database.respond = () => {
       throw new TypeError("secret");
     };
@@ -223,7 +223,7 @@ describe("covey.v1.Database", () => {
     });
   });
 
-  it("answers an enum value that it does not know as the caller's mistake", async () => {
+  it("reports an unknown enum value as the caller's error", async () => {
     const call = callUnary(fixture.client, databaseMethods.PutItem, {
       tableName: "t",
       returnValues: 99 as covey.v1.ReturnValue,
@@ -232,7 +232,7 @@ describe("covey.v1.Database", () => {
     expect(fixture.database.executions).toEqual([]);
   });
 
-  it("answers an operation that the database does not have as unimplemented", async () => {
+  it("reports an operation that the database lacks as unimplemented", async () => {
     await fixture.stop();
     fixture = await startFixture({ operations: ["PutItem"] });
     const call = callUnary(fixture.client, databaseMethods.TransactGetItems, {});

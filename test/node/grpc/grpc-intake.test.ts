@@ -121,7 +121,7 @@ it("a pipeline whose messages arrive in time goes on, wherever their bytes are c
   expect(await ended).toBe(RESOURCE_EXHAUSTED);
 });
 
-it("an answer that is not taken in time is given up", async () => {
+it("drops a response that the client does not read in time", async () => {
   fixture = await startFixture({ intake: { sendTimeoutMs: 100 } });
   fixture.database.respond = () => ({ Item: { text: { S: "x".repeat(8 * 1024 * 1024) } } });
   const { stream } = open("/covey.v1.Database/GetItem");

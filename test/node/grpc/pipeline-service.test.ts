@@ -17,7 +17,7 @@ describe("Database.Pipeline", () => {
     ...more,
   });
 
-  it("answers the calls of a frame that are ready together in one frame", async () => {
+  it("sends the responses that are ready together in one frame", async () => {
     fixture = await startFixture();
     fixture.cluster.epoch = 7;
     fixture.database.respond = ({ input }) => ({ Item: input["Key"] });
@@ -108,7 +108,7 @@ describe("Database.Pipeline", () => {
     expect(replies.get(7)!.body!.length).toBeGreaterThan(0);
   });
 
-  it("refuses at once what is beyond the calls that may be in flight", async () => {
+  it("immediately rejects calls beyond the in-flight limit", async () => {
     fixture = await startFixture({ callsInFlightMax: 2 });
     let release = () => {};
     const held = new Promise<void>((resolve) => (release = resolve));
@@ -183,7 +183,7 @@ describe("Database.Pipeline", () => {
     stream.end();
   });
 
-  it("ends the stream when the client has ended and everything is answered", async () => {
+  it("ends the stream once the client has ended it and every call has a response", async () => {
     fixture = await startFixture();
     const stream = openPipeline(fixture.client);
     const frames = collectFrames(stream, 1);
@@ -194,7 +194,7 @@ describe("Database.Pipeline", () => {
     await ended;
   });
 
-  it("answers what is in flight, refuses what comes later, and ends when the server stops", async () => {
+  it("finishes calls in flight, rejects later ones, and ends the stream when the server stops", async () => {
     fixture = await startFixture();
     let release = () => {};
     const held = new Promise<void>((resolve) => (release = resolve));

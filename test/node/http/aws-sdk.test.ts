@@ -22,7 +22,7 @@ afterEach(async () => {
 
 const get = new GetItemCommand({ TableName: "chat", Key: { chat_id: { S: "1" } } });
 
-it("a stock SDK reads an answer and its request id", async () => {
+it("a stock SDK reads a response and its request id", async () => {
   endpoint.database.respond = () => ({ Item: { text: { S: "naïve ☃" } } });
   const response = await client.send(get);
   expect(response.Item).toEqual({ text: { S: "naïve ☃" } });

@@ -70,7 +70,7 @@ describe.each(WAYS)("by %s", (way) => {
       await strict.stop();
     });
 
-    it("more connections than allowed are closed at once and counted", async () => {
+    it("connections beyond the limit are closed immediately and counted", async () => {
       const strict = await new Endpoint({ way, limits: { httpConnectionsMax: 1 } }).start();
       const first = connect(strict.port, "127.0.0.1");
       await once(first, "connect");
@@ -81,7 +81,7 @@ describe.each(WAYS)("by %s", (way) => {
       await strict.stop();
     });
 
-    it("more requests in flight than allowed are throttled at once", async () => {
+    it("requests beyond the in-flight limit are throttled immediately", async () => {
       const strict = await new Endpoint({ way, limits: { requestsInFlightMax: 1 } }).start();
       let finish: () => void = () => undefined;
       const held = new Promise<void>((resolve) => {
@@ -134,7 +134,7 @@ describe.each(WAYS)("by %s", (way) => {
       expect(endpoint.memory.unpacked.bytes).toBe(0);
     });
 
-    it("a client that does not take an answer in time is cut off, and the answer is no longer held", async () => {
+    it("a client that does not read a response in time is disconnected, and the response is released", async () => {
       const strict = await new Endpoint({ way, limits: { httpSendTimeoutMs: 100 } }).start();
       strict.database.respond = () => ({ text: "x".repeat(16 * 1024 * 1024) });
       const socket = connect(strict.port, "127.0.0.1");
@@ -148,7 +148,7 @@ describe.each(WAYS)("by %s", (way) => {
       await strict.stop();
     });
 
-    it("a read whose answer finds no room is throttled, and a write's answer always leaves", async () => {
+    it("a read is throttled when there is no memory for its response, but a write's response is always sent", async () => {
       const strict = await new Endpoint({ way, memoryBytesMax: 160_000 }).start();
       strict.database.respond = () => ({ text: "x".repeat(30_000) });
       const throttled = "com.amazon.coral.availability#ThrottlingException";
@@ -171,7 +171,7 @@ describe.each(WAYS)("by %s", (way) => {
       expect(endpoint.database.calls).toEqual([]);
     });
 
-    it("a client that goes away before its answer harms nobody", async () => {
+    it("a client that disconnects before its response does not affect others", async () => {
       let finish: () => void = () => undefined;
       const asked = new Promise<void>((resolve) => {
         endpoint.database.respond = () => {

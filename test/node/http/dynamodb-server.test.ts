@@ -31,7 +31,7 @@ describe.each(WAYS)("by %s", (way) => {
       expect(call!.context.deadlineMs).toBeGreaterThanOrEqual(before + LIMITS.requestTimeoutMs);
     });
 
-    it("is answered with the database's bytes, their CRC32 and a request id of its own", async () => {
+    it("gets the database's bytes, their CRC32 and a unique request id", async () => {
       endpoint.database.respond = () => ({ Item: { text: { S: "naïve ☃ 😀" } } });
       const replies = [await endpoint.call("GetItem", {}), await endpoint.call("GetItem", {})];
       for (const reply of replies) {
@@ -44,7 +44,7 @@ describe.each(WAYS)("by %s", (way) => {
       expect(replies[0]!.headers["x-amzn-requestid"]).not.toBe(replies[1]!.headers["x-amzn-requestid"]);
     });
 
-    it("is answered with the server's name and the time, also when it is refused", async () => {
+    it("gets the server's name and the time, even when it is rejected", async () => {
       for (const operation of ["GetItem", "Nothing"]) {
         const beforeMs = Math.floor(Date.now() / 1_000) * 1_000;
         const { headers } = await endpoint.call(operation, {});
@@ -55,7 +55,7 @@ describe.each(WAYS)("by %s", (way) => {
       }
     });
 
-    it("is answered without a body when it changed tags (as of mid-2026)", async () => {
+    it("gets a response without a body when it changed tags (as of mid-2026)", async () => {
       for (const operation of ["TagResource", "UntagResource"]) {
         const reply = await endpoint.call(operation, {});
         expect(reply.status).toBe(200);
@@ -76,7 +76,7 @@ describe.each(WAYS)("by %s", (way) => {
       ["application/x-amz-json-1.1", "application/x-amz-json-1.1"],
       ["application/json", "application/json"],
       ["Application/X-Amz-Json-1.0; charset=utf-8", "application/x-amz-json-1.0"],
-    ])("of type %s is answered with type %s", async (asked, responded) => {
+    ])("of type %s gets a response of type %s", async (asked, responded) => {
       const reply = await endpoint.call("GetItem", {}, { "content-type": asked });
       expect(reply.status).toBe(200);
       expect(reply.headers["content-type"]).toBe(responded);
@@ -104,7 +104,7 @@ describe.each(WAYS)("by %s", (way) => {
       ["gzip", gunzipSync],
       ["deflate", inflateSync],
     ])(
-      "packs a long answer by %s when the client takes it, with the CRC32 of what is sent",
+      "compresses a long response with %s if the client accepts it, with the CRC32 of the bytes sent",
       async (coding, unpack) => {
         endpoint.database.respond = () => long;
         const reply = await endpoint.call("GetItem", {}, { "accept-encoding": coding });
@@ -124,14 +124,14 @@ describe.each(WAYS)("by %s", (way) => {
       expect(reply.headers["content-encoding"]).toBe("gzip");
     });
 
-    it.each(["identity", "gzip;q=0", "br"])("leaves a long answer as it is for %s", async (accepted) => {
+    it.each(["identity", "gzip;q=0", "br"])("does not compress a long response for %s", async (accepted) => {
       endpoint.database.respond = () => long;
       const reply = await endpoint.call("GetItem", {}, { "accept-encoding": accepted });
       expect(reply.headers["content-encoding"]).toBeUndefined();
       expect(JSON.parse(reply.text)).toEqual(long);
     });
 
-    it("leaves a short answer as it is", async () => {
+    it("does not compress a short response", async () => {
       const reply = await endpoint.call("GetItem", {}, { "accept-encoding": "gzip" });
       expect(reply.headers["content-encoding"]).toBeUndefined();
     });
@@ -168,7 +168,7 @@ describe.each(WAYS)("by %s", (way) => {
       ["plain text", "deflate", "{}"],
       ["nothing", "deflate", ""],
       ["plain text", "br", "{}"],
-    ])("answers %s that claims to be %s with status 500 (as of mid-2026)", async (_, coding, body) => {
+    ])("responds with status 500 to %s that claims to be %s (as of mid-2026)", async (_, coding, body) => {
       const headers = { ...signedRequest("PutItem"), "content-encoding": coding };
       const reply = await endpoint.send({ headers, body });
       expectError(reply, 500, "com.amazonaws.dynamodb.v20120810#InternalServerError", coding);
@@ -190,7 +190,7 @@ describe.each(WAYS)("by %s", (way) => {
       expect(JSON.parse(reply.text)).toEqual(["127.0.0.1:8000", "127.0.0.1:8001"]);
     });
 
-    it("pages of an allowed origin may ask, and read the answers", async () => {
+    it("pages from an allowed origin may send requests and read the responses", async () => {
       const headers = {
         origin: "https://app.example",
         "access-control-request-headers": "x-amz-target, authorization",

@@ -1,5 +1,5 @@
 /**
- * Whatever arrives at the DynamoDB endpoint, it answers, and never with a failure of its own: the real handler and the real
+ * Whatever arrives at the DynamoDB endpoint, it responds, and never with an internal error: the real handler and the real
  * operations over a store in memory. Requests are valid ones that were mutated (members dropped, renamed, replaced by
  * other types and by extreme values), bodies that are no requests, and heads that no SDK sends.
  * `npm run test:long fuzz` runs it for longer.
@@ -79,7 +79,7 @@ describe("fuzzing the DynamoDB endpoint", () => {
   const isAlive = async (): Promise<void> =>
     expect((await endpoint.send({ method: "GET" })).status).toBe(200);
 
-  it("answers every request, and none as a failure of its own", async () => {
+  it("responds to every request, and never with an internal error", async () => {
     const responded = { ok: 0, refused: 0 };
     let sent = 0;
     await fc.assert(
@@ -167,7 +167,7 @@ async function send(endpoint: Endpoint, one: Request): Promise<Reply> {
   };
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error("no answer")), RESPONSE_TIMEOUT_MS);
+    timer = setTimeout(() => reject(new Error("no response")), RESPONSE_TIMEOUT_MS);
   });
   const bytes = one.gzip === "cut" ? packed.subarray(0, packed.length - 5) : packed;
   const { method, path, way } = one;

@@ -43,7 +43,7 @@ describe("an SDK's attempt at a write", () => {
   it.each([
     ["is still under way", undefined],
     ["may have taken effect", new CoveyError("InternalServerError", "lost", { outcome: "unknown" })],
-    ["was answered", new CoveyError("ConditionalCheckFailedException", "no")],
+    ["got a response", new CoveyError("ConditionalCheckFailedException", "no")],
   ])("is a retry when the one before %s", (_, error) => {
     const attempts = new SdkAttempts();
     const first = begin(attempts, "attempt=1");

@@ -30,7 +30,7 @@ async function settle(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));
 }
 
-it("lets as many pages be read at once as fit, and the others in their order", async () => {
+it("reads as many pages concurrently as fit, and queues the others in order", async () => {
   const operations = ["Query", "Scan", "Query", "Scan"];
   const responses = operations.map((operation) => reads.execute(operation, {}, {}));
   expect(begun.map(({ operation }) => operation)).toEqual(["Query", "Scan"]);

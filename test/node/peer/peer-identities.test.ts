@@ -125,7 +125,7 @@ describe("nodes without a cluster", () => {
   });
 });
 
-describe("a stranger", () => {
+describe("an unknown peer", () => {
   /** Opens a raw stream, sends `frames`, and returns the goodbye. */
   async function goodbyeTo(target: PeerNode, frames: readonly Buffer[]): Promise<Goodbye | undefined> {
     const client = new Client(target.address, credentials.createInsecure());

@@ -89,7 +89,7 @@ describe("a link", () => {
     b.transport.send("nobody", CATCH_UP);
   });
 
-  it("is one link when both ends start, restart and dial at once", async () => {
+  it("is not duplicated when both ends start, restart and dial simultaneously", async () => {
     const nodes = await Promise.all(["d", "b", "a", "c"].map((name) => peers.node(name)));
     for (const one of nodes) one.setPeers(nodes);
     for (const one of nodes)
@@ -178,7 +178,7 @@ describe("a link that breaks", () => {
     await until(() => a.received.length === 1);
   });
 
-  it("is dialled at once when gossip sees the peer again, however long the pause", async () => {
+  it("is redialed immediately when gossip sees the peer again, however long the backoff", async () => {
     const [a, b] = [
       await peers.node("a", { limits: { backoffMinMs: 3_600_000, backoffMaxMs: 3_600_000 } }),
       await peers.node("b"),

@@ -168,7 +168,7 @@ describe("questions about stores", () => {
     return () => questions.ask({ nodeId: "b", storeId: "store-of-b", address });
   }
 
-  it("are answered only while the asker's authority is trusted", async () => {
+  it("get a reply only while the requester's certificate authority is trusted", async () => {
     const [ofA, ofB] = [ours(), ours()];
     const ask = asker(await serve(certificatesOf("b", ofB)), certificatesOf("a", ofA));
     await expect.poll(ask).toMatchObject({ own });

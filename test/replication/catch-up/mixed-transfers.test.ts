@@ -83,7 +83,7 @@ test("a transfer whose disk stalls is not continued from another snapshot", asyn
   await expectOneSnapshot(before);
 });
 
-test("a late answer to a request for entries does not end a transfer", async () => {
+test("a late reply to a request for entries does not end a transfer", async () => {
   const before = rowsOf(n1);
   const { to: source } = await stallFirstChunk();
   const { header } = replica().consensus;
@@ -114,7 +114,7 @@ test("a repeated chunk does not make its receiver ask twice for each of the rest
   expect(asked).toEqual([...new Set(asked)]);
 });
 
-test("a repeated last chunk is no answer to a request for entries", async () => {
+test("a duplicate last chunk is not mistaken for the reply to a request for entries", async () => {
   const { from, message } = await next(isLastChunk);
   await expectOneSnapshot();
   const { catchUp, consensus } = replica();

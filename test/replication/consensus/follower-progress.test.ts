@@ -30,7 +30,7 @@ describe("a follower's progress", () => {
     follower = new FollowerProgress(1, 0);
   });
 
-  it("streams what is appended without waiting for answers", () => {
+  it("streams appended entries without waiting for replies", () => {
     expect(sent()).toEqual([[0, 1]]);
     append(1);
     expect(sent()).toEqual([[1, 2]]);
@@ -39,7 +39,7 @@ describe("a follower's progress", () => {
     expect(sent()).toEqual([]);
   });
 
-  it("cuts what it sends into messages, and stops at the window until answers come", () => {
+  it("splits entries into messages, and waits for replies when the window is full", () => {
     append(29);
     const first = sent();
     expect(first).toEqual([
@@ -123,7 +123,7 @@ describe("a follower's progress", () => {
     expect(sent()).toEqual([[4, 5]]);
   });
 
-  it("sends again what nobody answers, and not before its time", () => {
+  it("resends unacknowledged entries after the timeout, and not before", () => {
     sent(100);
     follower.tick(100 + RESEND_MS - 1, RESEND_MS);
     expect(sent(499)).toEqual([]);
@@ -135,7 +135,7 @@ describe("a follower's progress", () => {
     expect(sent(900)).toEqual([[0, 1]]);
   });
 
-  it("does not send again while answers keep coming", () => {
+  it("does not resend while replies keep arriving", () => {
     append(4);
     sent(0);
     for (const index of [1, 2, 3, 4]) {

@@ -26,19 +26,19 @@ function outcomeOf(replies: string, configuration = THREE): QuorumReadOutcome["k
 }
 
 describe("a quorum read (R8)", () => {
-  it("is answered by a majority with nothing above what it has applied", () => {
+  it("completes when a majority has no entries beyond those it has applied", () => {
     expect(outcomeOf("a7/7")).toBe("open");
     expect(outcomeOf("a7/7 b7/7")).toBe("a");
     expect(outcomeOf("b0/0 c0/0")).toBe("b");
   });
 
-  it("takes the answer of whoever has applied most: what is applied is committed", () => {
+  it("uses the reply of the replica that has applied the most, because applied entries are committed", () => {
     expect(outcomeOf("a6/7 b7/7")).toBe("b");
     expect(outcomeOf("a6/6 b7/7")).toBe("b");
     expect(outcomeOf("a6/7 b6/7 c7/7")).toBe("c");
   });
 
-  it("does not answer from below an entry that may be committed", () => {
+  it("does not return a result older than an entry that may be committed", () => {
     // Entry 7 may have been acknowledged, with a and c as its majority and only c knowing it.
     expect(outcomeOf("a6/7 b6/6")).toBe("open");
     expect(outcomeOf("a6/7 b6/7")).toBe("open");
@@ -116,7 +116,7 @@ class Scene {
 }
 
 describe("a strong read whose leader is frozen", () => {
-  it("is answered by the other replicas, through a replica or any other node, and nobody takes the ballot for it", async () => {
+  it("is served by the other replicas, through any node, without a ballot change", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [leader, replica, , outsider] = scene.nodes;
     leader.clock.pauseUntil(scene.world.nowMs + 60_000);
@@ -153,7 +153,7 @@ describe("a strong read whose leader is frozen", () => {
     expect(replica.driver.quorumReads.replied).toBe(0);
   });
 
-  it("is answered once, whoever is first, and is not asked of a quorum while the leader answers", async () => {
+  it("completes once with the first result, and does not go to a quorum while the leader replies", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [, replica] = scene.nodes;
     for (let i = 0; i < 5; i++) expect((await scene.read(replica)).value).toBe(1);
@@ -161,7 +161,7 @@ describe("a strong read whose leader is frozen", () => {
     expect(replica.driver.quorumReads).toEqual({ begun: 0, replied: 0, pending: 0 });
   });
 
-  it("counts only answers under its own epoch and to its own question", async () => {
+  it("counts only replies that match its epoch and request id", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [leader, replica] = scene.nodes;
     leader.clock.pauseUntil(scene.world.nowMs + 60_000);
@@ -184,8 +184,8 @@ describe("a strong read whose leader is frozen", () => {
   });
 });
 
-describe("strong reads whose answers are more than the links carry", () => {
-  it("are not asked of a quorum at once while their leader answers others", async () => {
+describe("strong reads whose replies exceed the links' bandwidth", () => {
+  it("do not go to a quorum immediately while their leader is replying to other reads", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [, replica] = scene.nodes;
     let lost = false;
@@ -217,7 +217,7 @@ describe("strong reads whose answers are more than the links carry", () => {
     expect((await scene.read(replica)).value).toBe(2);
   });
 
-  it("get no quorum's answers on top", async () => {
+  it("do not cause additional replies from a quorum", async () => {
     const scene = await new Scene({ quorumReadAfterMs: 100 }).start();
     const [leader, replica] = scene.nodes;
     leader.clock.pauseUntil(scene.world.nowMs + 60_000);

@@ -92,7 +92,7 @@ describe("a tally", () => {
     expect(tally.outcome).toBe("lost");
   });
 
-  it("counts a voter once, by its first answer, and nobody else", () => {
+  it("counts only the first reply of each voter, and ignores non-voters", () => {
     const tally = new Tally(stable("a", "b", "c"));
     tally.add("a", true);
     tally.add("a", true);

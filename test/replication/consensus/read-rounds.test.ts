@@ -47,7 +47,7 @@ describe("read rounds", () => {
     expect(ids(rounds.takeReady(1, 8))).toEqual([]);
   });
 
-  it("are sent again when nobody answers in time, and not before", () => {
+  it("are resent when no reply arrives in time, and not before", () => {
     const rounds = new ReadRounds();
     rounds.request({ id: 1, index: 0 });
     rounds.seal(100);

@@ -31,7 +31,7 @@ describe("accepting in order (R4)", () => {
     return envelope.message;
   };
 
-  it("is answered only when the entries are durable", () => {
+  it("acknowledges entries only once they are durable", () => {
     const group = new ReplicaGroup(THREE);
     accept(group, "9open 9x", { previousIndex: 0, previousRound: 0 });
     expect(group.inFlight).toEqual([]);

@@ -107,7 +107,7 @@ describe("a replica without its data (R16)", () => {
     expect(() => group.replica("a").installed(0, BALLOT_NONE)).toThrow("older");
   });
 
-  it("writes nothing and answers nothing of what it had in hand", () => {
+  it("discards its pending writes, commits and replies", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.propose("a", "x");

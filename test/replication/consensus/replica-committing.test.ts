@@ -18,7 +18,7 @@ describe("sending to followers", () => {
     expect(group.applied("a")).toBe("1open 1x");
   });
 
-  it("a lost answer is asked for again", () => {
+  it("retries when a reply is lost", () => {
     const group = acceptedByFollowers();
     group.drop();
     group.advance(400);
@@ -69,7 +69,7 @@ describe("sending to followers", () => {
     expect(group.log("c")).toContain("1x19 1last");
   });
 
-  it("a link that comes up anew is used at once", () => {
+  it("uses a reconnected link immediately", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.isolate("c");

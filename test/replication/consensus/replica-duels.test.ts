@@ -45,7 +45,7 @@ describe("a duel (R12)", () => {
     expect(group.replica("a").isOpen).toBe(true);
   });
 
-  it("of two candidates at once ends with at most one leader that is open", () => {
+  it("between two simultaneous candidates ends with at most one open leader", () => {
     const group = new ReplicaGroup(THREE);
     for (const nodeId of ["a", "b"])
       group.at(nodeId, (replica) => replica.campaign(0, { skipPreVote: true }));

@@ -18,7 +18,7 @@ describe("a promise (R1)", () => {
     expect(group.inFlight.filter(is("prepare"))).toHaveLength(2);
   });
 
-  it("is not answered before it is durable", () => {
+  it("is not sent before it is durable", () => {
     const group = new ReplicaGroup(THREE);
     group.at("a", (replica) => replica.campaign(0, { skipPreVote: true }));
     group.persist("a");
@@ -75,7 +75,7 @@ describe("a promise (R1)", () => {
     expect(replica.isLeading).toBe(false);
   });
 
-  it("is refused at once, with the ballot that beat it, when a higher one was made", () => {
+  it("is refused immediately, citing the higher ballot, if a higher one was already promised", () => {
     const group = new ReplicaGroup(THREE, { disks: { b: diskOf("5open") } });
     group.at("a", (replica) => replica.campaign(0, { skipPreVote: true }));
     group.persist("a");
@@ -110,7 +110,7 @@ describe("a promise (R1)", () => {
     expect(group.replica("b").promised.round).toBe(1);
   });
 
-  it("made twice to the same candidate is answered twice", () => {
+  it("is sent again when the same candidate asks again", () => {
     const group = new ReplicaGroup(THREE);
     group.at("a", (replica) => replica.campaign(0, { skipPreVote: true }));
     group.persist("a");

@@ -57,7 +57,7 @@ describe("a strong read (R7)", () => {
     expect(group.member("a").readsReady).toEqual([1]);
   });
 
-  it("is not confirmed by answers to an earlier ballot's rounds", () => {
+  it("is not confirmed by replies to an earlier ballot's rounds", () => {
     const group = new ReplicaGroup(THREE);
     group.elect("a");
     group.at("a", (replica) => replica.requestRead(1, 0));

@@ -55,7 +55,7 @@ describe("a commit notice", () => {
     expect(sent).toEqual([["b", notice(0)]]);
   });
 
-  it("of the system group leaves at once", () => {
+  it("for the system group is sent immediately", () => {
     notices.send("a", notice(SYSTEM));
     expect(sent).toEqual([["a", notice(SYSTEM)]]);
   });

@@ -237,7 +237,7 @@ describe("how much log there is", () => {
     expect(scene.log.bytes).toBe(rows.reduce((bytes, { value }) => bytes + value.length, 0));
   });
 
-  it("does not grow with more writes in a second than are trimmed at once", async () => {
+  it("does not grow when a second's writes exceed one trim batch", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     const add = encodeCommand({ kind: "add", key: "x", value: 1 });
     for (let i = 0; i < 3; i++) {
@@ -252,7 +252,7 @@ describe("how much log there is", () => {
 });
 
 describe("an operation whose entry was trimmed", () => {
-  it("is answered as it was the first time, however long that answer is", async () => {
+  it("returns its original result, however large that result is", async () => {
     const scene = await new Scene(1, { logBytesKept: 2_000 }).start();
     const large = 1_000_000_000_000;
     await scene.add("first", large);
@@ -313,7 +313,7 @@ describe("an operation whose entry was trimmed", () => {
   });
 });
 
-test("a long answer is given again at once, also while the leader's own disk has not even seen it", async () => {
+test("a retry gets a large result immediately, even before it has reached the leader's disk", async () => {
   const scene = new Scene(3, {});
   const { disk } = scene.node;
   const open = disk.open.bind(disk);

@@ -176,7 +176,7 @@ class Forgetful {
       ballot: this.#question,
     });
     const { message } = this.sent.at(-1)!;
-    if (message.kind !== "promised") throw new Error("not an answer");
+    if (message.kind !== "promised") throw new Error("expected a promise");
     this.#memory.heard(from, message);
   }
 }

@@ -31,7 +31,7 @@ function cachedX({ driver }: SimulatedNode): number | null | undefined {
   return result && decodeRead(result)[0];
 }
 
-test("memory alone answers no strong read, and none that would miss an acknowledged write (M7)", async () => {
+test("the cache alone serves no strong read, and no read that would miss an acknowledged write (M7)", async () => {
   const { follower, put } = await threeNodes();
   const session = { writtenTo: () => 99, wrote: () => undefined };
   expect(follower.driver.cachedView(0, { consistency: "strong" })).toBeUndefined();
@@ -40,7 +40,7 @@ test("memory alone answers no strong read, and none that would miss an acknowled
   expect(cachedX(follower)).not.toBe(1);
 });
 
-test("a replica that has lost its vote does not answer from memory (M7)", async () => {
+test("a replica that has lost its vote does not serve reads from the cache (M7)", async () => {
   const { follower } = await threeNodes();
   follower.driver.replicaOf(0)!.quarantine(new Error("block checksum mismatch"));
   expect(cachedX(follower)).toBeUndefined();

@@ -82,7 +82,7 @@ describe("an eventual read (R37)", () => {
     expect((await read(1)).value).toBe(2);
   });
 
-  it("at the coordinator asks nobody: the commit notice came with the answer to the write", async () => {
+  it("at the coordinator needs no other node, because the commit notice came with the write's reply", async () => {
     await put(1, 1);
     expect((await read(1)).value).toBe(1);
     expect(questions()).toBe(0);
@@ -95,7 +95,7 @@ describe("an eventual read (R37)", () => {
     expect(sent.filter((kind) => kind !== "digest")).toEqual([]);
   });
 
-  it("is answered as it is, soon, when the leader does not say how far it is", async () => {
+  it("is soon served from the current state when the leader does not report its position", async () => {
     await put(0, 1);
     await world.run(world.nowMs + 5);
     nodes[0]!.clock.pauseUntil(world.nowMs + 1_000);
@@ -126,7 +126,7 @@ describe("an eventual read (R37)", () => {
     for (let i = 0; i < 20; i++) expect((await read(3)).value).toBe(1);
   });
 
-  it("is answered by any replica that has everything when there is no majority", async () => {
+  it("is served by any up-to-date replica when there is no majority", async () => {
     await put(3, 1);
     await world.run(world.nowMs + 12_000);
     for (const [a, b] of [
@@ -145,7 +145,7 @@ describe("an eventual read (R37)", () => {
       expect(decodeRead(result)).toEqual([1]);
   });
 
-  it("is answered by the leader when the replica lacks what the node has acknowledged", async () => {
+  it("is served by the leader when the replica lacks a write that the node has acknowledged", async () => {
     // n2 receives no entries. n4 is not a replica, and may forward to any of them.
     cluster.network.cut("n1", "n2", true);
     await put(3, 1);

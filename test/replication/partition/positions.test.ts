@@ -9,7 +9,7 @@ const configuration = (epoch: number, recoveryEpoch?: number): Configuration => 
   ...(recoveryEpoch !== undefined && { recoveryEpoch }),
 });
 
-it("entries keep the era in which they were made, and those after an unsafe recovery have a new one", () => {
+it("entries keep their recovery epoch, and entries after an unsafe recovery get a new one", () => {
   const consensus = { configuration: configuration(1), lastIndex: 5 };
   const positions = new Positions(consensus);
   const recover = (epoch: number, lastIndex: number): void => {

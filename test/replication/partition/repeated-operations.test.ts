@@ -12,7 +12,7 @@ describe("a repeated operation (R11)", () => {
     await leader.open();
   });
 
-  it("is executed once and answered like the first time, in flight or long committed", async () => {
+  it("is executed once and returns the original result, whether in flight or committed long ago", async () => {
     const first = leader.add("x", { operationId: "one" });
     const inFlight = leader.add("x", { operationId: "one" });
     await leader.turn();
@@ -71,8 +71,8 @@ describe("an operation that may have been forgotten (R11)", () => {
   });
 });
 
-describe("a negative answer to a retry (R11)", () => {
-  it("is logged, and is also the answer to the attempt that comes later", async () => {
+describe("a negative result for a retry (R11)", () => {
+  it("is logged, and is also returned to an attempt that arrives later", async () => {
     const leader = new Leader();
     await leader.open();
     const change: RegisterCommand = { kind: "compareAndSet", key: "x", expected: 5, value: 9 };
@@ -92,7 +92,7 @@ describe("a negative answer to a retry (R11)", () => {
 });
 
 describe("a refusal that passes (R11)", () => {
-  it("answers a first attempt, and leaves the outcome of a retry unknown", async () => {
+  it("is returned to a first attempt, but leaves the outcome of a retry unknown", async () => {
     const leader = new Leader();
     await leader.open();
     const { lastIndex } = leader.consensus;

@@ -9,7 +9,7 @@ const COMMITTED_MS = 2_300;
 const CASES = [1, 2, 3, 4, 5, 6].flatMap((seed) => [true, false].map((powerCut) => ({ seed, powerCut })));
 
 test.each(CASES)(
-  "an entry is soon committed whose leader restarts at once (T8; seed $seed, power cut: $powerCut)",
+  "an entry is committed soon when its leader restarts immediately (T8; seed $seed, power cut: $powerCut)",
   async ({ seed, powerCut }) => {
     const world = new World(seed);
     const settings = { scrubIntervalMs: 0 };

@@ -9,7 +9,7 @@ describe("a write at the leader", () => {
     await leader.open();
   });
 
-  it("is answered with its result once it is committed, and not before", async () => {
+  it("returns its result once it is committed, and not before", async () => {
     const ends = leader.add("x");
     await leader.turn();
     expect(ends).toEqual([]);
@@ -92,7 +92,7 @@ describe("a write at the leader", () => {
     expect([slow, quick].map(results)).toEqual([done(null), done(null)]);
   });
 
-  it("answers no only when everything that it depended on is committed (R7)", async () => {
+  it("returns a negative result only once everything that it depended on is committed (R7)", async () => {
     leader.submit({ kind: "put", key: "x", value: 5 });
     const refused = leader.submit({ kind: "compareAndSet", key: "x", expected: 4, value: 6 });
     await leader.turn();
@@ -102,7 +102,7 @@ describe("a write at the leader", () => {
     expect(results(refused)).toEqual(done(5, false));
   });
 
-  it("is refused when there are too many, or too much, and taken again once some are answered", async () => {
+  it("is refused when too many writes or bytes are pending, and accepted again once some complete", async () => {
     for (const settings of [
       { queueCountMax: 2, queueBytesMax: 1_000_000 },
       { queueCountMax: 100, queueBytesMax: 60 },

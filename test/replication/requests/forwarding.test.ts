@@ -126,7 +126,7 @@ describe("all forwarded requests", () => {
     expect(node.forwarding.isFull).toBe(false);
   });
 
-  it("of two lives of a node have different ids: an answer meant for the one before settles nothing", () => {
+  it("have different ids after a restart, so a reply meant for the previous run settles nothing", () => {
     const [before, after] = [new Asking({ boot: 1 }), new Asking({ boot: 2 })];
     const asked = before.ask("write");
     const { ends } = after.ask("write");

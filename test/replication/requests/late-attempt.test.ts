@@ -10,7 +10,7 @@ import { World } from "../../simulator/world/world.js";
 
 const put = (value: number): Uint8Array => encodeCommand({ kind: "put", key: "x", value });
 
-test("an attempt that was left behind somewhere does not write after its operation was answered negatively", async () => {
+test("a delayed attempt does not write after its operation has returned a negative result", async () => {
   const world = new World(1);
   const cluster = new SimulatedCluster(world, { nodeCount: 3, partitionCount: 1, replicationFactor: 3 });
   await cluster.start();

@@ -98,7 +98,7 @@ describe.each(REFUSALS)("a write refused by %s", (_, code, refusing) => {
   });
 });
 
-test("a retry that the partition's machine refuses for now is answered at once", async () => {
+test("a retry that the state machine transiently refuses gets its reply immediately", async () => {
   let evaluations = 0;
   const machine = new RegisterMachine();
   const decodeWrite = machine.decodeWrite.bind(machine);

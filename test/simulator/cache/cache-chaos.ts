@@ -120,7 +120,7 @@ class CacheChaos {
       if (!(error instanceof StorageError)) throw error;
     });
     if (this.#store.cache.get(0, key) !== MISS)
-      throw new InvariantViolation("M5", "memory answers for a failed store");
+      throw new InvariantViolation("M5", "the cache served a read from a failed store");
   }
 
   #mutation(): Mutation {

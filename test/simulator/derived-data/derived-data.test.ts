@@ -1,4 +1,4 @@
-/** `npm run sim attachments` runs more seeds, and shortens what fails. */
+/** `npm run sim derived` runs more seeds, and shortens what fails. */
 import { expect, test } from "vitest";
 import { runTestSeeds } from "../seeds/test-seeds.js";
 

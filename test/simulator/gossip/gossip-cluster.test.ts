@@ -116,7 +116,7 @@ test("a node that leaves is known to have left, and nobody suspects it", () => {
   expect(new Set(kinds)).toEqual(new Set(["left"]));
 });
 
-test("a node that restarts is alive again everywhere, at once and also after it was declared dead", () => {
+test("a restarted node is seen as alive everywhere, whether it restarts immediately or after being declared dead", () => {
   const cluster = settled();
   cluster.crash(2);
   cluster.start(2, 0);

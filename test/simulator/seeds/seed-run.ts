@@ -19,7 +19,7 @@ export interface SeedTask {
   readonly simulation: Simulation;
   readonly seed: number;
   /**
-   * Numbers of the faults to skip. Only `log`, `transfers`, `attachments`, `transactions` and `catalog` support this.
+   * Numbers of the faults to skip. Only `log`, `transfers`, `derived`, `transactions` and `catalog` support this.
    */
   readonly without: readonly number[];
 }

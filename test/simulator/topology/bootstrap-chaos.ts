@@ -67,7 +67,7 @@ class BootstrapChaos implements BootstrapNetwork {
     return {
       seed: world.seed,
       traceHash: world.traceHash(),
-      counts: { nodes: this.nodes.length, "founders that formed": this.#formed.size },
+      counts: { nodes: this.nodes.length, "nodes that formed a cluster": this.#formed.size },
       faults: this.#faults,
     };
   }

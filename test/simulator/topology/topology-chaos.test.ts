@@ -12,7 +12,8 @@ const SEEDS: readonly (readonly [simulation: Simulation, what: string, seeds: nu
 test.each(SEEDS)("%s: %s, in %d seeds", async (simulation, _, seeds) => {
   const tally = await runTestSeeds(simulation, seeds);
   // Make sure that the runs did enough work to prove something.
-  if (simulation === "bootstrap") return expect(tally.sum("founders that formed")).toBeGreaterThan(seeds);
+  if (simulation === "bootstrap")
+    return expect(tally.sum("nodes that formed a cluster")).toBeGreaterThan(seeds);
   expect(tally.sum("configurations")).toBeGreaterThan(10 * seeds);
   expect(tally.sum("transfers")).toBeGreaterThan(3 * seeds);
   expect(tally.sum("ended with another factor") + tally.sum("ended with zones")).toBeGreaterThan(seeds / 4);

@@ -73,9 +73,9 @@ export class LateMessages {
     const goesOn =
       message.kind === "fetch" || (message.kind === "transferRequest" && message.afterKey !== undefined);
     const probability = goesOn || message.kind === "forward" ? 0.02 : 0.5;
-    if (context.shouldInject("latestAnswer", probability, route))
+    if (context.shouldInject("latestReply", probability, route))
       this.#deliver(old.at(-1)!, context.random.next() < 0.5 ? 0.1 : 500);
-    if (context.shouldInject("oldAnswer", probability, route)) this.#deliver(this.#oneOf(old), 1);
+    if (context.shouldInject("oldReply", probability, route)) this.#deliver(this.#oneOf(old), 1);
     const id = idOf(message);
     const alike = id === undefined ? [] : old.filter((envelope) => idOf(envelope.message) === id);
     if (alike.length > 0 && (!goesOn || context.shouldInject("earlierPage", 0.02, route)))

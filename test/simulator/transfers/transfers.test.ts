@@ -12,7 +12,7 @@ test("copies are exact despite stalls, crashes and late messages", async () => {
   expect(tally.sum("transfers")).toBeGreaterThan(4 * SEEDS.length);
   expect(tally.sum("chunks")).toBeGreaterThan(4 * tally.sum("transfers"));
   expect(tally.sum("follower reads")).toBeGreaterThan(20 * SEEDS.length);
-  for (const kind of ["syncStall", "snapshotStall", "sourceCrash", "receiverCrash", "held", "oldAnswer"])
+  for (const kind of ["syncStall", "snapshotStall", "sourceCrash", "receiverCrash", "held", "oldReply"])
     expect(tally.faults(kind), kind).toBeGreaterThan(0);
 });
 

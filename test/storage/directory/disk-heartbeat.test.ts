@@ -66,7 +66,7 @@ afterEach(async () => {
   await removeDirectory(directory);
 });
 
-it("tells for how long the disk has owed an answer, and forgets it with the answer", async () => {
+it("reports how long the disk has been unresponsive, and resets when it responds", async () => {
   expect(heartbeat.silentMs).toBe(0);
   await bench.beat();
   bench.nowMs += 4_000;
@@ -78,7 +78,7 @@ it("tells for how long the disk has owed an answer, and forgets it with the answ
   expect(heartbeat.silentMs).toBe(10);
 });
 
-it("tells of a failure once, and takes a full disk for an answer", async () => {
+it("reports a failure once, and treats a full disk as responsive", async () => {
   await bench.beat();
   await bench.respond(Object.assign(new Error("no space left on device"), { code: "ENOSPC" }));
   expect(bench.failures).toEqual([]);

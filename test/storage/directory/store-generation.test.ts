@@ -27,7 +27,7 @@ describe("checkStore", () => {
     ["sound", { storeId: "mine", generation: 4 }, 3],
     ["foreign", { storeId: "theirs", generation: 9 }, 3],
     ["foreign", { storeId: "theirs", generation: 9 }, 0],
-  ] as const)("finds a store %s: %j, of which edition %d is remembered", (finding, found, generation) => {
+  ] as const)("reports a store as %s: %j, with generation %d on record", (finding, found, generation) => {
     expect(checkStore(found, { storeId: "mine", generation })).toBe(finding);
   });
 });

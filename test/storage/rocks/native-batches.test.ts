@@ -93,7 +93,7 @@ describe("a native batch", () => {
     return copy;
   }
 
-  it("reads from several families at once", async () => {
+  it("reads from several column families in one call", async () => {
     const { db, families } = await openDatabase(join(directory, "db"));
     const writer = new NativeWriter(db.session(), families);
     writer.add(put(0, "a", "in first"));

@@ -84,7 +84,7 @@ describe("gathered reads", () => {
     expect((await calls).map((call) => call.status)).toEqual(["fulfilled", "rejected", "rejected"]);
   });
 
-  it("are drained when the last batch has been answered", async () => {
+  it("are drained when the last batch has completed", async () => {
     const reads = new SlowReads();
     await reads.gather.drain();
     void reads.gather.get(0, bytes("a"));

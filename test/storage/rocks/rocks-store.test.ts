@@ -92,7 +92,7 @@ describe("a RocksDB store's syncs", () => {
     await store.close();
   });
 
-  it("follow at once when much is unsynced", async () => {
+  it("start immediately when a lot of data is unsynced", async () => {
     const fileSync = new WatchedSync();
     const store = await openStore(directory, { fileSync, clock: stillClock });
     await beginRun(store);

@@ -2,7 +2,7 @@
  * Hosts on a network of their own, on one machine: a network namespace for each, and a switch between them in another. Links
  * can be cut in one direction, lose packets and be slow. Tests that use one declare `needs("network namespaces")`.
  *
- * Nothing outside reaches these addresses, so any number of networks can exist at once; `gateway.ts` lets a test in.
+ * Nothing outside reaches these addresses, so any number of networks can exist side by side; `gateway.ts` lets a test in.
  * A guard process waits for the end of this one, however that comes, then ends what runs on the hosts and removes them.
  */
 import { execFileSync } from "node:child_process";
@@ -122,7 +122,7 @@ export class Network {
   }
 
   /** Stops all packet loss. */
-  mend(): void {
+  heal(): void {
     for (const [name, { loss }] of this.#hosts) {
       if (loss.size === 0) continue;
       loss.clear();

@@ -198,7 +198,7 @@ describe("a feeder", () => {
       expect(indexesOf(source.runs().get(4))).toEqual([1, 2]);
     });
 
-    it("sends a row that cannot wait at once, behind those before it", () => {
+    it("sends an urgent row immediately, after the rows queued before it", () => {
       source.change(at(2), 5);
       expect(indexesOf(source.runs().get(5))).toEqual([1, 2]);
       source.feeder.acknowledged(5, at(2), 0);

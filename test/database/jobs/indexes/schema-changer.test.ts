@@ -98,7 +98,7 @@ describe("the schema changer", () => {
     await expect.poll(() => targets.size).toBe(PARTITIONS);
   });
 
-  it("does not fill a partition twice at once when it tries again after a failure", async () => {
+  it("does not run two backfills of one partition concurrently when it retries after a failure", async () => {
     let slowBackfills = 0;
     let isTroubled = true;
     let release = (): void => undefined;

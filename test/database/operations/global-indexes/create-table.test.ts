@@ -30,7 +30,7 @@ describe("CreateTable with global indexes", () => {
   });
   afterEach(() => sdk.stop());
 
-  it("answers CREATING, and the table and its indexes are soon ACTIVE", async () => {
+  it("returns CREATING, and the table and its indexes soon become ACTIVE", async () => {
     const { TableDescription } = await sdk.run("CreateTable", withIndexes([colorIndex("byColor")]));
     expect(TableDescription.TableStatus).toBe("CREATING");
     expect(TableDescription.GlobalSecondaryIndexes[0].IndexStatus).toBe("CREATING");

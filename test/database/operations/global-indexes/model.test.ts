@@ -21,7 +21,7 @@ const small = fc.record(
 );
 
 describe("global indexes with keys of several attributes", () => {
-  it("answer Query and Scan, page by page and segment by segment, as sorted lists do", async () => {
+  it("return the same Query and Scan results as sorted lists, page by page and segment by segment", async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(small, { maxLength: 40 }),

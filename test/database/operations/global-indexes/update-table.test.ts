@@ -138,7 +138,7 @@ describe("UpdateTable of global indexes", () => {
     expect(await limits({ MaxReadRequestUnits: -1 })).toMatchObject({ MaxReadRequestUnits: -1 });
   });
 
-  it("changes several indexes at once, and creates or deletes one with them", async () => {
+  it("updates several indexes in one request, which may also create or delete one", async () => {
     const both = ["byColor", "other"].map((IndexName) => ({ Update: { IndexName, ...units(3, 3) } }));
     const created = create("third c:S - ALL", units(4, 4));
     await update({ ...created, ...updates(...both, ...created.GlobalSecondaryIndexUpdates) }, "Provisioned");

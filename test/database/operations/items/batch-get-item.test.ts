@@ -17,7 +17,7 @@ describe("BatchGetItem", () => {
     await node.run("PutItem", { TableName: "Others", Item: { ...key(1), o: { S: "other" } } });
   });
 
-  it("answers what there is, by table, in the order of the keys", async () => {
+  it("returns the items that exist, grouped by table and in the order of the keys", async () => {
     const response = await node.run("BatchGetItem", {
       RequestItems: {
         Things: { Keys: [key(7), key(99), key(3)], ProjectionExpression: "n" },
@@ -69,7 +69,7 @@ describe("BatchGetItem", () => {
     expect(error.code).toBe("ThrottlingException");
   });
 
-  it("answers at most 16 MB, and hands back the rest", async () => {
+  it("returns at most 16 MB and reports the remaining keys as unprocessed", async () => {
     for (let i = 0; i < 45; i++) {
       const Item = { pk: { S: `big-${i}` }, v: { S: "x".repeat(400_000) } };
       await node.run("PutItem", { TableName: "Others", Item });

@@ -12,7 +12,7 @@ describe("DeleteItem", () => {
     await node.run("PutItem", { TableName: "Things", Item: { ...Key, v: { N: "1" } } });
   });
 
-  it("deletes, and answers what was there when asked", async () => {
+  it("deletes an item and returns it on request", async () => {
     const response = await node.run("DeleteItem", { TableName: "Things", Key, ReturnValues: "ALL_OLD" });
     expect(response).toEqual({ Attributes: { ...Key, v: { N: "1" } } });
     expect(await node.run("GetItem", { TableName: "Things", Key })).toEqual({});

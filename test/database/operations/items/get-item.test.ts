@@ -15,7 +15,7 @@ describe("GetItem", () => {
     });
   });
 
-  it("answers nothing for an item that is not there", async () => {
+  it("returns nothing for a missing item", async () => {
     expect(
       await node.run("GetItem", { TableName: "Things", Key: { pk: { S: "b" }, sk: { N: "1" } } }),
     ).toEqual({});
@@ -31,7 +31,7 @@ describe("GetItem", () => {
     expect(Item).toEqual({ pk: { S: "a" }, v: { M: { deep: { L: [{ S: "y" }] } } } });
   });
 
-  it("answers an empty item when the projection finds nothing in it", async () => {
+  it("returns an empty item when the projection matches no attribute", async () => {
     expect(
       await node.run("GetItem", { TableName: "Things", Key: key, ProjectionExpression: "nothing" }),
     ).toEqual({
@@ -90,7 +90,7 @@ describe("GetItem", () => {
       'Invalid ProjectionExpression: Syntax error; token: "!", near: "!!"',
     ],
     [
-      "two projections at once",
+      "two kinds of projection in one request",
       { Key: key, ProjectionExpression: "v", AttributesToGet: ["v"] },
       "Can not use both expression and non-expression parameters in the same request: Non-expression parameters: {AttributesToGet} Expression parameters: {ProjectionExpression}",
     ],

@@ -11,7 +11,7 @@ describe("PutItem", () => {
     await createTable(node, "Ordered", "pk:S sk:N");
   });
 
-  it("stores an item that GetItem answers as it was", async () => {
+  it("stores an item that GetItem returns unchanged", async () => {
     const item = {
       pk: { S: "a" },
       text: { S: "ü" },
@@ -25,7 +25,7 @@ describe("PutItem", () => {
     });
   });
 
-  it("replaces the whole item, and answers the old one when asked", async () => {
+  it("replaces the whole item and returns the old one on request", async () => {
     await node.run("PutItem", { TableName: "Plain", Item: { pk: { S: "a" }, v: { N: "1" } } });
     const response = await node.run("PutItem", {
       TableName: "Plain",
@@ -37,7 +37,7 @@ describe("PutItem", () => {
     expect(Item).toEqual({ pk: { S: "a" }, w: { N: "2" } });
   });
 
-  it("answers no attributes when there was no old item", async () => {
+  it("returns no attributes when there was no old item", async () => {
     const input = { TableName: "Plain", Item: { pk: { S: "a" } }, ReturnValues: "ALL_OLD" };
     expect(await node.run("PutItem", input)).toEqual({});
   });
@@ -67,7 +67,7 @@ describe("PutItem", () => {
     expect(text).toContain('"constructor":{"N":"1"}');
   });
 
-  it("answers a retry with the same operation id from the first result", async () => {
+  it("returns the original result for a retry with the same operation id", async () => {
     const put = (v: string) => ({
       TableName: "Plain",
       Item: { pk: { S: "a" }, v: { N: v } },
@@ -188,7 +188,7 @@ describe("PutItem", () => {
         "1 validation error detected: Value 'bad table!@#' at 'tableName' failed to satisfy constraint: Member must satisfy regular expression pattern: [a-zA-Z0-9_.-]+",
       ],
       [
-        "three wrong enum values at once",
+        "three invalid enum values in one request",
         {
           TableName: "Plain",
           Item: { pk: { S: "a" } },

@@ -26,14 +26,14 @@ describe("Query", () => {
     await put({ pk: { S: "ab" }, sk: { N: "1" } });
   });
 
-  it("answers one partition key's items in the order of the sort key", async () => {
+  it("returns the items of one partition key in sort key order", async () => {
     const response = await of("a");
     expect(sorts(response)).toEqual([-2, 0, 1.5, 3, 10, 100]);
     expect(response).toMatchObject({ Count: 6, ScannedCount: 6 });
     expect(response.LastEvaluatedKey).toBeUndefined();
   });
 
-  it("answers them backwards", async () => {
+  it("returns the items in reverse order", async () => {
     expect(sorts(await of("a", "", {}, { ScanIndexForward: false }))).toEqual([100, 10, 3, 1.5, 0, -2]);
   });
 
@@ -47,7 +47,7 @@ describe("Query", () => {
     });
   });
 
-  it("answers no items for a partition key without any", async () => {
+  it("returns no items for a partition key that has none", async () => {
     expect(await of("none")).toEqual({ Items: [], Count: 0, ScannedCount: 0 });
   });
 

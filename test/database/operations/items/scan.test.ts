@@ -34,7 +34,7 @@ describe("Scan", () => {
     }
   });
 
-  it("answers every item of its table once, and none of another's", async () => {
+  it("returns every item of its table once, and none from other tables", async () => {
     const response = await scan();
     expect(new Set(ids(response)).size).toBe(ITEMS);
     expect(response).toMatchObject({ Count: ITEMS, ScannedCount: ITEMS });
@@ -56,7 +56,7 @@ describe("Scan", () => {
     expect(await walk(huge)).toEqual(await walk({}));
   });
 
-  it("answers an empty table", async () => {
+  it("returns no items for an empty table", async () => {
     await createTable(node, "Empty", "pk:S");
     expect(await node.run("Scan", { TableName: "Empty" })).toEqual({ Items: [], Count: 0, ScannedCount: 0 });
   });

@@ -163,7 +163,7 @@ describe("UpdateItem", () => {
       "The provided expression refers to an attribute that does not exist in the item",
     ],
     [
-      "both ways at once",
+      "both kinds of update in one request",
       {
         UpdateExpression: "SET v = :v",
         ExpressionAttributeValues: { ":v": { S: "x" } },

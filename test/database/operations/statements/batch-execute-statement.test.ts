@@ -36,7 +36,7 @@ describe("BatchExecuteStatement", () => {
     });
   });
 
-  it("answers each statement on its own", async () => {
+  it("returns a separate result for each statement", async () => {
     const mustNameKey = {
       Error: {
         Code: "ValidationError",

@@ -39,12 +39,12 @@ describe("descriptions of settings", () => {
     expect(refreshed).toHaveBeenCalledTimes(2);
   });
 
-  it("DescribeLimits answers the service's defaults", async () => {
+  it("DescribeLimits returns DynamoDB's defaults", async () => {
     const response = await node.run("DescribeLimits", {});
     expect(response.TableMaxReadCapacityUnits).toBe(40_000);
   });
 
-  it("DescribeEndpoints answers where clients reach the cluster", async () => {
+  it("DescribeEndpoints returns the address at which clients reach the cluster", async () => {
     expect(await node.run("DescribeEndpoints", {})).toEqual({
       Endpoints: [{ Address: "db.example.org:8000", CachePeriodInMinutes: 1440 }],
     });

@@ -33,7 +33,7 @@ describe("the expiry of a table's items", () => {
     await createTable(node, TableName, "pk:S");
   });
 
-  it("is ENABLED at once, and goes through DISABLING back to DISABLED", async () => {
+  it("becomes ENABLED immediately, and returns to DISABLED through DISABLING", async () => {
     expect(await description()).toEqual({ TimeToLiveStatus: "DISABLED" });
     expect(await update(true)).toEqual({ TimeToLiveSpecification: { Enabled: true, AttributeName: "ttl" } });
     expect(await description()).toEqual({ TimeToLiveStatus: "ENABLED", AttributeName: "ttl" });
@@ -85,7 +85,7 @@ describe("the expiry of a table's items", () => {
     expect(await refusal(true)).toBe(message);
   });
 
-  it("has no more numbers after 65,520 attachments", async () => {
+  it("runs out of ids for derived data after 65,520", async () => {
     await node.tables.change(TableName, ({ table }) =>
       withDerivedData(table, { ...derivedDataOf(table), lastId: 0xffff }),
     );

@@ -84,12 +84,12 @@ describe("UpdateTable", () => {
     expect(units(await described("Provisioned"))).toEqual([10, 2]);
   });
 
-  it("answers UPDATING, even when it is done at once", async () => {
+  it("returns UPDATING even when the update completes immediately", async () => {
     const { TableDescription } = await update("OnDemand", { DeletionProtectionEnabled: true });
     expect(TableDescription.TableStatus).toBe("UPDATING");
   });
 
-  it("loses no change of two that are made at once", async () => {
+  it("applies both of two concurrent updates", async () => {
     await Promise.all([
       update("OnDemand", { DeletionProtectionEnabled: true }),
       update("OnDemand", { TableClass: "STANDARD_INFREQUENT_ACCESS" }),

@@ -142,7 +142,7 @@ describe.each([1, 8])("a transaction on %i partitions", (partitionCount) => {
     await expectEverywhere([itemOf("a", FUTURE)]);
   });
 
-  it("reaches the global index when one log entry has more rows than are fed at once", async () => {
+  it("reaches the global index when one log entry has more rows than fit in a feed batch", async () => {
     const { feedRunner, clock } = sdk.node;
     feedRunner.start();
     onTestFinished(() => feedRunner.stop());

@@ -37,7 +37,7 @@ it("a commit of the token counts for more than an earlier refusal", async () => 
   await expect(write(REFUSED, RETRY)).resolves.toEqual({});
 });
 
-it("a refusal does not answer another request with the same operation id", async () => {
+it("a refusal is not replayed to a different request with the same operation id", async () => {
   await expect(write(REFUSED, RETRY)).rejects.toMatchObject(CANCELED);
   await expect(write(DEPOSITS, RETRY, "other")).resolves.toEqual({});
 });

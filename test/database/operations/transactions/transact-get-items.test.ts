@@ -24,7 +24,7 @@ describe("TransactGetItems", () => {
     sdk = await startAccounts();
   });
 
-  it("answers the items in order, and an empty place where there is none", async () => {
+  it("returns the items in order, with an empty entry for each missing item", async () => {
     const projection = { ProjectionExpression: "#b", ExpressionAttributeNames: { "#b": "balance" } };
     expect(await read([get("c", { TableName: TABLE_ARN }), get("nobody"), get("a", projection)])).toEqual({
       Responses: [{ Item: account("c", 10) }, {}, { Item: { balance: { N: "10" } } }],

@@ -51,7 +51,7 @@ function held(): () => void {
 }
 
 describe("a connection on which nothing comes", () => {
-  it("is closed after a while when a request was answered before", async () => {
+  it("is closed after a timeout if it has already served a request", async () => {
     client.write(REQUEST);
     expect((await client.respond()).head).toMatch(/\r\nConnection: keep-alive\r\nKeep-Alive: timeout=60$/);
     clock.pass(LIMITS.httpKeepAliveTimeoutMs - 1_000);
@@ -162,7 +162,7 @@ describe("a client", () => {
     expect((await client.respond()).status).toBe(200);
   });
 
-  it("that takes its time over a long answer keeps its connection when it has taken it", async () => {
+  it("that reads a long response slowly keeps its connection afterwards", async () => {
     endpoint.database.respond = ({ input }: Call) =>
       (input as { id: number }).id === 1 ? { text: "x".repeat(HUGE_BYTES) } : {};
     client.socket.pause();
@@ -178,7 +178,7 @@ describe("a client", () => {
     expect((await client.respond()).text).toBe("{}");
   });
 
-  it("that does not take an answer in time is cut off, and the answer is no longer held", async () => {
+  it("that does not read a response in time is disconnected, and the response is released", async () => {
     endpoint.database.respond = () => ({ text: "x".repeat(HUGE_BYTES) });
     client.socket.pause();
     client.write(REQUEST);
@@ -188,7 +188,7 @@ describe("a client", () => {
     expect(endpoint.memory.responses.bytes).toBe(0);
   });
 
-  it("that does not take its answers gets no further ones, nor is more than a little of what it sends kept", async () => {
+  it("that does not read its responses gets no more, and little of what it sends is buffered", async () => {
     endpoint.database.respond = () => ({ text: "x".repeat(HUGE_BYTES) });
     client.socket.pause();
     const request = rawRequest(`${" ".repeat(60_000)}{}`);
@@ -215,7 +215,7 @@ describe("a client", () => {
 });
 
 describe("a stop", () => {
-  it("closes at once what waits for nothing", async () => {
+  it("closes idle connections immediately", async () => {
     client.write(REQUEST);
     await client.respond();
     const fresh = await RawClient.connect(endpoint.port);
@@ -225,7 +225,7 @@ describe("a stop", () => {
     expect(client.unread() + fresh.unread()).toBe("");
   });
 
-  it("lets a request that is worked on, and one on its way, have its answer as the last", async () => {
+  it("sends a final response to a request that is in progress or still arriving", async () => {
     const finish = held();
     client.write(Buffer.concat([REQUEST, REQUEST]));
     await called(1);
@@ -248,7 +248,7 @@ describe("a stop", () => {
     expect(endpoint.database.calls).toHaveLength(2);
   });
 
-  it("lets a client take the rest of an answer that was sent before", async () => {
+  it("lets a client read the rest of a response that was already sent", async () => {
     endpoint.database.respond = () => ({ text: "x".repeat(HUGE_BYTES) });
     client.socket.pause();
     client.write(REQUEST);

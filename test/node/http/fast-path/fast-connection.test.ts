@@ -118,7 +118,7 @@ describe("a body over the limit", () => {
 });
 
 describe("requests one behind the other", () => {
-  it("are worked on one at a time and answered in order", async () => {
+  it("are processed one at a time, and their responses are sent in order", async () => {
     let open = 0;
     endpoint.database.respond = async (call) => {
       expect(++open).toBe(1);
@@ -148,7 +148,7 @@ describe("requests one behind the other", () => {
     ["a body in chunks", chunked('{"id":"chunked"}'), /"chunked"/],
     ["a long body", rawRequest(JSON.stringify({ id: "long", more: "x".repeat(100_000) })), /"long"/],
     ["a packed body", rawRequest(gzipSync('{"id":"packed"}'), { "content-encoding": "gzip" }), /"packed"/],
-  ])("go on being answered in order after %s", async (_, odd, expected) => {
+  ])("still get their responses in order after %s", async (_, odd, expected) => {
     const client = await connected();
     const one = (id: number): Buffer => rawRequest(JSON.stringify({ id, bytes: 20_000 }));
     client.write(Buffer.concat([one(1), one(2), odd, one(3), odd, one(4)]));
@@ -219,7 +219,7 @@ describe("responses", () => {
     throw new Error("a bug");
   };
   it.each<[string, Buffer, ((call: Call) => unknown)?]>([
-    ["an answer", rawRequest('{"id":1}')],
+    ["a response", rawRequest('{"id":1}')],
     ["one that is not ASCII", rawRequest('{"id":1,"bytes":4}')],
     ["one just below the length that is joined", rawRequest('{"id":1,"bytes":16360}')],
     ["one of 16 KiB", rawRequest('{"id":1,"bytes":16364}')],
@@ -302,7 +302,7 @@ describe("any requests, in any pieces", () => {
     }
   };
 
-  it("are answered in order, each with its own answer", async () => {
+  it("each get their own response, in order", async () => {
     const seen = { conversations: 0, fastOnly: 0 };
     await fc.assert(
       fc.asyncProperty(conversation, async ({ kinds, responseBytes, cuts, late }) => {

@@ -100,7 +100,7 @@ describe("a request that waits for the end of the turn", () => {
     expect((await client.respond()).text).toBe('{"id":2}');
   });
 
-  it("is answered before a stop closes its connection", async () => {
+  it("gets its response before a stop closes its connection", async () => {
     const stopped = endpoint.stop();
     await other.closed;
     clock.endTurn();
@@ -108,7 +108,7 @@ describe("a request that waits for the end of the turn", () => {
     await Promise.all([client.closed, stopped]);
   });
 
-  it("does not keep others from being answered when its client is gone", async () => {
+  it("does not block other responses when its client has disconnected", async () => {
     other.write(rawRequest('{"id":2}'));
     await turns(4);
     client.socket.resetAndDestroy();

@@ -82,7 +82,7 @@ describe("over HTTP", () => {
     expect(await send(getItem(world, roleSession("other", "s3:*")), 7)).toBe("ThrottlingException");
   });
 
-  it("serves an allowed request whose unpacking has used up the allowance", async () => {
+  it("serves an authorized request whose decompression has used up the CPU budget", async () => {
     await send(getItem(world, nobody), 5);
     const body = gzipSync('{"action":"s3:Get"}'.padEnd(15e6));
     expect(await send(getItem(world, nobody, body, { "content-encoding": "gzip" }))).toBe("served");
@@ -126,7 +126,7 @@ describe("over gRPC", () => {
   it.each([
     ["GetItemRequest", path],
     ["PipelineRequest", pipelineMethod.path],
-  ] as const)("serves an allowed %s whose decoding has used up the allowance", async (type, method) => {
+  ] as const)("serves an authorized %s whose decoding has used up the CPU budget", async (type, method) => {
     // A single expensive rejection is tolerated.
     costMs = 300;
     expect(await call(nobody)).toBe("7");

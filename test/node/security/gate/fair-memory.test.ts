@@ -63,7 +63,7 @@ it.each([
     framed(pipelineMethod.requestSerialize({ calls: [{ operation: "GetItem", body: Buffer.from("{}") }] })),
   ],
   [databaseService.FollowStream.path, framed()],
-])("unread answers of %s", async (hogsPath, message) => {
+])("unread responses of %s", async (hogsPath, message) => {
   const port = await startGrpc();
   const { database, memory } = port.fixture;
   const Item = { a: { S: "x".repeat(17_000) } };

@@ -61,7 +61,7 @@ async function startEndpoint(options: ConstructorParameters<typeof Endpoint>[0])
   return endpoint;
 }
 
-it("the admin port answers every probe, and keeps only the operator's connection", async () => {
+it("the admin port responds to every probe, and keeps only the operator's connection", async () => {
   const port = await startAdmin(world);
   const [operator, nobody] = [await open(port), await open(port)];
   const status = adminRequest(world, "GET /status");
@@ -72,7 +72,7 @@ it("the admin port answers every probe, and keeps only the operator's connection
   expect([await ask(operator, status), await ask(nobody, status)]).toEqual(["200", "closed"]);
 });
 
-it("the DynamoDB endpoint serves old and new clients among refused strangers", async () => {
+it("the DynamoDB endpoint serves existing and new clients while it rejects unauthenticated connections", async () => {
   const { port } = await startEndpoint({ limits: { httpConnectionsMax: 4 } });
   const client = await open(port, {});
   expect(await ask(client, getItem())).toBe("200");
@@ -115,7 +115,7 @@ it("a body that comes byte by byte is not kept as one object per byte, and is cu
   expect(await ask(await open(port, {}), `${head}${chunks.repeat(3)}0\r\n\r\n`)).toBe("closed");
 });
 
-it("the gRPC port keeps idle clients and nodes, but no stranger who resumes a TLS session", async () => {
+it("the gRPC port keeps idle clients and nodes, but not an unauthenticated connection that resumes a TLS session", async () => {
   const fixture = await startFixture({
     gate: world,
     tls,
@@ -151,7 +151,7 @@ it("the gRPC port keeps idle clients and nodes, but no stranger who resumes a TL
   expect([node.destroyed, client.destroyed]).toEqual([false, false]);
 });
 
-it("gossip exchanges packets among idle connections, and survives an answer to port 0", async () => {
+it("gossip exchanges packets despite idle connections, and survives a reply to port 0", async () => {
   const handlers = { datagram: () => undefined, request: (bytes: Uint8Array) => bytes };
   const sockets = new Sockets(world.clock, { bind: { host, port: 0 }, handlers, requestTimeoutMs: 60_000 });
   const port = await sockets.start();

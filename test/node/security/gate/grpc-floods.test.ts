@@ -80,7 +80,7 @@ it("too many open calls are refused to the connections that have many", async ()
   expect(await getStatus(session())).toBe("0");
 });
 
-it("a stranger who never closes does not hold up a stop", async () => {
+it("an unauthenticated connection that never closes does not delay shutdown", async () => {
   const port = Number(fixture.address.split(":")[1]);
   const socket = createConnection({ host: "127.0.0.1", port, allowHalfOpen: true });
   onTestFinished(() => void socket.destroy());

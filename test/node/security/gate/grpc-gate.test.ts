@@ -161,7 +161,7 @@ it.each(["key", "session"])("ends idle streams with their %s", async (what) => {
   await vi.waitFor(() => expect(world.clock.regular).toBe(timers), 10_000);
 });
 
-it("answers a write that is in progress when its key ends", async () => {
+it("responds to a write that is in progress when its key becomes invalid", async () => {
   fixture.database.respond = () => {
     world.known.clear();
     world.clock.pass(1_000);
@@ -170,7 +170,7 @@ it("answers a write that is in progress when its key ends", async () => {
   await expect(clientWith(world.alice).raw("PutItem", {})).resolves.toEqual({});
 });
 
-it("closes calls that a stranger leaves open, and the connection of a flood", async () => {
+it("closes unauthenticated calls that are left open, and a connection that floods the server", async () => {
   const session = connect(`http://${fixture.address}`);
   const closed = once(session, "close");
   for (const path of ["/unknown/Method", ...Array<string>(21).fill(databaseService.Pipeline.path)]) {

@@ -108,7 +108,7 @@ describe("with verify", () => {
   it.each([
     [300_000, "served"],
     [300_001, INVALID],
-  ])("answers a session issued %i ms ahead: %s", async (aheadMs, expected) => {
+  ])("responds to a session issued %i ms in the future with: %s", async (aheadMs, expected) => {
     const principal = {
       ...world.known.get(world.alice.accessKeyId)!.principal,
       issuedAtMs: world.clock.nowMs + aheadMs,
@@ -195,7 +195,7 @@ describe("with verify", () => {
     expect(await outcome({ ...request, body: "no gzip" })).toBe(MISMATCH);
   });
 
-  it("refuses a stranger without waiting for a long body", async () => {
+  it("rejects an unauthenticated request without waiting for its long body", async () => {
     const client = await RawClient.connect(endpoint.port);
     client.write(
       rawRequest("{", { ...signed({ credentials: UNKNOWN_KEY }).headers, "content-length": "100000" }),

@@ -36,7 +36,7 @@ async function authOf(key: Key, world = new TestGate()): Promise<AuthContext> {
 it.each([
   ["AccessDenied", () => node.iam.deleteUserPolicy({ UserName, PolicyName: "own" })],
   ["InvalidClientTokenId", () => node.iam.deleteAccessKey({ UserName, AccessKeyId: mallory.AccessKeyId })],
-])("answers %s to a change whose caller was revoked while it waited (U6)", async (code, revoke) => {
+])("returns %s for a change whose caller was revoked while it waited (U6)", async (code, revoke) => {
   const auth = await authOf(mallory);
   vi.spyOn(node.group, "refresh").mockImplementationOnce(async () => void (await revoke()));
   const form = Buffer.from("Action=CreateAccessKey");
