@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import type { Fixture } from "../../node/grpc/grpc-fixture.js";
 import { Sightings, StreamCluster } from "./stream-cluster.js";
 
 describe("followStream", () => {
@@ -10,7 +11,14 @@ describe("followStream", () => {
   });
   afterEach(() => cluster.stop());
 
-  it("gives all records, those to come as well, and goes on when a node stops", async () => {
+  it("delivers existing and new records, and resumes on another node when its node stops", async () => {
+    const serving = new Set<Fixture>();
+    for (const fixture of cluster.servers) {
+      fixture.database.respond = ({ operation, input }) => {
+        if (operation === "GetRecords") serving.add(fixture);
+        return cluster.node.run(operation, input);
+      };
+    }
     const seen = new Sightings();
     await cluster.write(10, 0, 3);
     const stopped = new AbortController();
@@ -19,11 +27,12 @@ describe("followStream", () => {
         seen.add(records);
     })();
     await expect.poll(() => seen.isComplete(10, 3)).toBe(true);
-    // If this server is serving the call, the client has to resume on the other one.
-    await cluster.servers[0]!.server.stop();
+    expect(serving.size).toBe(1);
+    await [...serving][0]!.server.stop();
     await cluster.write(10, 3, 6);
     await expect.poll(() => seen.isComplete(10, 6), { timeout: 10_000 }).toBe(true);
     expect(seen.count).toBe(60);
+    expect(serving.size).toBe(2);
     stopped.abort();
     await following;
   });
