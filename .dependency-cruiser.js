@@ -66,7 +66,7 @@ export default {
       name: "no-cycles",
       severity: "error",
       // A simulated cluster and its nodes are one world.
-      from: { pathNot: "^test/simulator/(cluster|node|store-questions)[.]ts$" },
+      from: { pathNot: "^test/simulator/(cluster|node|store-check)[.]ts$" },
       to: { circular: true },
     },
     {

@@ -2,7 +2,7 @@
  * `npm run sim [name]`: runs seeds of a simulation on all cores, up to the first failure. It then searches for the few faults
  * that cause the failure, and prints the command that replays them.
  */
-import { faultsOf as attachmentFaults } from "./derived-data/derived-data-chaos.js";
+import { faultsOf as derivedDataFaults } from "./derived-data/derived-data-chaos.js";
 import { faultsOf as logFaults } from "./chaos.js";
 import { describeFault, type Fault } from "./faults/faults.js";
 import { parseSeedArguments, replayCommand } from "./seeds/seed-arguments.js";
@@ -20,9 +20,9 @@ type FaultsOf = (run: { readonly seed: number; readonly without?: ReadonlySet<nu
 const SIMULATIONS: Record<Simulation, { readonly summary: string; readonly faultsOf?: FaultsOf }> = {
   log: { summary: "replication under crashes, network faults and disk faults", faultsOf: logFaults },
   transfers: { summary: "faults aimed at snapshot transfers", faultsOf: transferFaults },
-  derived: { summary: "global indexes, a stream and expiry", faultsOf: attachmentFaults },
-  transactions: { summary: "transactions with late and repeated steps", faultsOf: attachmentFaults },
-  catalog: { summary: "a table is deleted and recreated while a node is away", faultsOf: attachmentFaults },
+  derived: { summary: "global indexes, a stream and expiry", faultsOf: derivedDataFaults },
+  transactions: { summary: "transactions with late and repeated steps", faultsOf: derivedDataFaults },
+  catalog: { summary: "a table is deleted and recreated while a node is away", faultsOf: derivedDataFaults },
   topology: { summary: "membership changes under crashes and network faults" },
   move: { summary: "every fault at every step of a move; its seeds number these cases" },
   bootstrap: { summary: "bootstrap with nodes that are late, cut off or wiped" },

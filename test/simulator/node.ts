@@ -19,7 +19,7 @@ import { SimulatedDisk } from "./world/disk.js";
 import { SimulatedIdentity } from "./identity.js";
 import type { JournalDamage } from "./world/journal-damage.js";
 import { RegisterMachine } from "./world/register-machine.js";
-import { generationOn, openStores, storePeersOf } from "./store-questions.js";
+import { generationOn, openStores, storePeersOf } from "./store-check.js";
 
 /** Poll interval for checking whether a store without a vote has been rebuilt. */
 const TRUST_MS = 1_000;

@@ -106,7 +106,7 @@ class RecreatingWorkload {
     for (;;) {
       await this.#world.sleep(nextBetween(this.#random, 0, 500));
       const absent = (this.#absent = this.#pick(this.#cluster.nodes));
-      const backMs = this.#takeAway(absent);
+      const backMs = this.#takeOffline(absent);
       await this.#delete(table);
       table = await this.#create();
       while (!absent.isUp) await this.#world.sleep(1);
@@ -118,7 +118,7 @@ class RecreatingWorkload {
   }
 
   /** Makes the node miss the next change. Returns the approximate time at which it will be back. */
-  #takeAway(node: SimulatedNode): number {
+  #takeOffline(node: SimulatedNode): number {
     const kind = this.#pick(ABSENCES);
     const durationMs = nextBetween(this.#random, ...AWAY_MS);
     this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${node.nodeId} misses the next table (${kind})`);

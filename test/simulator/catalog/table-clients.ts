@@ -4,7 +4,7 @@ import type { Item } from "../../../core/items/attribute-value.js";
 import type { RequestContext } from "../../../database/database.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { DatabaseCluster } from "../derived-data/database-cluster.js";
-import { keyIn } from "../derived-data/things.js";
+import { keyIn } from "../derived-data/simulated-table.js";
 import type { SimulatedNode } from "../node.js";
 import type { Incarnation, TableHistory } from "./table-history.js";
 

@@ -11,7 +11,7 @@ import { InvariantViolation } from "../../checkers/violation.js";
 import type { SimulatedNode } from "../node.js";
 import { request } from "../request.js";
 import type { DatabaseCluster } from "./database-cluster.js";
-import { INDEX_KINDS, QUIET_KEYS, THINGS } from "./things.js";
+import { INDEX_KINDS, QUIET_KEYS, SIMULATED_TABLE } from "./simulated-table.js";
 
 export class ActivationCheck {
   readonly #cluster: DatabaseCluster;
@@ -28,7 +28,7 @@ export class ActivationCheck {
   check(): void {
     const { world } = this.#cluster;
     for (const node of this.#cluster.nodesUp) {
-      const table = this.#cluster.databaseOf(node).tables.byName(THINGS)?.table;
+      const table = this.#cluster.databaseOf(node).tables.byName(SIMULATED_TABLE)?.table;
       if (table === undefined) continue;
       for (const index of derivedDataOf(table).globalIndexes) {
         if (index.state !== "active" || this.#known.has(index.id)) continue;
@@ -57,7 +57,7 @@ export class ActivationCheck {
         );
     }
     // Rows may legitimately be missing if the index was deleted or an unsafe recovery discarded log entries.
-    const { table } = this.#cluster.databaseOf(node).tables.byName(THINGS) ?? {};
+    const { table } = this.#cluster.databaseOf(node).tables.byName(SIMULATED_TABLE) ?? {};
     const isThere =
       table !== undefined &&
       derivedDataOf(table).globalIndexes.some((one) => one.id === id && one.state === "active");

@@ -24,7 +24,7 @@ import { NO_LOG } from "../../support/no-log.js";
 import { seededKeys } from "../../support/seeded-keys.js";
 import type { NodeLayer } from "../cluster.js";
 import { LateCopies } from "./late-copies.js";
-import { THINGS } from "./things.js";
+import { SIMULATED_TABLE } from "./simulated-table.js";
 import type { SimulatedClock } from "../world/clock.js";
 
 /** Shorter than on a real node, so that items expire while faults are active. */
@@ -147,7 +147,7 @@ export class DatabaseLayer implements NodeLayer {
     database.start();
     // A real node takes over after 30 seconds, and the previous node may still be working at that point too.
     clock.every(TAKE_OVER_MS, () => {
-      const table = tables.byName(THINGS)?.table;
+      const table = tables.byName(SIMULATED_TABLE)?.table;
       if (table !== undefined && random.next() < TAKEN_OVER) tables.onOwnChange?.(table);
     });
     clock.every(EXPIRE_MS, () => void jobs.runnerOf(jobs.expirer).poll().catch(fail));

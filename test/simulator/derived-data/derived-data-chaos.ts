@@ -26,10 +26,10 @@ import { DatabaseCluster } from "./database-cluster.js";
 import { ItemClients } from "./item-clients.js";
 import { UnsafeRecoveries } from "./unsafe-recoveries.js";
 import { QuietRecovery } from "./quiet-recovery.js";
-import { StoredThings } from "./stored-things.js";
+import { StoredTable } from "./stored-table.js";
 import { StreamReader } from "./stream-reader.js";
 import { TableOperator } from "./table-operator.js";
-import { newTable, THINGS } from "./things.js";
+import { newTable, SIMULATED_TABLE } from "./simulated-table.js";
 
 export interface DerivedDataOptions {
   readonly seed: number;
@@ -133,15 +133,15 @@ class DerivedDataChaos {
     await new Recovery(this.#cluster, this.#clients).complete();
     // Let due items expire, so that nothing changes afterward.
     await world.run(world.nowMs + EXPIRED_MS);
-    await this.#rest();
+    await this.#waitUntilIdle();
     await this.#feedLastWrites();
     do {
-      await this.#rest();
+      await this.#waitUntilIdle();
       await world.within(ARRIVED_MS, this.#reader.readEverything());
     } while (!this.#isAtRest);
     this.#check();
     if (this.#lostEnds !== undefined && world.stream("quiet recovery").next() < QUIET_RECOVERY_SHARE) {
-      const rest = (): Promise<void> => this.#rest();
+      const rest = (): Promise<void> => this.#waitUntilIdle();
       await new QuietRecovery({
         cluster: this.#cluster,
         clients: this.#clients,
@@ -178,7 +178,7 @@ class DerivedDataChaos {
    */
   async #feedLastWrites(): Promise<void> {
     const world = this.#world;
-    const things = new StoredThings(this.#cluster);
+    const storedTable = new StoredTable(this.#cluster);
     const random = world.stream("last writes");
     const write = (partition: number): Promise<boolean> =>
       world.within(ARRIVED_MS, this.#clients.probeWrite(random, this.#cluster.nodes[0]!, partition));
@@ -194,8 +194,8 @@ class DerivedDataChaos {
         await write(partition);
         if (before !== undefined) await this.#handOver(partition, before);
       }
-      await world.run(world.nowMs + LAST_WRITE_MS, () => !things.isAnythingWaiting);
-      if (things.isAnythingWaiting)
+      await world.run(world.nowMs + LAST_WRITE_MS, () => !storedTable.isAnythingWaiting);
+      if (storedTable.isAnythingWaiting)
         throw new InvariantViolation(
           "X7",
           `the last write to partition ${partition} does not reach its indexes`,
@@ -218,16 +218,16 @@ class DerivedDataChaos {
   }
 
   get #isAtRest(): boolean {
-    const isFed = new StoredThings(this.#cluster).waiting().every((count) => count === 0);
+    const isFed = new StoredTable(this.#cluster).waiting().every((count) => count === 0);
     return isFed && this.#operator.isSettled && hasConverged(this.#cluster);
   }
 
   /** Waits until the cluster is idle. Items still expire occasionally, so it may not stay idle. */
-  async #rest(): Promise<void> {
+  async #waitUntilIdle(): Promise<void> {
     const deadlineMs = this.#world.nowMs + ARRIVED_MS;
     while (!this.#isAtRest && this.#world.nowMs < deadlineMs) await this.#world.run(this.#world.nowMs + 20);
     if (this.#isAtRest) return;
-    const waiting = new StoredThings(this.#cluster).waiting().join(", ");
+    const waiting = new StoredTable(this.#cluster).waiting().join(", ");
     throw new InvariantViolation(
       "I14",
       `indexes are not at rest: settled ${this.#operator.isSettled}, waiting changes ${waiting}`,
@@ -235,7 +235,7 @@ class DerivedDataChaos {
   }
 
   #check(): void {
-    const things = new StoredThings(this.#cluster);
+    const storedTable = new StoredTable(this.#cluster);
     for (const { partition, replicas } of this.#cluster.partitions) {
       const states = replicas.map(({ node }) => ({
         nodeId: node.nodeId,
@@ -244,21 +244,21 @@ class DerivedDataChaos {
       checkReplicaStates(partition, replay(this.#agreement.entries(partition)), states);
     }
     this.#checkIndexes();
-    const items = things.items();
+    const items = storedTable.items();
     const texts = new Map(items.map((item) => [textOfKey(item, ["pk"]), textOfItem(item)]));
     this.#chain.check({ items: texts, writes: this.#clients.writes });
   }
 
   /** Checks that the global indexes and the TTL index match the items (I9). */
   #checkIndexes(): void {
-    const things = new StoredThings(this.#cluster);
-    const items = things.items();
-    const { table } = this.#cluster.databaseOf(this.#cluster.nodes[0]!).tables.described(THINGS);
-    const rows = things.indexRows();
+    const storedTable = new StoredTable(this.#cluster);
+    const items = storedTable.items();
+    const { table } = this.#cluster.databaseOf(this.#cluster.nodes[0]!).tables.described(SIMULATED_TABLE);
+    const rows = storedTable.indexRows();
     for (const { id, name, partition, sort, projection, included } of derivedDataOf(table).globalIndexes) {
       const projects = projection === "ALL" ? projection : included;
       const index = { name, tableKeys: ["pk"], keys: [...partition, ...sort], projects } as const;
-      const stats = things.stats(table.id, id);
+      const stats = storedTable.stats(table.id, id);
       checkIndexProjection(index, items, { rows: rows.get(id) ?? [], ...(stats && { stats }) });
       rows.delete(id);
     }
@@ -272,7 +272,7 @@ class DerivedDataChaos {
       checkIndexProjection(index, [], { rows: left });
     }
     const { id, attribute } = derivedDataOf(table).expiry!;
-    const { found, expected } = things.expiries(id, attribute);
+    const { found, expected } = storedTable.expiries(id, attribute);
     if (found.join() !== expected.join())
       throw new InvariantViolation(
         "I9",

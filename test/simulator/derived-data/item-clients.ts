@@ -10,7 +10,7 @@ import type { WrittenValue } from "../../checkers/stream-chain.js";
 import type { SimulatedNode } from "../node.js";
 import type { Clients } from "../recovery.js";
 import type { DatabaseCluster, Outcome } from "./database-cluster.js";
-import { anyKey, anyThing, keyIn, nowSecond, QUIET_KEYS, THINGS } from "./things.js";
+import { anyKey, anyItem, keyIn, nowSecond, QUIET_KEYS, SIMULATED_TABLE } from "./simulated-table.js";
 
 const RETRIES_MAX = 2;
 const PROBED_MS = 10_000;
@@ -122,7 +122,7 @@ export class ItemClients implements Clients {
   }
 
   async #put(random: Random, node: SimulatedNode, pk: string): Promise<boolean> {
-    const item = anyThing(random, pk, ++this.#version, nowSecond(this.#cluster.world));
+    const item = anyItem(random, pk, ++this.#version, nowSecond(this.#cluster.world));
     const outcome = await this.#write(random, node, "PutItem", { Item: item });
     this.#written(item, outcome.end);
     return outcome.end === "ok";
@@ -165,7 +165,7 @@ export class ItemClients implements Clients {
     input: object,
     context?: RequestContext,
   ): Promise<Outcome> {
-    return await this.#cluster.execute(node, operation, { TableName: THINGS, ...input }, context);
+    return await this.#cluster.execute(node, operation, { TableName: SIMULATED_TABLE, ...input }, context);
   }
 
   /** Sends a write, with retries. A definite refusal of a retry applies to all attempts (R11). */

@@ -10,7 +10,7 @@ import { InvariantViolation } from "../../checkers/violation.js";
 import type { SimulatedNode } from "../node.js";
 import type { World } from "../world/world.js";
 import type { DatabaseCluster } from "./database-cluster.js";
-import { nowSecond, THINGS } from "./things.js";
+import { nowSecond, SIMULATED_TABLE } from "./simulated-table.js";
 
 const PAGE_RECORDS = 4;
 /** Tolerance for healthy clocks, which can be off by two seconds and drift by a few more. */
@@ -61,7 +61,7 @@ export class StreamReader {
         if (end === "failed") throw new Error(`${operation} was refused`);
       }
     };
-    const listed = await ask("ListStreams", { TableName: THINGS });
+    const listed = await ask("ListStreams", { TableName: SIMULATED_TABLE });
     this.#arn = (listed["Streams"] as { StreamArn: string }[])[0]!.StreamArn;
     const described = await ask("DescribeStream", { StreamArn: this.#arn });
     const { Shards } = described["StreamDescription"] as { Shards: { ShardId: string }[] };
@@ -102,11 +102,11 @@ export class StreamReader {
       await this.#world.sleep(nextBetween(random, 5, 100));
       const node = this.#cluster.anyNode(random);
       const shard = shards[nextInteger(random, shards.length)]!;
-      if (node !== undefined) await this.#goOn(random, node, shard);
+      if (node !== undefined) await this.#readShard(random, node, shard);
     }
   }
 
-  async #goOn(random: Random, node: SimulatedNode, shard: string): Promise<void> {
+  async #readShard(random: Random, node: SimulatedNode, shard: string): Promise<void> {
     const places = this.#places.get(shard)!;
     const isReset = random.next() < 0.1;
     if (isReset) places.length = nextInteger(random, places.length + 1);

@@ -3,7 +3,7 @@ import { nextBetween, nextInteger, type Random } from "../../../core/random.js";
 import { derivedDataOf } from "../../../database/tables/derived-data.js";
 import type { ChangeFaults } from "./change-faults.js";
 import type { DatabaseCluster } from "./database-cluster.js";
-import { INDEX_KINDS, THINGS, type IndexKind } from "./things.js";
+import { INDEX_KINDS, SIMULATED_TABLE, type IndexKind } from "./simulated-table.js";
 
 const PAUSE_MS = [50, 700] as const;
 /** Probability of deleting an index that is picked while it is still backfilling. */
@@ -33,7 +33,7 @@ export class TableOperator {
   /** True if no running node's catalog shows pending index work. */
   get isSettled(): boolean {
     return this.#cluster.nodesUp.every((node) => {
-      const table = this.#cluster.databaseOf(node).tables.byName(THINGS)?.table;
+      const table = this.#cluster.databaseOf(node).tables.byName(SIMULATED_TABLE)?.table;
       if (table === undefined) return false;
       const { revision, adopted = 1, repaired = 0, globalIndexes } = derivedDataOf(table);
       if (revision > adopted) return false;
@@ -49,7 +49,7 @@ export class TableOperator {
       if (node === undefined) continue;
       const kind = INDEX_KINDS[nextInteger(random, INDEX_KINDS.length)]!;
       // A node that lost its disk may not know the table yet.
-      const table = this.#cluster.databaseOf(node).tables.byName(THINGS)?.table;
+      const table = this.#cluster.databaseOf(node).tables.byName(SIMULATED_TABLE)?.table;
       if (table === undefined) continue;
       const found = derivedDataOf(table).globalIndexes.find(({ name }) => name === kind.name);
       if (found?.state === "building" && random.next() > DELETED_EARLY) continue;
@@ -58,7 +58,7 @@ export class TableOperator {
       if (!node.isUp) continue;
       const update = isThere ? { Delete: { IndexName: kind.name } } : { Create: specOf(kind) };
       const { end } = await this.#cluster.execute(node, "UpdateTable", {
-        TableName: THINGS,
+        TableName: SIMULATED_TABLE,
         ...(!isThere && { AttributeDefinitions: definitionsOf(kind) }),
         GlobalSecondaryIndexUpdates: [update],
       });

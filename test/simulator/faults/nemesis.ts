@@ -61,7 +61,7 @@ export class Nemesis {
       this.#world.after(fault.atMs, () => {
         if (this.#over) return;
         this.#world.trace(describe(fault));
-        const bit = this.#carryOut(fault);
+        const bit = this.#inject(fault);
         this.#log(`${this.#world.nowMs.toFixed(0)} ms: ${describe(fault)}${bit ? "" : " (had no effect)"}`);
         if (bit) this.#count(fault.kind);
       });
@@ -110,7 +110,7 @@ export class Nemesis {
   }
 
   /** Injects a fault. Returns false if it had no effect. */
-  #carryOut(fault: Fault): boolean {
+  #inject(fault: Fault): boolean {
     const { nodes: all, network } = this.#cluster;
     const nodes = fault.nodes.map((number) => all[number]!);
     const [node, other] = nodes as [SimulatedNode, SimulatedNode];

@@ -110,7 +110,7 @@ export class GossipCluster {
       self: recordOf(number, node.bootCount),
       nowMs: this.nowMs,
     });
-    this.#carryOut(node, node.swim.sync(addressOf(seed), this.nowMs));
+    this.#applyEffects(node, node.swim.sync(addressOf(seed), this.nowMs));
   }
 
   /** Stops the node immediately. Packets in flight to it are lost. */
@@ -120,7 +120,7 @@ export class GossipCluster {
 
   leave(number: number): void {
     const node = this.#nodes[number]!;
-    this.#carryOut(node, node.swim!.leave(this.nowMs));
+    this.#applyEffects(node, node.swim!.leave(this.nowMs));
   }
 
   /** Drops all traffic in one direction until `heal` is called. */
@@ -143,7 +143,7 @@ export class GossipCluster {
     return true;
   }
 
-  #carryOut(node: SimulatedNode, effects: readonly SwimEffect[]): Uint8Array | undefined {
+  #applyEffects(node: SimulatedNode, effects: readonly SwimEffect[]): Uint8Array | undefined {
     let reply: Uint8Array | undefined;
     for (const effect of effects) {
       switch (effect.kind) {
@@ -184,15 +184,15 @@ export class GossipCluster {
   #tick(node: SimulatedNode, bootCount: number): void {
     if (node.swim === undefined || node.bootCount !== bootCount) return;
     node.queuedWakeMs = Infinity;
-    this.#carryOut(node, node.swim.tick(this.nowMs));
+    this.#applyEffects(node, node.swim.tick(this.nowMs));
   }
 
   #sendDatagram(from: SimulatedNode, to: Address, bytes: Uint8Array): void {
     this.#datagramsSent++;
     this.#datagramBytesSent += bytes.length;
     if (this.#random.next() < this.#loss) return;
-    this.#travel(from, to, this.#latencyMs(), (target) => {
-      this.#carryOut(target, target.swim!.receive(bytes, sourceOf(from.number, "datagram"), this.nowMs));
+    this.#deliverAfter(from, to, this.#latencyMs(), (target) => {
+      this.#applyEffects(target, target.swim!.receive(bytes, sourceOf(from.number, "datagram"), this.nowMs));
     });
   }
 
@@ -202,21 +202,26 @@ export class GossipCluster {
     // The TCP handshake takes one round trip before the request can be sent.
     const requestMs =
       this.#retriesMs(SYN_TIMEOUT_MS) + 3 * this.#latencyMs() + this.#retriesMs(SEGMENT_TIMEOUT_MS);
-    this.#travel(from, to, requestMs, (target) => {
+    this.#deliverAfter(from, to, requestMs, (target) => {
       const source = sourceOf(from.number, "stream");
-      const reply = this.#carryOut(target, target.swim!.receive(bytes, source, this.nowMs));
+      const reply = this.#applyEffects(target, target.swim!.receive(bytes, source, this.nowMs));
       if (reply === undefined) return;
       const responseMs = this.#latencyMs() + this.#retriesMs(SEGMENT_TIMEOUT_MS);
-      this.#travel(target, addressOf(from.number), responseMs, (asker) => {
+      this.#deliverAfter(target, addressOf(from.number), responseMs, (asker) => {
         if (asker.bootCount !== bootCount || this.nowMs > deadlineMs) return;
         const source = { ...sourceOf(numberOf(to), "stream"), asked: to };
-        this.#carryOut(asker, asker.swim!.receive(reply, source, this.nowMs));
+        this.#applyEffects(asker, asker.swim!.receive(reply, source, this.nowMs));
       });
     });
   }
 
   /** Delivers a packet after `delayMs`. By then the target may be down, cut off, paused or late. */
-  #travel(from: SimulatedNode, to: Address, delayMs: number, arrive: (target: SimulatedNode) => void): void {
+  #deliverAfter(
+    from: SimulatedNode,
+    to: Address,
+    delayMs: number,
+    arrive: (target: SimulatedNode) => void,
+  ): void {
     const target = this.#nodes[numberOf(to)]!;
     const { bootCount } = target;
     this.#events.at(this.nowMs + delayMs, () => {

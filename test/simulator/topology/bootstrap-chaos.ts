@@ -50,19 +50,19 @@ class BootstrapChaos implements BootstrapNetwork {
     const { world } = this;
     for (const node of shuffle(this.#random, this.nodes))
       world.after(nextBetween(this.#random, 0, this.#random.next() < 0.3 ? 8_000 : 500), () => node.start());
-    const harm = (): void => {
+    const injectNext = (): void => {
       if (!this.#chaos) return;
-      this.#harm();
-      world.after(nextBetween(this.#random, 50, 1_500), harm);
+      this.#injectFault();
+      world.after(nextBetween(this.#random, 50, 1_500), injectNext);
     };
-    world.after(nextBetween(this.#random, 50, 3_000), harm);
+    world.after(nextBetween(this.#random, 50, 3_000), injectNext);
     await world.run(world.nowMs + CHAOS_MS);
     this.#chaos = false;
     this.#lossRate = 0;
     this.#cuts.clear();
     for (const node of this.nodes) node.start();
-    await world.run(world.nowMs + REST_MS, () => this.#isResting());
-    if (!this.#isResting())
+    await world.run(world.nowMs + REST_MS, () => this.#isSettled());
+    if (!this.#isSettled())
       throw new InvariantViolation("I14", `no cluster comes about: ${this.#describe()}`);
     return {
       seed: world.seed,
@@ -106,7 +106,7 @@ class BootstrapChaos implements BootstrapNetwork {
 
   // Faults
 
-  #harm(): void {
+  #injectFault(): void {
     const node = this.nodes[nextInteger(this.#random, this.nodes.length)]!;
     const other = this.nodes[nextInteger(this.#random, this.nodes.length)]!;
     const durationMs = nextBetween(this.#random, 50, 4_000);
@@ -137,7 +137,7 @@ class BootstrapChaos implements BootstrapNetwork {
    * Returns true once a cluster exists and includes every bootstrap node that still has its disk. Nodes wiped since
    * then have to join it separately.
    */
-  #isResting(): boolean {
+  #isSettled(): boolean {
     const clusters = this.nodes.flatMap(({ cluster }) => cluster ?? []);
     const [cluster] = clusters;
     return (

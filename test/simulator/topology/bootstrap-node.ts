@@ -93,7 +93,7 @@ export class BootstrapNode {
       if (this.#life !== life || this.#core === undefined) return;
       this.#check(life);
       this.#core.observe([...this.#seen.values()], this.#seeds());
-      this.#carryOut(this.#core.tick(this.#network.world.nowMs));
+      this.#applyEffects(this.#core.tick(this.#network.world.nowMs));
       this.#network.world.after(TICK_MS, tick);
     };
     tick();
@@ -145,10 +145,10 @@ export class BootstrapNode {
 
   #receive(from: string, message: BootstrapMessage): void {
     if (this.#core !== undefined)
-      this.#carryOut(this.#core.receive(from, message, this.#network.world.nowMs));
+      this.#applyEffects(this.#core.receive(from, message, this.#network.world.nowMs));
   }
 
-  #carryOut(effects: readonly BootstrapEffect[]): void {
+  #applyEffects(effects: readonly BootstrapEffect[]): void {
     const { world } = this.#network;
     for (const effect of effects) {
       switch (effect.kind) {
@@ -181,7 +181,8 @@ export class BootstrapNode {
       if (this.#life !== life && this.#core !== undefined) return;
       this.#record = record;
       world.after(nextBetween(this.#random, 0, 5), () => {
-        if (this.#life === life && this.#core !== undefined) this.#carryOut(this.#core.persisted(sequence));
+        if (this.#life === life && this.#core !== undefined)
+          this.#applyEffects(this.#core.persisted(sequence));
       });
     });
   }

@@ -94,12 +94,12 @@ class TopologyChaos {
     const { world } = { world: this.#world };
     for (const node of this.#cluster.nodes) node.start();
     await world.run(world.nowMs + 1_000);
-    for (let i = 0; i < CLIENTS; i++) this.#go(this.#client(world.stream(`client ${i}`)));
-    this.#go(this.#operate());
-    this.#go(this.#nemesis.injectFaults());
+    for (let i = 0; i < CLIENTS; i++) this.#inBackground(this.#client(world.stream(`client ${i}`)));
+    this.#inBackground(this.#operate());
+    this.#inBackground(this.#nemesis.injectFaults());
     await world.run(world.nowMs + CHAOS_MS);
     this.#chaos = false;
-    await this.#rest();
+    await this.#settle();
     await this.#finalReads();
     this.#check();
     const { ok, failed, unknown } = this.#history.counts;
@@ -123,7 +123,7 @@ class TopologyChaos {
     };
   }
 
-  #go(task: Promise<void>): void {
+  #inBackground(task: Promise<void>): void {
     task.catch((error: unknown) => this.#world.fail(error));
   }
 
@@ -339,28 +339,28 @@ class TopologyChaos {
 
   // Settling and final checks
 
-  async #rest(): Promise<void> {
+  async #settle(): Promise<void> {
     this.#nemesis.end();
     await this.#world.run(this.#world.nowMs + 3_000);
     for (const node of this.#cluster.nodes) this.#nemesis.restart(node);
     const untilMs = this.#world.nowMs + REST_MS;
-    await this.#world.run(untilMs, () => this.#isResting());
+    await this.#world.run(untilMs, () => this.#isSettled());
     // Canceled moves do not resume until the operator commits a new plan.
-    await this.#inTime(this.#commit([]));
-    await this.#untilResting();
+    await this.#withTimeout(this.#commit([]));
+    await this.#untilSettled();
     // A node that joined late may only now start a move.
     await this.#world.run(this.#world.nowMs + 5_000);
-    await this.#untilResting();
+    await this.#untilSettled();
     const problem = misplacement(this.#cluster.newest);
     if (problem !== undefined) throw this.#violation("I14", `${problem}\n${this.#describe()}`);
   }
 
-  async #untilResting(): Promise<void> {
-    await this.#world.run(this.#world.nowMs + REST_MS, () => this.#isResting());
-    if (!this.#isResting()) throw this.#violation("I14", this.#describe());
+  async #untilSettled(): Promise<void> {
+    await this.#world.run(this.#world.nowMs + REST_MS, () => this.#isSettled());
+    if (!this.#isSettled()) throw this.#violation("I14", this.#describe());
   }
 
-  #isResting(): boolean {
+  #isSettled(): boolean {
     const { newest, serving } = this.#cluster;
     const members = serving.filter(({ nodeId }) => newest.members.some((member) => member.nodeId === nodeId));
     const replicas = (partition: number) =>
@@ -410,13 +410,13 @@ class TopologyChaos {
       const keys = [...Array.from({ length: REGISTERS }, (_, i) => `p${partition}k${i}`), `p${partition}c`];
       for (const key of keys) {
         const before = this.#history.of(key).length;
-        await this.#inTime(this.#read(node!, partition, key));
+        await this.#withTimeout(this.#read(node!, partition, key));
         if (this.#history.of(key).length === before) throw this.#violation("I14", `no value for ${key}`);
       }
     }
   }
 
-  async #inTime(task: Promise<void>): Promise<void> {
+  async #withTimeout(task: Promise<void>): Promise<void> {
     let isDone = false;
     const done = task.then(() => {
       isDone = true;

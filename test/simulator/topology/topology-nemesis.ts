@@ -36,7 +36,7 @@ export class TopologyNemesis {
     const random = this.#random;
     while (!this.#over) {
       await this.#world.sleep(nextBetween(random, 100, 1_500));
-      if (!this.#over) this.#strike();
+      if (!this.#over) this.#injectFault();
     }
   }
 
@@ -78,7 +78,7 @@ export class TopologyNemesis {
     );
   }
 
-  #strike(): void {
+  #injectFault(): void {
     const random = this.#random;
     const { nodes, network } = this.#cluster;
     const node = nodes[nextInteger(random, nodes.length)]!;

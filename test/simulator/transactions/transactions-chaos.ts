@@ -9,7 +9,7 @@ import { TransactionClients } from "../../support/transaction-clients.js";
 import { faultsOf, type DerivedDataOptions } from "../derived-data/derived-data-chaos.js";
 import { DatabaseCluster } from "../derived-data/database-cluster.js";
 import { ItemClients } from "../derived-data/item-clients.js";
-import { newTable, THINGS } from "../derived-data/things.js";
+import { newTable, SIMULATED_TABLE } from "../derived-data/simulated-table.js";
 import { describeFault } from "../faults/faults.js";
 import { Nemesis } from "../faults/nemesis.js";
 import { Recovery, type Clients } from "../recovery.js";
@@ -17,7 +17,7 @@ import type { SeedReport } from "../seeds/tally.js";
 import { drawShape } from "../shape.js";
 import { Watch } from "../watch.js";
 import { World } from "../world/world.js";
-import { checkLocksOfDeadCoordinator, checkTokenMisuse, lockCount } from "./calm-checks.js";
+import { checkLocksOfDeadCoordinator, checkTokenMisuse, lockCount } from "./post-fault-checks.js";
 import { Coordinators } from "./coordinators.js";
 import { SlowSteps } from "./slow-steps.js";
 
@@ -61,7 +61,7 @@ export async function runTransactionsChaos(options: DerivedDataOptions): Promise
   const random = world.stream("transactions");
   const forgetsEarly = random.next() < 0.5;
   const transactions = new TransactionClients({
-    table: THINGS,
+    table: SIMULATED_TABLE,
     itemCount: 2 + nextInteger(random, 3) ** 2,
     pauseMsMax: 100,
     send: (call, ofClient) => coordinators.send(call, ofClient),

@@ -60,7 +60,7 @@ export class TransferFaults {
         await this.#silenceWitness(node, voters);
       else if (node === this.#victim && this.#context.shouldInject("quarantine", 0.6, node.nodeId))
         replicaOn(node)!.quarantine(FALSE_ALARM);
-      else this.#inflict("isolate", node, nextBetween(random, 300, 1_500));
+      else this.#injectSoon("isolate", node, nextBetween(random, 300, 1_500));
     });
   }
 
@@ -135,7 +135,7 @@ export class TransferFaults {
     if (this.#context.isOver) return;
     node.crash({ powerCut: true });
     node.disk.clear();
-    this.#inflict("crash", node, 50);
+    this.#injectSoon("crash", node, 50);
   }
 
   #stall(
@@ -150,11 +150,11 @@ export class TransferFaults {
 
   #crash(node: SimulatedNode): void {
     const { random } = this.#context;
-    this.#inflict(random.next() < 0.5 ? "crash" : "powerCut", node, nextBetween(random, 5, 500));
+    this.#injectSoon(random.next() < 0.5 ? "crash" : "powerCut", node, nextBetween(random, 5, 500));
   }
 
   /** Injects a fault within the next few milliseconds. */
-  #inflict(kind: FaultKind, node: SimulatedNode, durationMs: number): void {
+  #injectSoon(kind: FaultKind, node: SimulatedNode, durationMs: number): void {
     const { cluster, random } = this.#context;
     const nodes = [...new Set([cluster.nodes.indexOf(node), ...cluster.nodes.keys()])];
     const fault = { number: 0, kind, atMs: nextBetween(random, 0, 5), durationMs, nodes, strength: 0 };

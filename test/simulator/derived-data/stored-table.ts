@@ -17,7 +17,7 @@ import type { Range, Row } from "../../../storage/store.js";
 import type { IndexContent } from "../../checkers/index-projection.js";
 import type { DatabaseCluster } from "./database-cluster.js";
 
-export class StoredThings {
+export class StoredTable {
   readonly #cluster: DatabaseCluster;
 
   constructor(cluster: DatabaseCluster) {
@@ -77,7 +77,7 @@ export class StoredThings {
   /** Returns the number of undelivered index changes in each partition. */
   waiting(): number[] {
     return this.#cluster.partitions.map(
-      ({ partition }) => this.#in(partition, rangeOf(RecordKind.outbox)).length,
+      ({ partition }) => this.#rowsIn(partition, rangeOf(RecordKind.outbox)).length,
     );
   }
 
@@ -94,10 +94,10 @@ export class StoredThings {
   }
 
   #everywhere(range: Range): Row[] {
-    return this.#cluster.partitions.flatMap(({ partition }) => this.#in(partition, range));
+    return this.#cluster.partitions.flatMap(({ partition }) => this.#rowsIn(partition, range));
   }
 
-  #in(partition: number, range: Range): Row[] {
+  #rowsIn(partition: number, range: Range): Row[] {
     const [first] = this.#cluster.partitions[partition]!.replicas;
     const rows = first?.node.disk.rowsNow(partition, range) ?? [];
     return rows.map(({ key, value }) => ({ key, value: value.subarray(VERSION_BYTES) }));

@@ -11,7 +11,7 @@ import type { TableProperties } from "../../../database/tables/table-definition.
 import { EPOCH_MS } from "../world/clock.js";
 import type { World } from "../world/world.js";
 
-export const THINGS = "Things";
+export const SIMULATED_TABLE = "Things";
 const KEYS = 6;
 /** Keys of items that are written once, at the start of the run. */
 export const QUIET_KEYS: readonly string[] = Array.from({ length: 12 }, (_, i) => `quiet${i}`);
@@ -45,7 +45,7 @@ export const INDEX_KINDS: readonly IndexKind[] = [
 export function newTable(): TableProperties {
   const id = FIRST_DERIVED_ID;
   return {
-    name: THINGS,
+    name: SIMULATED_TABLE,
     uuid: "things",
     createdAtMs: 0,
     revision: 1,
@@ -87,7 +87,7 @@ export function anyKey(random: Random): string {
 }
 
 /** Returns a random item. `version` makes its value unique. */
-export function anyThing(random: Random, pk: string, version: number, second: number): Item {
+export function anyItem(random: Random, pk: string, version: number, second: number): Item {
   const dice = (probability: number): boolean => random.next() < probability;
   const color = COLORS[nextInteger(random, COLORS.length)]!;
   const size = String(nextInteger(random, 3));

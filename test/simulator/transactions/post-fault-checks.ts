@@ -3,7 +3,7 @@ import { nextBetween, shuffle } from "../../../core/random.js";
 import { InvariantViolation } from "../../checkers/violation.js";
 import type { Call } from "../../support/transaction-clients.js";
 import type { DatabaseCluster } from "../derived-data/database-cluster.js";
-import { keyIn, THINGS } from "../derived-data/things.js";
+import { keyIn, SIMULATED_TABLE } from "../derived-data/simulated-table.js";
 import type { Coordinators } from "./coordinators.js";
 import { UNDECIDED_TOKEN } from "./slow-steps.js";
 
@@ -72,7 +72,10 @@ export async function checkLocksOfDeadCoordinator(
 
 function putInto(cluster: DatabaseCluster, partitions: readonly number[], ClientRequestToken: string): Call {
   const TransactItems = partitions.map((partition) => ({
-    Put: { TableName: THINGS, Item: { pk: { S: keyIn(partition, cluster.options.partitionCount) } } },
+    Put: {
+      TableName: SIMULATED_TABLE,
+      Item: { pk: { S: keyIn(partition, cluster.options.partitionCount) } },
+    },
   }));
   return { operation: "TransactWriteItems", input: { TransactItems, ClientRequestToken } };
 }
