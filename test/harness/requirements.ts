@@ -13,7 +13,7 @@ import { Network } from "../support/network/network.js";
 
 declare module "vitest" {
   interface TaskMeta {
-    /** What this machine lacks for the test, as words that follow "permissions". */
+    /** What this machine lacks for the test, as words that follow "needs". */
     missing?: string;
   }
 }
