@@ -1,7 +1,7 @@
 // The structure of ARCHITECTURE.md: imports point down only, neither files nor folders form a cycle, and some packages
-// have one home. Type-only imports count. knip.json finds files and exports that the product does not use.
+// may be imported in only one place. Type-only imports count. knip.json finds unused files and exports.
 
-/** What each folder may import, besides itself. */
+/** The other folders that each folder may import. */
 const below = {
   core: [],
   proto: [],
@@ -31,7 +31,7 @@ export const pure = [
   "cli/autoscale/rules",
 ];
 
-/** What pure folders may import besides each other. */
+/** Modules that pure folders may import, besides each other. */
 const pureImports = [
   "^core/(ballot|bounded-map|byte-writer|crypto/aead|errors|ids|json-document|node-key|random|token)[.]ts$",
   "^replication/machine[.]ts$",
@@ -40,7 +40,7 @@ const pureImports = [
   "^crypto$",
 ];
 
-/** Packages with one home. */
+/** Packages that may be imported in only one place. */
 const packageHomes = {
   "@grpc/grpc-js": ["node", "client"],
   "rocksdb-native": ["storage"],
@@ -65,7 +65,7 @@ export default {
     {
       name: "no-cycles",
       severity: "error",
-      // A simulated cluster and its nodes are one world.
+      // A simulated cluster and its nodes refer to each other.
       from: { pathNot: "^test/simulator/(cluster|node|store-check)[.]ts$" },
       to: { circular: true },
     },

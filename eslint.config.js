@@ -61,7 +61,7 @@ export default tseslint.config(
     },
   },
   {
-    // Time, timers and randomness come in as arguments; core/system.ts is where the machine's own enter.
+    // Time, timers and randomness are injected. core/system.ts provides the real implementations.
     files: [...injected, ...pure].map((folder) => `${folder}/**/*.ts`),
     ignores: ["core/system.ts", ...worldly],
     rules: {
@@ -78,7 +78,7 @@ export default tseslint.config(
     },
   },
   {
-    // Protocols and rules are functions of their arguments: they return what is to be done, and nothing waits.
+    // Protocols and rules are pure, synchronous functions that return the actions to take.
     files: pure.map((folder) => `${folder}/**/*.ts`),
     rules: { "no-restricted-syntax": ["error", ...noWorld, ...noWaiting] },
   },

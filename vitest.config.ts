@@ -2,7 +2,7 @@ import { defineConfig } from "vitest/config";
 import { SkipReporter } from "./test/harness/skip-reporter.js";
 import { HEAP_FLAGS } from "./test/simulator/seeds/heap-flags.js";
 
-/** Long computations with no real timers or sockets: it does not matter to them how slowly they run (test/harness/run.ts). */
+/** CPU-bound tests without real timers or sockets, which can safely run at low priority (test/harness/run.ts). */
 const SIMULATIONS = [
   "test/{simulator,explorer}/**/*.test.ts",
   "test/cluster/bootstrap/bootstrap.test.ts",

@@ -42,7 +42,7 @@ const data = new DataSet(
   wholeNumbers("--item-bytes", values["item-bytes"], ITEM_BYTES_MAX),
 );
 const { config } = resolveConfig({ flags: { dataDirectory: tmpdir() }, environment: process.env });
-/** What docs/configuration.md says to give a node, under `memorySizeMax`. */
+/** The memory per node that docs/configuration.md recommends under `memorySizeMax`. */
 const budgetBytes = 3 * config.memoryBytesMax + config.cacheBytes + 500 * 2 ** 20;
 const interruption = new AbortController();
 const { signal } = interruption;

@@ -2,10 +2,13 @@
 import { InvalidArgumentError, Option } from "commander";
 import { DURATION, formatQuantity, parseQuantity } from "../node/config/quantities.js";
 
-/** A timer of Node.js that is set to more than 24.8 days fires at once. */
+/** Node.js fires a timer immediately if its delay exceeds 24.8 days. */
 const DURATION_MS_MAX = 24 * 86_400_000;
 
-/** The option `<flag> <duration>`, whose value is in milliseconds. commander refuses a bad value with the option's name. */
+/**
+ * Creates the option `<flag> <duration>`, parsed to milliseconds. For an invalid value, commander reports an error that
+ * names the option.
+ */
 export function durationOption(
   flag: string,
   description: string,

@@ -1,4 +1,4 @@
-/** A Map of at most `sizeMax` entries. When it is full, `set` drops the entry that was set longest ago. */
+/** A Map of at most `sizeMax` entries. When it is full, `set` evicts the least recently set entry. */
 export class BoundedMap<K, V> extends Map<K, V> {
   readonly #sizeMax: number;
 

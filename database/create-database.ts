@@ -39,9 +39,9 @@ export interface DatabaseDependencies {
   readonly tables: TableCatalog;
   /** Returns the topology epoch of the last unsafe recovery. Defaults to 0, meaning there has been none. */
   readonly lastRecovery?: () => Epoch;
-  /** Whether this node is the first replica of the partition that is not dead. Default: it is. */
+  /** Whether this node is the partition's first live replica. Defaults to true. */
   readonly isFirstReplica?: (partition: PartitionId) => boolean;
-  /** For key rotation. Default: there are no secrets and no other members. */
+  /** Dependencies of key rotation. Defaults to no secrets and no other members. */
   readonly keys?: Pick<JobsOptions, "secrets" | "newKey" | "membersBehind">;
   /** See FeedDriverOptions. */
   readonly commandBytesMax?: number;

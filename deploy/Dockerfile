@@ -13,7 +13,7 @@ COPY . .
 RUN npx tsc -p deploy \
   && cp -r proto/generated dist/proto/ \
   && npm prune --omit=dev --no-update-notifier \
-  # The addons bring binaries for a dozen platforms.
+  # The addons ship binaries for a dozen platforms.
   && find node_modules/*/prebuilds -type f ! -path "*/linux-$(node -p process.arch)/*.node" -delete
 
 FROM ${BASE_IMAGE}

@@ -33,7 +33,7 @@ services:
   # Creates the cluster secret once. It is in a volume, so it lasts as long as the data: until `down --volumes`.
   provision:
     <<: *container
-    # Only one service builds the image: several would do it at once, and all but the first would fail.
+    # Only one service builds the image. Concurrent builds would conflict, and all but the first would fail.
     build: { context: .., dockerfile: deploy/Dockerfile }
     network_mode: none
     environment: { COVEY_CLUSTER_SECRET_FILE: *secret }

@@ -41,7 +41,7 @@ const pending = new WeakMap<Socket, number>();
  * certain requests itself.
  */
 class CountedResponse<Request extends IncomingMessage> extends ServerResponse<Request> {
-  // `node:http` passes more arguments than its types say.
+  // `node:http` passes more arguments than its types declare.
   constructor(...parameters: [Request]) {
     super(...parameters);
     const [{ socket }] = parameters;
@@ -65,7 +65,7 @@ const SINGLE_HEADERS: ReadonlySet<string> = new Set([
   "amz-sdk-request",
 ]);
 
-/** `node:http` silently drops headers beyond this count, and one of those could be the repeated one. */
+/** `node:http` silently drops headers beyond this count, which could hide a duplicate. */
 const HEADERS_MAX = 1_000;
 
 function mayRepeatSingleHeader({ rawHeaders }: IncomingMessage): boolean {

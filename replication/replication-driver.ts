@@ -444,7 +444,7 @@ export class ReplicationDriver implements Partitions, LocalPartitions, CachedPar
 
   // Configurations.
 
-  /** See `OpenReplicas.reconfigure`. Then delivers the messages that waited for these configurations. */
+  /** Calls `OpenReplicas.reconfigure`, then delivers the messages that were waiting for these configurations. */
   async reconfigure(configurations: readonly Configuration[]): Promise<void> {
     if (this.#stopped) return;
     try {

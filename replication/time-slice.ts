@@ -4,7 +4,7 @@
  */
 import type { Clock } from "../core/clock.js";
 
-/** After this many milliseconds of work in one turn, the rest waits for the next turn. */
+/** Work budget per turn, in milliseconds. Remaining work waits for the next turn. */
 export const TIME_SLICE_MS = 20;
 
 export class TimeSlice {

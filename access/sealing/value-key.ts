@@ -7,7 +7,7 @@ import { Aead, AEAD_BYTES, NONCE_BYTES } from "../../core/crypto/aead.js";
 import { kernelRandomBytes } from "../../core/crypto/kernel-random.js";
 
 const ID_BYTES = 4;
-/** What sealing adds to a value. */
+/** Bytes that sealing adds to a value. */
 export const VALUE_SEAL_BYTES = ID_BYTES + AEAD_BYTES;
 
 export class ValueKey {

@@ -1,5 +1,6 @@
 /**
- * The secrets that a node has now: one, or several during a rotation. The first seals, all open (K1, K2).
+ * The node's current cluster secrets: one, or several during a rotation. The first is used to seal, and any of them can
+ * open (K1, K2).
  *
  *     sealed   fingerprint of the secret (8 bytes) · random nonce (24) · ciphertext · tag (16)
  */

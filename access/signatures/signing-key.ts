@@ -4,7 +4,7 @@ import { SIGNATURE_ALGORITHM, signingKey } from "../../core/signature.js";
 
 const SIGNATURE_DIGITS = 64;
 
-// Reused for every comparison: allocating them would cost more than the comparison.
+// Reused, because allocating these buffers would cost more than the comparison.
 const expected = Buffer.alloc(SIGNATURE_DIGITS);
 const received = Buffer.alloc(SIGNATURE_DIGITS);
 

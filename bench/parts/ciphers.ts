@@ -1,6 +1,6 @@
 /**
- * The figures of ADR 0014: CPU time per call, including garbage collection. The candidates take turns, so a busy machine
- * slows all of them alike.
+ * The measurements behind ADR 0014: CPU time per call, including garbage collection. The candidates take turns, so a
+ * busy machine slows all of them equally.
  *
  *     node dist/bench/parts/ciphers.js
  */

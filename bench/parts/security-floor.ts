@@ -1,8 +1,10 @@
 /**
- * What security costs a Node.js server that does nothing else: bare sockets, messages of the size of a GetItem or a PutItem, and
- * only the cryptographic calls that every request needs. What ../security.ts measures beyond this is Covey's own.
+ * Measures the minimum cost of security in a Node.js server: bare sockets, messages the size of a GetItem or PutItem,
+ * and only the cryptographic calls that every request needs. Any cost that ../security.ts measures beyond this is
+ * Covey's overhead.
  *
- * `node dist/bench/parts/security-floor.js` prints the CPU time per request that each step adds up to, with twice the standard error.
+ * `node dist/bench/parts/security-floor.js` prints the cumulative CPU time per request after each step, with twice the
+ * standard error.
  */
 import { fork } from "node:child_process";
 import { hash, randomBytes } from "node:crypto";

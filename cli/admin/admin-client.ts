@@ -11,7 +11,7 @@ import {
 import type { Connection, HttpReply } from "../connection.js";
 import { CommandError } from "../command-context.js";
 
-/** For routes without a timeout of their own. */
+/** Timeout for routes that do not define one. */
 export const DEFAULT_TIMEOUT_MS = 10_000;
 
 /** The node rejected a request, sent an invalid response, or did not respond. */

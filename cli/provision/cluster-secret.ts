@@ -18,7 +18,7 @@ const AUTHORITIES = "covey-ca";
 const FINALIZER = "covey/back-up-before-deleting";
 
 export interface ClusterSecretOptions {
-  /** Where the Secret is mounted if it exists. */
+  /** The path where the Secret is mounted, if it exists. */
   readonly mounted: string;
   readonly protect?: true;
 }

@@ -16,7 +16,7 @@
  *
  * This is safe with any number of wiped disks if there are at most N nodes, and with no wiped disks if there are fewer
  * than 2N. Beyond that no rule can help, because two clusters need not share a node. Requiring the first seed
- * (`readiness.ts`) still prevents a cluster on each side of a network partition. `test/ring/bootstrap.test.ts` explores
+ * (`readiness.ts`) still prevents a cluster on each side of a network partition. `test/cluster/bootstrap/bootstrap.test.ts` explores
  * every event order in small configurations, with and without each rule.
  *
  * This is Paxos with both quorums set to all nodes (Howard, Malkhi, Spiegelman, "Flexible Paxos", 2016). The first
@@ -66,7 +66,7 @@ export type BootstrapEffect =
 
 export interface BootstrapStatus {
   /**
-   * `waiting` means blocked on something external, `proposing` means leading a round, and `pledged` means taking part
+   * `waiting` means blocked on something external, `proposing` means leading a round, and `accepted` means taking part
    * in another node's round.
    */
   readonly kind: "waiting" | "proposing" | "accepted" | "formed";
@@ -104,7 +104,7 @@ export interface BootstrapState {
   readonly round?: Round | undefined;
   /** The highest ballot round seen in refusals. */
   readonly roundSeen: number;
-  /** When this node became ready or last heard from a round's leader. */
+  /** When this node became ready or last heard from a round's proposer. */
   readonly quietSinceMs?: number | undefined;
   readonly sentAtMs?: number | undefined;
   readonly announced: boolean;

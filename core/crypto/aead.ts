@@ -3,15 +3,15 @@
  *
  *     sealed   nonce (24 bytes) · ciphertext · tag (16)
  *
- * The length of the plaintext selects the cipher. Below 8 KiB it is XChaCha20-Poly1305, which is cheap to call. From there on
- * it is AES-256-GCM, which is cheaper per byte, under a key that is derived from the nonce and so used only once.
+ * The plaintext length selects the cipher. Below 8 KiB it is XChaCha20-Poly1305, which has a low cost per call. Larger
+ * plaintexts use AES-256-GCM, which is cheaper per byte, with a single-use key derived from the nonce.
  */
 import { createCipheriv, createDecipheriv } from "node:crypto";
 import sodium from "sodium-native";
 
 export const NONCE_BYTES = 24;
 export const TAG_BYTES = 16;
-/** What sealing adds to a plaintext. */
+/** Bytes that sealing adds to a plaintext. */
 export const AEAD_BYTES = NONCE_BYTES + TAG_BYTES;
 
 const KEY_BYTES = 32;
@@ -55,7 +55,10 @@ export class Aead {
     return sealed;
   }
 
-  /** Skips the first `room` bytes. Undefined if the rest was altered, or sealed with another key or other associated data. */
+  /**
+   * Decrypts `sealed`, skipping its first `room` bytes. Returns undefined if it was altered, or sealed with a different
+   * key or associated data.
+   */
   open(sealed: Uint8Array, associatedData: Uint8Array, room: number): Buffer | undefined {
     const length = sealed.length - room - AEAD_BYTES;
     if (length < 0) return undefined;
@@ -102,7 +105,7 @@ export class Aead {
   }
 }
 
-/** An independent key of `length` bytes (16 to 64) for each label: keyed BLAKE2b. */
+/** Derives an independent key of `length` bytes (16 to 64) for each label, using keyed BLAKE2b. */
 export function deriveKey(key: Uint8Array, label: string, length = KEY_BYTES): Uint8Array {
   const derived = Buffer.alloc(length);
   sodium.crypto_generichash(derived, Buffer.from(label), key);

@@ -1,6 +1,7 @@
 /**
- * Random bytes for nonces and keys (E9). Every call asks the kernel. Do not buffer them, and do not use `randomBytes` of
- * `node:crypto` instead: its generator lives in the process, so a restored snapshot of a virtual machine repeats its output.
+ * Returns random bytes for nonces and keys, read from the kernel on every call (E9). Do not buffer them or switch to
+ * `randomBytes` from `node:crypto`: its state is kept in the process, so a VM restored from a snapshot would repeat its
+ * output.
  */
 import sodium from "sodium-native";
 

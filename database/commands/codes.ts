@@ -1,6 +1,6 @@
 /**
- * The first byte of every write command and read request. A number that is used twice does not compile, and neither does a
- * code that `decodeCommand` or `decodeReadRequest` does not handle.
+ * The first byte of every write command and read request. A duplicate code is a compile error, as is a code that
+ * `decodeCommand` or `decodeReadRequest` does not handle.
  */
 
 export const WriteCode = uniqueCodes({
@@ -31,7 +31,7 @@ export const ReadCode = uniqueCodes({
 });
 export type ReadCode = (typeof ReadCode)[keyof typeof ReadCode];
 
-/** Gives the type `never` to each entry that has the same value as another one. */
+/** Maps entries with duplicate values to `never`. */
 type Unique<Codes> = {
   [Name in keyof Codes]: Codes[Name] extends Codes[Exclude<keyof Codes, Name>] ? never : Codes[Name];
 };

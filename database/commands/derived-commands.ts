@@ -1,12 +1,12 @@
 /**
  * The commands that schema changes and index repairs send to partitions.
  *
- *     adopt  code, table id, revision
- *     fill   code, table id, attachment, purpose, item count, (item key, key of a row as seen or nothing) …
+ *     adopt     code, table id, revision
+ *     backfill  code, table id, index id, purpose, item count, (item key, key of an observed row or empty) …
  *
- * The answer to `fill`:
+ * The result of `backfill`:
  *
- *     filled      0, item count, position of the entry
+ *     backfilled  0, item count, position of the entry
  *     paused      1
  *     notAdopted  2
  */

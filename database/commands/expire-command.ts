@@ -1,7 +1,7 @@
 /**
- * The deletion of an item that has expired: only if its time is still the one that was seen (X15) and has come (X16).
+ * Deletes an expired item, provided that its expiry time is unchanged (X15) and has passed (X16).
  *
- *     code, key, attachment, second
+ *     code, key, expiry index id, second
  */
 import type { ByteReader } from "../../core/byte-writer.js";
 import { ByteWriter } from "../../core/byte-writer.js";

@@ -1,11 +1,10 @@
 /**
- * What a partition feeds to the partition of global index rows: changes from its outbox, in order.
+ * Commands that carry changes from a partition's outbox, in order, to the partition that holds the global index rows.
  *
  *     feed   code, source, position up to, change count, (position, key, value) …
+ *     fence  code, count, (source, position) …
  *
- * An empty value deletes the row.
- *
- *     fence  code, count, (source, position) …: nothing that these have fed up to there is to be applied any more
+ * An empty value deletes the row. After a fence, changes from each source up to the given position are ignored.
  */
 import type { ByteReader } from "../../core/byte-writer.js";
 import { ByteWriter } from "../../core/byte-writer.js";

@@ -1,5 +1,5 @@
 /**
- * The writes of one item. The bytes of a new item are carried as they will be stored, and never looked into on the way.
+ * Single-item write commands. A new item is carried in its stored form and is not parsed in transit.
  *
  *     put     code, key, returns, fails-with-item, clauses, size, item JSON
  *     update  code, key, returns, fails-with-item, clauses
@@ -7,8 +7,8 @@
  *
  * Fails-with-item is the lowest bit of its byte; the other bits hold `sharedBy`.
  *
- * For a table with keys, 4 bytes follow that nobody reads: a keyed function of the rest. The log keeps a checksum of each command
- * (R11), which without them would confirm a guess at the item (E3).
+ * For an encrypted table, the command ends with a 4-byte keyed hash that is never read. The log stores a checksum of
+ * each command (R11), and without these bytes an attacker could use it to confirm a guess of the item (E3).
  */
 import { crc32 } from "node:zlib";
 import type { LookupKey } from "../../access/sealing/lookup-key.js";

@@ -1,12 +1,12 @@
 /**
- * The reads that travel to a replica of a partition. Each begins with its code (codes.ts).
+ * The read requests that a partition's replicas serve. Each begins with its code (codes.ts).
  *
- *     get         clauses, key count, keys, 1 if it must tell whether an item is held
+ *     get         clauses, key count, keys, 1 if locked items must be reported
  *     page        flags, gte, lt, limit, bytes limit, clauses, work limit if any
  *     statistics  table id, count of local indexes, numbers of global indexes
  *     keys        gte, lt, limit: only the keys of a range
  *     stream      see stream-request.ts
- *     attachment  table id, attachment: its fill record (backfill-record.ts) and its statistics
+ *     derived     table id, index id: returns its backfill record (backfill-record.ts) and statistics
  *     look, record, claim  see transaction-read.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";

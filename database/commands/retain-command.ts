@@ -1,9 +1,9 @@
 /**
- * Deletes the records of a stream that nobody may read any more, in one partition.
+ * Deletes a stream's expired records in one partition.
  *
  *     code, table id, stream id, up to (12 bytes), newest (6 bytes), 1 for the whole stream or 0
  *
- * The answer is 1, or 0 for "not yet".
+ * The result is 1 if they were deleted, or 0 if it is too early.
  */
 import { ByteWriter, type ByteReader } from "../../core/byte-writer.js";
 import { decodePoint, encodePoint, POINT_BYTES, type StreamPoint } from "../records/stream-record.js";

@@ -1,12 +1,13 @@
 /**
- * What is asked of a stream in one partition, and the answers.
+ * Read requests for a stream in one partition, and their results.
  *
  *     code, 0, table id, stream id, from, limit, bytes limit     a page of records
  *          → fed, trimmed to, at end, record count, (point, head, new image) …
- *     code, 1, table id, stream id, time                         the first record of that time or later
+ *     code, 1, table id, stream id, time                         the first record at or after that time
  *          → point, trimmed to
  *
- * Points have 12 bytes. Heads and images are as they are stored (stream-record.ts); an empty image is none.
+ * A point is 12 bytes. Heads and images are in their stored form (stream-record.ts). An empty image means there is
+ * none.
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import { decodePoint, encodePoint, POINT_BYTES, type StreamPoint } from "../records/stream-record.js";

@@ -1,18 +1,18 @@
 /**
- * The commands that coordinators send to partitions, in the order in which a transaction uses them; the rules are T1 to T17 of
- * docs/protocol.md. All of it may come late or twice.
+ * The commands that coordinators send to partitions, in the order a transaction uses them (T1 to T17 in
+ * docs/protocol.md). Any of them may be delayed or duplicated.
  *
  *     code, kind, token, then
- *     transact  0  hash, actions: everything in one entry (T1)
- *     prepare   1  hash, operation id, attempt, decider, whether this is it, actions (T3)
+ *     transact  0  hash, actions: the whole transaction in one entry (T1)
+ *     prepare   1  hash, operation id, attempt, decider, whether this partition is the decider, actions (T3)
  *     decide    2  hash, attempt, places, item keys (T5)
  *     finish    3  attempt, index of the prepare or 0 to drop it, item keys (T6)
  *     settle    4  attempt (T8)
  *     refuse    5  operation id, attempt, reasons (T12)
  *     claim     6  hash (T13)
- *     forget    7  rows: deletes those that still are what they were (T10)
+ *     forget    7  rows: each is deleted if it is unchanged (T10)
  *
- * An action is 0 and a write of one item, or 1 and a deletion that is only checked.
+ * An action is 0 followed by an item write, or 1 followed by a delete whose condition is only checked.
  */
 import type { LookupKey } from "../../access/sealing/lookup-key.js";
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";

@@ -1,11 +1,11 @@
 /**
- * Deletes items that have expired. Every 10 s, one replica of each partition reads the rows of the expiry indexes that are
- * due, and sends a command for each item; the leader checks again whether the item has expired (X15, X16).
+ * Deletes expired items. Every 10 s, one replica of each partition reads the expiry index rows that are due and sends a
+ * command for each item. The leader then rechecks that the item has expired (X15, X16).
  *
- * Expiry must keep up with the writes that make items, but has no hurry: it rests for as long as its commands took. So it
- * gets slower as the cluster gets busier. Partitions do not wait for each other, and share what may be under way at once. One
- * that takes no command, as without a majority, is left alone until the next poll. So is a table there whose expiries are
- * refused, as when its indexes are behind.
+ * Expiry must keep up with writes but is not urgent, so it pauses for as long as its commands took and slows down when
+ * the cluster is busy. Partitions run independently and share one concurrency limit. A partition that accepts no
+ * commands, for example because it has no majority, is skipped until the next poll. So is a table whose expiries the
+ * partition rejects, for example because its indexes are lagging.
  */
 import { CoveyError, type ErrorCode } from "../../core/errors.js";
 import { forEachBounded } from "../../core/for-each-bounded.js";
@@ -26,7 +26,7 @@ const ITEM_CONCURRENCY = 64;
 const COMMAND_TIMEOUT_MS = 2_000;
 /** Five years, in seconds. As in DynamoDB, expiry times further in the past are assumed to be mistakes and ignored. */
 const AGE_MAX = 5 * 365 * 24 * 60 * 60;
-/** Refusals that are not failures: the item was changed, its table was deleted, or a transaction holds it. */
+/** Expected rejections: the item was changed, its table was deleted, or a transaction has locked it. */
 const EXPECTED_REFUSALS: ReadonlySet<ErrorCode> = new Set([
   "ConditionalCheckFailedException",
   "ResourceNotFoundException",
@@ -95,7 +95,9 @@ export class Expirer implements Job {
     });
   }
 
-  /** Resolves to what is left for this attempt. Throws CoveyError if the partition takes no commands. */
+  /**
+   * Expires one batch and returns the remaining work, if any. Throws CoveyError if the partition accepts no commands.
+   */
   async #expireSome(due: Due, attempt: Attempt): Promise<Due | undefined> {
     const { clock } = this.#context;
     const { keys, isLast } = await this.#read(due);
@@ -136,7 +138,7 @@ export class Expirer implements Job {
     if (result.kind !== "refused") return "done";
     if (!EXPECTED_REFUSALS.has(result.code))
       attempt.deferFailure(new CoveyError(result.code, result.message));
-    // The next poll finds an item again that a transaction holds; the others need not wait.
+    // If a transaction has locked the item, continue with the others. The next poll finds it again.
     return result.code === "TransactionConflictException" ? "done" : "refused";
   }
 }

@@ -27,7 +27,7 @@ export class Jobs {
   readonly keyRotation: KeyRotation;
   readonly #context: JobContext;
   readonly #runners = new Map<Job, JobRunner>();
-  /** For jobs that run only when an operator asks. */
+  /** Runners of the jobs that only an operator starts. */
   readonly #onDemand: TaskRunner[] = [];
 
   constructor(options: JobsOptions) {

@@ -10,7 +10,7 @@ import { findRecordAt, type TimedRecord } from "../replica/stream-read.js";
 import { derivedDataOf } from "../tables/derived-data.js";
 import { partitionTask, type Attempt, type Job, type JobContext, type Task } from "./runner/job.js";
 
-/** A follower trims records that the leader has kept this much too long. */
+/** A follower takes over trimming when records are overdue by this long. */
 const TAKE_OVER_MS = 60 * 60_000;
 
 interface OldRecords {

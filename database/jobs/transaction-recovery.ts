@@ -10,7 +10,7 @@ import { decodeLock, type Lock } from "../records/transaction-record.js";
 import { ParticipantClient } from "../transactions/participant-client.js";
 import type { Job, JobContext, Task } from "./runner/job.js";
 
-/** A prepare is abandoned when this many polls in a row have found it, depending on its coordinator. */
+/** Consecutive polls after which a prepare counts as abandoned, depending on whether its coordinator is reachable. */
 const POLLS = { reachable: 3, unreachable: 1 };
 
 export interface TransactionRecoveryOptions extends JobContext {
@@ -31,7 +31,7 @@ export class TransactionRecovery implements Job<PrepareTask> {
   readonly retry = "nextPoll";
   readonly #options: TransactionRecoveryOptions;
   readonly #participants: ParticipantClient;
-  /** How many polls have found each prepare, by task id. */
+  /** Number of polls that have found each prepare, keyed by task id. */
   #polls: ReadonlyMap<string, number> = new Map();
 
   constructor(options: TransactionRecoveryOptions) {

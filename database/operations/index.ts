@@ -75,7 +75,7 @@ const BY_NAME: ReadonlyMap<string, Operation> = new Map(
   OPERATIONS.map((operation) => [operation.name, operation]),
 );
 
-/** Undefined if Covey has no such operation. */
+/** Returns the operation with this name, or undefined if there is none. */
 export function operationNamed(name: string | undefined): Operation | undefined {
   return name === undefined ? undefined : BY_NAME.get(name);
 }

@@ -18,8 +18,8 @@ const CATALOG_ERRORS: ReadonlySet<ErrorCode> = new Set([
 const CATALOG_REASONS: ReadonlySet<string> = new Set(["ResourceNotFound", "ValidationError"]);
 
 /**
- * Whether the request that failed with `error` must run again: it had no effect, and the catalog has changed since
- * `generation`, which was read before the request ran. Rejects with CoveyError if the catalog cannot be refreshed.
+ * Returns whether a failed request must be rerun: it had no effect, and the catalog has changed since `generation` was
+ * read at the start of the request. Rejects with CoveyError if the catalog cannot be refreshed.
  */
 export async function wasCatalogStale(
   error: unknown,

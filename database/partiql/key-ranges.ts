@@ -117,7 +117,7 @@ function valueOf({ type }: KeyAttribute, text: string): AttributeValue {
   return type === "S" ? { S: text } : type === "N" ? { N: text } : { B: text };
 }
 
-/** How many ranges `Collection.select` computes for one partition key. */
+/** Returns the number of ranges that `Collection.select` computes per partition key. */
 function sortTermCount(condition: Condition, attribute: KeyAttribute | undefined): number {
   if (attribute === undefined) return 0;
   if (condition.kind === "and" || condition.kind === "or")

@@ -80,7 +80,7 @@ function indexRowWrite(
   { draft, context, tables }: PreparedEntry,
 ): Evaluation {
   const tableId = tableIdOfItemKey(key);
-  // The table was not known when the rows were loaded.
+  // The table was still unknown when the rows were loaded.
   if (tables.byId(tableId) !== undefined && !draft.isLoaded(statisticsKey(tableId)))
     return { kind: "tooEarly" };
   const command = {

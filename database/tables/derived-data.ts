@@ -14,8 +14,8 @@ const LAST_DERIVED_ID = 0xffff;
 const DERIVED_IDS_SKIPPED = 100;
 
 /**
- * `building`: partitions adopt it, then its rows are made from the items that are there. `closing`: partitions drop it, then
- * its rows are deleted. See jobs/indexes/schema-changer.ts.
+ * In `building`, partitions adopt the index and then backfill it from the existing items. In `closing`, partitions drop
+ * it and then delete its rows. See jobs/indexes/schema-changer.ts.
  */
 export type IndexState = "building" | "active" | "closing";
 
@@ -210,7 +210,7 @@ export function addExpiry(derived: DerivedData, attribute: string): DerivedData 
   return { ...derived, lastId: id, expiry: { id, attribute, state: "building" } };
 }
 
-/** Items do not expire any more. `SchemaChanger` forgets the index when its rows are gone. */
+/** Stops item expiry. `SchemaChanger` removes the index once its rows are deleted. */
 export function closeExpiry(derived: DerivedData, expiry: Expiry): DerivedData {
   return { ...derived, expiry: { ...expiry, state: "closing" } };
 }

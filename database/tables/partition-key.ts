@@ -19,8 +19,8 @@ interface StoredPartitionKey {
 }
 
 /**
- * Recently sealed keys of all tables, by table id, type and value. It is cleared when it is full: evicting entries one by one
- * would cost more than sealing them again.
+ * Cache of sealed keys for all tables, keyed by table id, type and value. It is cleared when full, because evicting
+ * entries one by one would cost more than resealing them.
  */
 const recentKeys = new Map<string, { readonly lookup: LookupKey; readonly stored: StoredPartitionKey }>();
 
@@ -38,7 +38,10 @@ export function storedPartitionKey({ keyring }: TableDefinition, plain: Uint8Arr
   };
 }
 
-/** `storedPartitionKey` for a key of one attribute, which `plain` encodes. The caller must not change the result's bytes. */
+/**
+ * Cached `storedPartitionKey` for a single-attribute key, whose encoding is `plain`. The caller must not modify the
+ * result's bytes.
+ */
 export function cachedPartitionKey(
   table: TableDefinition,
   type: KeyType,

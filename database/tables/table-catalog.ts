@@ -91,7 +91,7 @@ export class TableCatalog implements TableLookup {
 
   /**
    * Tracks changes to `group` for the group's lifetime. `lastRecovery` returns the epoch of the last unsafe recovery,
-   * or 0 if there has been none; see `Attachments.repaired`.
+   * or 0 if there has been none; see `DerivedData.repaired`.
    */
   constructor(group: SystemGroup, lastRecovery: () => Epoch = () => 0, sealing?: Sealing) {
     this.#sealing = sealing;

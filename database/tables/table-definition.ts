@@ -74,7 +74,6 @@ export function keyNames(key: KeySchema): readonly string[] {
   return key.sort === undefined ? [key.partition.name] : [key.partition.name, key.sort.name];
 }
 
-/** A local index, or a global one. */
 export type TableIndex = LocalIndex | GlobalIndex;
 
 export function isGlobalIndex(index: TableIndex): index is GlobalIndex {

@@ -1,6 +1,6 @@
 /**
- * The partitions that take part in transactions, as whoever deals with one uses them: its coordinator, a reader that has met a lock,
- * or the job that recovers abandoned transactions.
+ * Sends transaction commands to participant partitions. Used by coordinators, by readers that encounter a lock, and by
+ * the job that recovers abandoned transactions.
  */
 import type { LogIndex, PartitionId } from "../../core/ids.js";
 import type { Partitions, WriteOptions } from "../../replication/partitions.js";

@@ -139,7 +139,7 @@ export class TransactionCoordinator {
     return outcome;
   }
 
-  /** What cannot be dropped now is left to transaction recovery (T8). */
+  /** Drops the attempt's prepares. Transaction recovery cleans up any that cannot be dropped now (T8). */
   #drop(attempt: Attempt): Promise<unknown> {
     const { token } = this.#request;
     return Promise.allSettled(

@@ -13,7 +13,7 @@ labels:
   - pairs:
       app.kubernetes.io/part-of: covey
 configMapGenerator:
-  # Not `covey`: kustomize adds a hash to the name, also where a Role names the StatefulSet.
+  # Do not name this `covey`: kustomize would also add its hash suffix where a Role refers to the StatefulSet.
   - name: covey-settings
     envs: [settings.env]
 images:

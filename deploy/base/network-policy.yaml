@@ -36,7 +36,7 @@ spec:
             matchLabels:
               app.kubernetes.io/name: covey
               app.kubernetes.io/component: node
-    # Name servers need not be pods: many clusters have a cache on each machine.
+    # DNS servers are not always pods: many clusters run a cache on each machine.
     - ports:
         - { port: 53, protocol: UDP }
         - { port: 53, protocol: TCP }

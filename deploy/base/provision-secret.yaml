@@ -1,5 +1,6 @@
-# Creates the Secret covey-cluster-secret unless it exists, and writes what clients must trust to the ConfigMap covey-ca. Neither is
-# in the manifests, so `kubectl apply` never overwrites them. The Job has no right to change or delete a Secret.
+# Creates the Secret covey-cluster-secret unless it exists, and writes the CA certificates to the ConfigMap covey-ca.
+# Neither is in the manifests, so `kubectl apply` never overwrites them. The Job has no permission to change or delete a
+# Secret.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -8,7 +9,7 @@ metadata:
     app.kubernetes.io/name: covey
     app.kubernetes.io/component: provision-secret
 spec:
-  # A Job cannot be changed. It goes when it is done, so that the next `kubectl apply` runs it again, with any image.
+  # Jobs are immutable. Delete this one when it finishes, so the next `kubectl apply` can rerun it with any image.
   ttlSecondsAfterFinished: 0
   template:
     metadata:
@@ -56,7 +57,7 @@ kind: Role
 metadata:
   name: covey-provision-secret
 rules:
-  # The right to create cannot be limited to a name.
+  # RBAC cannot restrict `create` by resource name.
   - apiGroups: [""]
     resources: [secrets, configmaps]
     verbs: [create]

@@ -18,7 +18,7 @@ spec:
     - { name: gossip, port: 7946, targetPort: gossip }
     - { name: gossip-udp, port: 7946, targetPort: gossip-udp, protocol: UDP }
 ---
-# What clients connect to: any node that is ready.
+# The endpoint for clients. It routes to any ready node.
 apiVersion: v1
 kind: Service
 metadata:

@@ -8,7 +8,7 @@ metadata:
 spec:
   serviceName: covey
   replicas: 3
-  # Nodes wait for each other when they found the cluster, and after all of them were stopped. Updates go one by one anyhow.
+  # Nodes wait for each other at bootstrap and after a full shutdown. Updates still roll one pod at a time.
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -51,7 +51,8 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
             - name: COVEY_NAME
               value: $(POD_NAME)
-            # A pod has another address after each restart: gossip tells the others. Clients get the name, which stays.
+            # A pod's IP changes on restart, and gossip announces it to the other nodes. Clients get the stable DNS
+            # name.
             - name: COVEY_GOSSIP_HOST
               valueFrom: { fieldRef: { fieldPath: status.podIP } }
             - name: COVEY_ADVERTISE_HOST
@@ -97,7 +98,7 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: tmp, mountPath: /tmp }
-            # As a directory: with subPath, a rotation would not arrive.
+            # Mounted as a directory, because a subPath mount would not receive a rotated secret.
             - { name: secret, mountPath: /etc/covey/secret, readOnly: true }
       volumes:
         # Pods wait until the Job of provision-secret.yaml has created it.

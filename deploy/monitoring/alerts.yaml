@@ -1,11 +1,11 @@
 # Alert rules for Prometheus. prometheus-rule.yaml holds the same rules for the Prometheus operator; a test compares them.
 #
-# critical: requests fail, or data is in danger; wake someone. warning: look at it during the day.
+# critical: requests are failing or data is at risk; page someone. warning: investigate during working hours.
 # runbook_url is a path in Covey's repository.
 groups:
   - name: covey-availability
     rules:
-      # Nodes that do not run report nothing: the alerts below need at least one that does.
+      # Stopped nodes report nothing, so the alerts below need at least one running node.
       - alert: CoveyDown
         expr: sum by (job) (up{job="covey"}) == 0 or absent(up{job="covey"})
         for: 1m
@@ -181,7 +181,7 @@ groups:
           description: "{{ $value }} replicas on {{ $labels.instance }} have been waiting for a copy of their partition for an hour."
           runbook_url: docs/runbooks/CoveyReplicasIncomplete.md
       - alert: CoveyTopologiesDiffer
-        # Epochs follow each other quickly while partitions move, so nodes that are scraped one after another always differ.
+        # Epochs change quickly while partitions move, so nodes scraped at different times always differ.
         expr: covey_topology_epoch < on (job) group_left () max by (job) (covey_topology_epoch offset 5m)
         for: 10m
         labels:

@@ -1,12 +1,12 @@
 /**
- * A claim about a member, and its bytes. The record travels as the bytes that its owner wrote, untouched by whoever
- * passes it on: a node of an older version forwards fields that it does not know.
+ * Encodes claims about members. A record is forwarded exactly as its owner encoded it, so older nodes preserve fields
+ * they do not know.
  *
  *     claim   state u8 · accuser count u8 · accusers (id each) · age in seconds varint · record
  *     record  nodeId · incarnation · host · port · name · storeId · zone · boot count · flags · cluster id
  *             · epoch · system version · expect · three addresses · (fields of later versions) · proof
  *
- * The proof shows that the record is its node's own (core/node-key.ts); the record of a node without a key has none.
+ * The proof shows that the node itself wrote the record (core/node-key.ts). It is absent if the node has no key.
  */
 import { MalformedRecordError } from "../../core/byte-writer.js";
 import { quoted } from "../../core/errors.js";

@@ -1,15 +1,15 @@
 /**
- * Seals packets under a shared key, so that only nodes that hold it can speak or listen.
+ * Seals packets with a shared key, so that only nodes with the key can send or read them.
  *
  *     sealed   magic u8 · key id (first 4 bytes of the key's SHA-256) · nonce (24 bytes) · ciphertext · tag (16 bytes)
  *     nonce    sender (8 random bytes, drawn at startup) · packet counter u32 · 12 random bytes
  *
- * The first key seals, every key opens. To rotate without a gap: add the new key last on every node, then move it to
- * the front on every node, then drop the old one.
+ * The first key is used to seal, and any key can open. To rotate without downtime, add the new key last on every node,
+ * then move it to the front on every node, then drop the old one.
  *
- * Sender and counter let receivers detect replays. The random bytes keep nonces unique even if the counter repeats (E9).
- * A process opens each packet once. So a recorded one gets at most one answer from a node that has not seen it, which is
- * harmless: its claims are no newer than what is known, and the answer matches no probe in flight.
+ * The sender and counter let receivers detect replays. The random bytes keep nonces unique even if the counter repeats
+ * (E9). A process opens each packet only once, so a replayed packet gets at most one reply from each node that has not
+ * seen it. That is harmless: its claims are not new, and the reply matches no probe in flight.
  */
 import { createHash } from "node:crypto";
 import { Aead, AEAD_BYTES, NONCE_BYTES } from "../../core/crypto/aead.js";

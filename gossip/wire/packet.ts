@@ -1,13 +1,13 @@
 /**
- * One packet: who speaks, one message, and as many claims as fit. The same bytes travel in datagrams and, behind a
- * length, on streams.
+ * A gossip packet holds the sender's identity, one message, and as many claims as fit. Datagrams and streams use the
+ * same encoding, with a length prefix on streams.
  *
  *     header   magic u8 · version u8 · oldest version understood u8 · cluster id · node id · name
  *     message  kind u8 · its fields
  *     claims   count varint · (length u16 · claim) each
  *
- * Everything that arrives is a stranger's claim: decoding never throws, checks every length before using it, and
- * answers with a refusal that can be counted.
+ * All input is untrusted. Decoding checks every length before using it, and returns a rejection reason instead of
+ * throwing.
  */
 import { MalformedRecordError } from "../../core/byte-writer.js";
 import type { ClusterId, NodeId } from "../../core/ids.js";

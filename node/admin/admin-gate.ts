@@ -16,7 +16,10 @@ export interface AdmittedRequest {
   readonly auth: AuthContext | undefined;
 }
 
-/** Also reads the body, which the signature covers. Rejects with CoveyError if access is denied, or as `readBody` does. */
+/**
+ * Authorizes a request and reads its body, which the signature covers. Rejects with CoveyError if access is denied, or
+ * with an error from `readBody`.
+ */
 export async function admit(
   gate: Gate | undefined,
   request: IncomingMessage,

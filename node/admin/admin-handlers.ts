@@ -1,4 +1,4 @@
-/** What each admin route does. The server has already checked the permission and validated the input. */
+/** Handlers for the admin routes. The server has already checked the permission and validated the input. */
 import type { Refused } from "../../cluster/changes/refusal.js";
 import type { ChangeOutcome } from "../../cluster/changes/topology-change.js";
 import type { TopologyAdmin } from "../../cluster/topology/topology-admin.js";
@@ -45,7 +45,7 @@ export function createAdminHandlers(services: AdminServices): AdminHandlers {
   const secrets = () => {
     if (services.secrets === undefined)
       throw new CoveyError("ResourceNotFoundException", "this node has no cluster secret");
-    // Before that, the node has not read the stored keys and would report that no secret is in use.
+    // Until the node has joined a cluster, it has not read the stored keys and would report that no secret is in use.
     requireCluster(services.topology());
     return services.secrets;
   };

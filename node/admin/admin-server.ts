@@ -29,7 +29,7 @@ export interface AdminServerOptions {
   /** If absent, the port uses plaintext. */
   readonly tls?: NodeTls | undefined;
   readonly pageGuard: PageGuard;
-  /** Absent: no route needs a signature. */
+  /** If absent, no route needs a signature. */
   readonly gate?: Gate | undefined;
 }
 
@@ -90,7 +90,7 @@ export function createAdminServer(options: AdminServerOptions): AdminServer {
   };
 
   const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    // The request loses its socket if its body is too large.
+    // Save the socket, because it is detached from the request if the body is too large.
     const { socket } = request;
     const { status, headers, body } = await handle(request).catch((error: unknown) =>
       errorResponse(request, error),

@@ -2,7 +2,7 @@
 import type { Topology } from "../../ring/topology.js";
 import type { NodeConfig } from "../config/settings.js";
 
-/** One warning for each setting that was given explicitly and that the cluster does not follow. */
+/** Returns a warning for each explicit setting that differs from the cluster's value. */
 export function ignoredSettings({ name, explicit }: NodeConfig, topology: Topology): string[] {
   const { partitionCount, replicationFactor: factor, arnScope } = topology;
   const { replicationFactor = factor } = explicit;

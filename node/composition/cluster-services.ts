@@ -134,7 +134,7 @@ export class ClusterServices {
     this.#openDatabase();
   }
 
-  /** One warning for each of this node's settings that the cluster does not follow. */
+  /** A warning for each of this node's settings that differs from the cluster's value. */
   get unappliedSettings(): string[] {
     const { config, directory } = this.#options;
     const { topology } = this.topology;
@@ -145,7 +145,7 @@ export class ClusterServices {
     ];
   }
 
-  /** Why this node is not ready although it has started, or "". */
+  /** The reason this node is still not ready after starting, or "". */
   get startupNotReadyReason(): string {
     return this.startupCatchUp.notReadyReason || (this.#options.secretLoader?.startupNotReadyReason() ?? "");
   }

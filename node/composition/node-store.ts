@@ -222,7 +222,7 @@ export class NodeStore {
     logger.info("all replicas rebuilt, store can vote again");
   }
 
-  /** Replicas that have no vote yet. */
+  /** Replicas that cannot vote yet. */
   get #missing(): Replica[] {
     return this.#replicas.filter(({ canVote }) => !canVote);
   }

@@ -27,7 +27,7 @@ interface PeerLinksOptions {
 /** Keeps the links in sync with the topology and gossip, and disconnects fenced stores (R16). */
 export class PeerLinks {
   readonly #options: PeerLinksOptions;
-  /** Change-detection key for the last fenced set applied: the topology epoch and the size of `#farewells`. */
+  /** Change-detection key for the last fenced set applied: the topology epoch and the size of `#removedPeers`. */
   #fenced = "";
   /** Stores of recently removed nodes that are still linked. They are fenced once the link closes. */
   readonly #removedPeers = new Map<NodeId, StoreId>();

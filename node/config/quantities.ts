@@ -4,7 +4,7 @@ export interface Quantity {
   readonly name: "size" | "duration";
   /** Each unit in bytes or milliseconds, from the smallest to the largest. */
   readonly units: ReadonlyMap<string, number>;
-  /** False: a number alone is refused, unless it is 0. */
+  /** If false, a number without a unit is rejected, except for 0. */
   readonly allowsPlainNumber: boolean;
   /** Explains the syntax in error messages. */
   readonly syntax: string;
@@ -26,13 +26,16 @@ export const DURATION: Quantity = {
   syntax: "with a unit: ms, s, m, h or d",
 };
 
-/** In bytes or milliseconds. Undefined if the text is malformed, is no whole number of those, or exceeds 2^53 - 1. */
+/**
+ * Parses to bytes or milliseconds. Returns undefined if the text is malformed, or the result is fractional or exceeds
+ * 2^53 - 1.
+ */
 export function parseQuantity({ units, allowsPlainNumber }: Quantity, text: string): number | undefined {
   const [, whole, fraction = "", unit = ""] = /^(\d+)(?:\.(\d+))?([A-Za-z]*)$/.exec(text) ?? [];
   const isPlain = unit === "" && (allowsPlainNumber || text === "0");
   const factor = isPlain ? 1 : units.get(unit);
   if (whole === undefined || factor === undefined) return undefined;
-  // In floating point, 1.1 * 3_600_000 is no whole number.
+  // Use BigInt, because 1.1 * 3_600_000 is not an integer in floating point.
   const scaled = BigInt(whole + fraction) * BigInt(factor);
   const divisor = 10n ** BigInt(fraction.length);
   const value = Number(scaled / divisor);

@@ -129,7 +129,10 @@ function readConfigFile(path: string): Readonly<Record<string, unknown>> {
   return values as Record<string, unknown>;
 }
 
-/** Whoever sets `COVEY_REQUEST_TIMEOUT_MS` means a real setting, and a warning in the log is easy to miss. */
+/**
+ * Rejects names such as `COVEY_REQUEST_TIMEOUT_MS`. The user clearly meant a real setting, and a warning would be easy
+ * to miss.
+ */
 function refuseUnitsInNames(environment: ConfigSources["environment"]): void {
   const problems = settingNames.flatMap((name) => {
     const wrong = ENVIRONMENT_PREFIX + name.replace(/[A-Z]/g, "_$&").toUpperCase();

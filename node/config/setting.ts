@@ -8,13 +8,13 @@ import { DURATION, parseQuantity, SIZE, type Quantity } from "./quantities.js";
 export interface SettingDescription {
   /** How a flag or variable is parsed before the schema validates it. */
   readonly kind: "text" | "integer" | "switch" | "list";
-  /** What it is. Begins with a capital and ends without a full stop. */
+  /** Short description. Starts with a capital letter and has no final period. */
   readonly summary: string;
   /** Describes valid values. Completes the phrase "must be …". */
   readonly expected: string;
   /** The trade-offs of changing the value, in full sentences. */
   readonly cost?: string;
-  /** The default as it is shown, if it has a unit or follows from other settings. */
+  /** Display text for a default that has a unit or depends on other settings. */
   readonly defaultText?: string;
   /** The flag name without dashes, if it differs from the setting's name in kebab case. */
   readonly flag?: string;
@@ -63,12 +63,12 @@ export function port(standard: number, words: SettingText) {
   return count(standard, { range: [0, 65_535], ...words });
 }
 
-/** Its value is in milliseconds, so its name ends in `Ms`. */
+/** Defines a duration setting. Its value is in milliseconds, so its name must end in `Ms`. */
 export function duration(standard: string, words: QuantityWords) {
   return quantity(DURATION, standard, words);
 }
 
-/** Its value is in bytes, so its name has `Bytes`. */
+/** Defines a size setting. Its value is in bytes, so its name must contain `Bytes`. */
 export function size(standard: string, words: QuantityWords) {
   return quantity(SIZE, standard, words);
 }

@@ -325,7 +325,7 @@ export const settings = z.strictObject({
 export type SettingName = keyof typeof settings.shape;
 export const settingNames = Object.keys(settings.shape) as SettingName[];
 
-/** Enough to run a cluster on several machines. */
+/** The settings needed to run a cluster on several machines. */
 const ESSENTIAL: readonly SettingName[] = [
   "dataDirectory",
   "seeds",
@@ -338,7 +338,7 @@ const ESSENTIAL: readonly SettingName[] = [
   "httpHost",
 ];
 
-/** Every setting once, by the heading under which the help and the reference show it. */
+/** All settings, grouped by their heading in the help and the reference. */
 export const settingGroups: Readonly<Record<string, readonly SettingName[]>> = {
   "Essential settings": ESSENTIAL,
   "Cluster and membership": othersOf(cluster),

@@ -63,7 +63,7 @@ interface Shard {
   idle?: Idle | undefined;
 }
 
-/** A shard need not be read while its partition has this version. */
+/** A shard can be skipped while its partition stays at this version. */
 interface Idle {
   readonly partition: number;
   readonly version: number;

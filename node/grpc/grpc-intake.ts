@@ -36,7 +36,7 @@ export interface IntakeOptions {
   readonly sendTimeoutMs: number;
   readonly connectionsMax: number;
   /**
-   * True if a gate reports authenticated connections to `strangers`. Otherwise every connection counts as
+   * True if a gate reports authenticated connections to `unauthenticated`. Otherwise every connection counts as
    * authenticated.
    */
   readonly hasGate: boolean;

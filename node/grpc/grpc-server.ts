@@ -138,7 +138,7 @@ function shutDown(server: Server, options: GrpcServerOptions): Promise<void> {
   return new Promise((resolve, reject) => {
     const cancel = options.clock.after(options.shutdownGraceMs, () => {
       server.forceShutdown();
-      // The socket of a session that has ended stays open until the other end closes it.
+      // A closed session's socket stays open until the other end closes it.
       options.intake?.unauthenticated.closeAll();
     });
     server.tryShutdown((error) => {

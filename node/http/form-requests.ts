@@ -1,4 +1,4 @@
-/** Requests of the IAM and STS query API, which share the DynamoDB endpoint (U5). */
+/** Handles IAM and STS query API requests, which share the DynamoDB endpoint (U5). */
 import { iamErrorXml, type IamApi } from "../../access/iam/iam-api.js";
 import type { Authorize } from "../../access/permission.js";
 import type { CoveyError } from "../../core/errors.js";

@@ -52,7 +52,7 @@ export class BoundedReads implements Pick<Database, "operations" | "execute"> {
     });
   }
 
-  /** The response to a write cannot be refused afterwards, so the write does not start unless its response would fit. */
+  /** A write cannot be rejected once it has run, so check beforehand that its response will fit. */
   #requireRoomForResponse(bytes: number): void {
     const responses = this.#responses;
     if (!responses.fits(Math.min(bytes, responses.bytesMax / 2)))

@@ -62,7 +62,7 @@ export class Outbox {
     return "taken";
   }
 
-  /** Adds a heartbeat or another signal to the frame that is being filled. Signals are few and do not count as queued. */
+  /** Adds a heartbeat or other signal to the current frame. Signals are rare and do not count as queued bytes. */
   signal(write: (frame: FrameWriter) => void): void {
     write(this.#filling);
   }

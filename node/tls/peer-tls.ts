@@ -90,7 +90,7 @@ export class PeerIdentity {
     return this.#certificates.problemWith(certificate, expected);
   }
 
-  /** gRPC reports only a certificate that the handshake has verified. */
+  /** gRPC returns a certificate only if the handshake verified it. */
   #certificate(): X509Certificate | undefined {
     if (this.#accepted !== undefined) return this.#accepted;
     const raw = this.#call.getAuthContext()?.sslPeerCertificate?.raw;

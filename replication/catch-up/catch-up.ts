@@ -140,7 +140,7 @@ export class CatchUp {
   }
 
   /**
-   * Handles a peer's reply to the Prepare from `#outgrow` by asking a voter to take over. If the peer has promised its
+   * Handles a peer's reply to the Prepare from `#advancePast` by asking a voter to take over. If the peer has promised its
    * own ballot, it is the leader and will not take a new one, so we ask a follower. The follower is picked at random
    * because some may have no vote either.
    */
@@ -159,7 +159,8 @@ export class CatchUp {
     const { commitIndex } = commit;
     const ownIndex = this.#replica.consensus.commitIndex;
     const order = this.#compareCommitBallots(commit);
-    // Ballots never decrease along a log, so either case is a conflict. The replica with the older ballot gives way (R40).
+    // Ballots never decrease along a log, so either case is a conflict. The replica with the older ballot is
+    // quarantined (R40).
     if (order < 0 && commitIndex >= ownIndex) return;
     if (order > 0 && commitIndex <= ownIndex && !this.#giveWayTo(peer)) return;
     this.#peers.set(peer, commit);
@@ -239,7 +240,9 @@ export class CatchUp {
     return epoch === consensus.configuration.epoch ? compareBallots(commitBallot, consensus.commitBallot) : 0;
   }
 
-  /** Quarantines this replica and returns true, unless the peer is a learner: its log may predate an unsafe recovery. */
+  /**
+   * Quarantines this replica and returns true, unless the peer is a learner, whose log may predate an unsafe recovery.
+   */
   #giveWayTo(peer: NodeId): boolean {
     const { commitIndex, configuration } = this.#replica.consensus;
     if (!isVoter(configuration, peer)) return false;

@@ -191,7 +191,7 @@ export class TransferSource {
     appliedIndex: LogIndex,
     afterKey: Uint8Array | undefined,
   ): Promise<boolean> {
-    // A record's key names its first operation, so reading from there yields the same records again.
+    // A record's key identifies its first operation, so resuming from it yields the same records.
     const isResumed = afterKey !== undefined && compareBytes(afterKey, OPERATIONS_START) > 0;
     const fromIndex = isResumed ? indexOfLogKey(afterKey) : 0;
     let isAdded = false;

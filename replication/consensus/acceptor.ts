@@ -151,7 +151,7 @@ export class Acceptor {
         return this.#refuse(from, message.ballot, this.#log.startOfBallot(message.previousIndex));
       }
     }
-    // The sender is deposed, or replicas have committed different entries. Catching up detects the latter (R40).
+    // Either the sender was deposed or replicas have committed different entries. Catch-up detects the latter (R40).
     if (this.#log.conflictsAt(message.previousIndex, message.previousBallot)) return;
     if (this.#log.conflictsWith(message.entries)) return;
     const verified = message.previousIndex + message.entries.length;

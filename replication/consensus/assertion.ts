@@ -1,9 +1,9 @@
 /**
- * An invariant of replication is broken, which only a bug in Covey can cause. Anything that a peer or a damaged disk can
- * cause is ignored, refused or quarantined instead.
+ * Signals a broken replication invariant, which only a bug in Covey can cause. Problems that a peer or a damaged disk
+ * can cause are ignored, rejected or quarantined instead.
  *
- * Throw it before the bad state is written, from a plain `if`, so that a check that passes builds no message. The node
- * then writes no further turn and exits with code 70. Never retry after it.
+ * Throw it before the bad state is written, and from a plain `if`, so that a passing check does not build a message.
+ * The node then stops writing and exits with code 70. Never retry after it.
  */
 export class FailedAssertion extends Error {
   override readonly name = "FailedAssertion";

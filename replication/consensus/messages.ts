@@ -52,7 +52,7 @@ export interface PreVoteReply extends BallotHeader {
   readonly promised: Ballot;
 }
 
-/** Phase 1 (R1). It names the end of the candidate's log, for voters that may have lost entries (R39). */
+/** Phase 1 (R1). Includes the end of the candidate's log, for voters that may have lost entries (R39). */
 export interface Prepare extends BallotHeader, LogEnd {
   readonly kind: "prepare";
 }

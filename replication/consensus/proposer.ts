@@ -32,7 +32,7 @@ export class Proposer {
   #configuredIndex: LogIndex;
   readonly #followers = new Map<NodeId, FollowerProgress>();
   readonly #reads = new ReadRounds();
-  /** How much of our own log under this ballot is durable. */
+  /** Highest index of our own log that is durable under this ballot. */
   #selfMatch: LogIndex = 0;
   /** During a handover, nothing new is proposed until this time. */
   #pausedUntilMs = -Infinity;

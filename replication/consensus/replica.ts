@@ -86,7 +86,7 @@ export class Replica {
     this.#acceptor = new Acceptor(this.#parts, restored.canVote, () => this.#standAside());
     if (restored.hasDamagedTail === true) this.#acceptor.requiredEnd = "unknown";
     this.#campaign = new Campaign(this.#parts);
-    // A crash can come after a transfer was stored and before the promise was raised to its ballot.
+    // The node may have crashed after storing a transfer but before raising its promise to the transfer's ballot.
     if (restored.canVote) this.promiseAtLeast(this.#log.lastBallot);
   }
 
@@ -189,7 +189,7 @@ export class Replica {
     return this.#campaign.loyalVoter;
   }
 
-  /** How far a follower's log is known to match ours; undefined unless leading. */
+  /** Highest index at which a follower's log is known to match ours. Undefined unless this replica is the leader. */
   matchIndexOf(nodeId: NodeId): LogIndex | undefined {
     return this.#proposer?.matchIndexOf(nodeId);
   }

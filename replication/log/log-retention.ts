@@ -58,7 +58,7 @@ export interface Hints {
   readonly bytes: number;
 }
 
-/** The replica whose log is kept. */
+/** The replica that owns the log. */
 interface LogOwner {
   readonly consensus: Pick<Replica, "partition" | "lastIndex" | "tail">;
   readonly operations: OperationTable;

@@ -48,7 +48,7 @@ export class OperationTable {
   readonly #bounds: OperationBounds;
   readonly #indexes = new OperationIndex();
   readonly #recent = new RecentOperations();
-  /** The operations above `#floor`, up to `#newest`, are remembered. */
+  /** Operations are remembered for indexes in (`#floor`, `#newest`]. */
   #floor: LogIndex = 0;
   #newest: LogIndex = 0;
   /** Marks in ascending order. Each says that this replica had received everything up to `index` by `atMs`. */

@@ -1,7 +1,4 @@
-/**
- * Adds what one replica must persist to the turn's write batch, and holds back the messages that depend on it until it is
- * durable (R14).
- */
+/** Adds a replica's writes to the turn's batch, and holds back dependent messages until the batch is durable (R14). */
 import type { Family } from "../../storage/store.js";
 import type { LogWrite, Outgoing, Output } from "../consensus/replica-output.js";
 import type { Turn } from "../context/turn.js";

@@ -356,7 +356,7 @@ export class PartitionReplica {
     this.scrub.maintain(nowMs);
     this.operations.expire(nowMs);
     if (this.#leadership.isIneligible) {
-      // Reads that wait for entries to be applied are better served elsewhere.
+      // Reads that are waiting for entries to be applied should retry on another replica.
       this.#reads.dropUnapplied();
       this.#leadership.giveWay(nowMs);
     } else {

@@ -36,7 +36,7 @@ export class VoteRecovery {
       this.#inquiry = new VoterStateQuery(context, consensus, { forgotten });
   }
 
-  /** True until a replica that is known to have lost writes has heard from all other voters. */
+  /** True until a replica that is known to have lost writes has replies from all other voters. */
   get hasLostMemory(): boolean {
     return this.#options.forgotten && this.#inquiry !== undefined;
   }

@@ -43,7 +43,9 @@ export class VoterStateQuery {
   readonly #forgetful = new Set<NodeId>();
   readonly #hasForgotten: boolean;
 
-  /** `forgotten` is false if this replica may have lost nothing: only its last journal record is damaged (R39). */
+  /**
+   * `forgotten` is false if only the last journal record is damaged, in which case nothing may have been lost (R39).
+   */
   constructor(
     context: Pick<NodeContext, "self" | "boot" | "transport">,
     consensus: Pick<Replica, "partition" | "configuration">,

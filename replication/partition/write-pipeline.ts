@@ -84,7 +84,7 @@ export class WritePipeline {
   readonly traces: EntryTraces;
   readonly #options: WritePipelineOptions;
   readonly #overlay = new Overlay();
-  /** Waiting for the ballot. */
+  /** Writes waiting for this replica to become leader. */
   readonly #waiting: PendingRequest[] = [];
   /** In arrival order; evaluated from the head. */
   readonly #admitted: Admitted[] = [];
@@ -373,7 +373,9 @@ export class WritePipeline {
     return this.#settle(write, this.#unknownOutcome("an internal error occurred at the leader"));
   }
 
-  /** The refusal is not in the log, so it says nothing about an earlier attempt (R11). */
+  /**
+   * Rejects an oversized write. The rejection is not logged, so the outcome of an earlier attempt stays unknown (R11).
+   */
   #refuseOversized(write: PendingRequest, what: string, payload: Uint8Array): true {
     const error = new OversizedError("InternalServerError", `the ${what} of the write`, payload.length);
     this.#options.onBug(error);

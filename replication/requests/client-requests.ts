@@ -111,7 +111,7 @@ export class ClientRequests {
   }
 
   #serve(request: Request): Promise<Uint8Array> {
-    // Checked even if this node would serve it, so that all nodes respond alike.
+    // Check even for local requests, so that all nodes respond the same way.
     if (request.command.length > PAYLOAD_BYTES_MAX) {
       const error = new OversizedError("ValidationException", "The request", request.command.length);
       this.options.onCommandBug(request.partition, error);

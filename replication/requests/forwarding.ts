@@ -172,7 +172,7 @@ export class Forwarding {
       const part = request.trace.begin(request.operation, { partition: request.partition });
       replica.serve({ ...request, trace: part }, withSpanEnd(part, settle));
     } catch (error) {
-      // The caller would turn it into an error response and carry on.
+      // Stop the node here, because the caller would turn this into an error response and continue.
       if (error instanceof FailedAssertion) this.#options.fail(error);
       throw error;
     }

@@ -35,7 +35,7 @@ import type { ScrubSource } from "./scrub-source.js";
 const ATTEMPTS = 3;
 /** Delay before scrubbing a partition again after a scrub failed or found differences. */
 const RETRY_MS = 60_000;
-/** Also keeps the number of rows in one message within what the transport accepts. */
+/** Size charged per row. It also keeps the row count of a message within the transport's limit. */
 const ROW_OVERHEAD_BYTES = 100;
 
 /** The result of one scrub. */

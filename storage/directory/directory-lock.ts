@@ -1,8 +1,8 @@
 /**
- * Keeps a second process, or a second open in the same process, out of a data directory.
+ * Prevents a data directory from being opened twice, by the same process or another one.
  *
- * The operating system holds the lock and drops it when the process dies. A file with a process id would be stale after a
- * crash, and wrong between two containers that both call themselves process 1.
+ * The operating system holds the lock and releases it when the process dies. A PID file would be stale after a crash,
+ * and ambiguous between two containers that both run as PID 1.
  */
 import { open, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";

@@ -3,6 +3,9 @@
  * 1.6.0 crashes Node.js 20 when it is loaded.
  */
 declare module "fs-native-extensions" {
-  /** Takes an exclusive lock that lasts until `fd`, which must be writable, is closed. False if someone else holds it. */
+  /**
+   * Takes an exclusive lock that lasts until `fd`, which must be writable, is closed. Returns false if the lock is
+   * already held.
+   */
   export function tryLock(fd: number): boolean;
 }

@@ -13,7 +13,7 @@ import { blankSectors, hasDamagedSector } from "./sectors.js";
 
 /** At full load, each half fills in a quarter of a second, which is enough time for a checkpoint. */
 const FILE_BYTES = 8 * 1024 * 1024;
-/** For larger groups, writing their bytes twice costs more than a checkpoint. */
+/** Larger groups are checkpointed, which costs less than writing them twice. */
 const RECORD_BYTES_MAX = 512 * 1024;
 
 export class JournalFile implements JournalMedium {

@@ -5,7 +5,7 @@
  * column family, which is copied from the session when the operation is added. Switching the session's `_columnFamily`
  * before each operation therefore gives us atomic writes and batched reads across all families, which RocksDB itself
  * supports. One batch per family would be neither atomic nor fast. The package version is pinned because of this, and
- * `test/storage/native-batches.test.ts` verifies the behaviour.
+ * `test/storage/rocks/native-batches.test.ts` verifies the behaviour.
  */
 import type RocksDB from "rocksdb-native";
 import type { Family, Mutation } from "../store.js";

@@ -1,8 +1,8 @@
 /**
- * `npm run test:long chaos -- --minutes 10 --seed 7 [--nodes 5] [--only "node killed,power cut"] [--report chaos.html]`: lets faults
- * strike a cluster of real nodes under load, checks what Covey guarantees, and writes a report.
+ * `npm run test:long chaos -- --minutes 10 --seed 7 [--nodes 5] [--only "node killed,power cut"] [--report chaos.html]`
+ * injects faults into a cluster of real nodes under load, checks Covey's guarantees, and writes a report.
  *
- * `--mutant "strong reads ask nobody"` runs one of the broken products of `test/mutants`: a run that passes then missed it.
+ * `--mutant "strong reads ask nobody"` runs a mutant from `test/mutants`. If the run passes, it missed the bug.
  */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";

@@ -14,7 +14,7 @@ let node: IamNode;
 let directory: string;
 let afterRequest: (() => void) | undefined;
 const server = createServer((request, response) => {
-  // A request fails immediately if its handler throws, instead of waiting for a timeout.
+  // Fail the request immediately if its handler throws, instead of waiting for a timeout.
   respond(request, response).catch((error: unknown) => response.writeHead(500).end(String(error)));
 });
 

@@ -1,5 +1,5 @@
 /**
- * What a test may need besides Node.js and npm. Tests never install anything; `.ci/install` does.
+ * Declares a test's requirements beyond Node.js and npm. Tests never install anything; `.ci/install` does.
  *
  *     describe("a web page", needs("chromium"), () => { … });
  */
@@ -13,12 +13,12 @@ import { Network } from "../support/network/network.js";
 
 declare module "vitest" {
   interface TaskMeta {
-    /** What this machine lacks for the test, as words that follow "needs". */
+    /** The unmet requirements, worded to follow "needs". */
     missing?: string;
   }
 }
 
-/** Returns what is missing, or undefined if nothing is. */
+/** Returns the missing requirement, or undefined if it is met. */
 type Check = () => string | undefined;
 
 /** Older versions cannot render the components in deploy/. */
@@ -40,7 +40,7 @@ const CHECKS = {
   kubectl: () => (kustomizeMajor() >= KUSTOMIZE_MAJOR_MIN ? undefined : "kubectl 1.27 or newer"),
   faketime: () => (faketimeLibrary("libfaketime") === undefined ? "Debian's libfaketime" : undefined),
   gcc: () => linux() ?? (findsCHeaders() ? undefined : "gcc with the C library's headers"),
-  // Root in a container usually may not mount disks or create namespaces, so these two checks try it.
+  // Root in a container often cannot mount disks or create namespaces, so these two checks try to.
   "loop disks": () =>
     root() ??
     programs("mkfs.ext4", "mkfs.xfs", "xfs_io") ??
@@ -65,7 +65,7 @@ export function needs(...requirements: readonly Requirement[]): TestOptions {
   return { skip: true, meta: { missing } };
 }
 
-/** What this machine lacks, such as "root, chromium". Undefined if all requirements are met. */
+/** Returns the unmet requirements, such as "root, chromium", or undefined if there are none. */
 export function findMissing(requirements: readonly Requirement[]): string | undefined {
   const missing = new Set(requirements.flatMap((requirement) => CHECKS[requirement]() ?? []));
   return missing.size === 0 ? undefined : [...missing].join(", ");

@@ -1,4 +1,4 @@
-/** Ends a vitest run with the tests that `needs` skipped: which ones, why, and how to run them. */
+/** Lists the tests that `needs` skipped at the end of a vitest run, with the reasons and how to run them. */
 import { writeFileSync } from "node:fs";
 import type { Reporter, TestModule } from "vitest/node";
 

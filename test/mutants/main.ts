@@ -1,7 +1,7 @@
 /**
- * `npm run test:long mutants [-- --seeds 1000 --from 1 --jobs 2 --only text --by log]`: every broken variant of the product must be
- * caught by some seed. Prints which seed, after how many, and by which checker; fails when one survives, or when
- * the product fails that seed too.
+ * `npm run test:long mutants [-- --seeds 1000 --from 1 --jobs 2 --only text --by log]` checks that some seed catches
+ * every mutant. It prints the seed, the number of seeds tried and the checker. It fails if a mutant survives, or if the
+ * unmodified code fails that seed too.
  */
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";

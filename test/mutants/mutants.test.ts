@@ -1,4 +1,4 @@
-/** The whole of it is `npm run test:long mutants`; here, that every patch still fits. */
+/** Checks only that every patch still applies. `npm run test:long mutants` runs the mutants. */
 import { describe, expect, test } from "vitest";
 import { ALL_MUTANTS as all } from "./all-mutants.js";
 import { patched } from "./mutant.js";

@@ -1,6 +1,6 @@
 /**
- * `npm run sim [name]`: runs seeds of a simulation on all cores, up to the first failure. It then searches for the few faults
- * that cause the failure, and prints the command that replays them.
+ * `npm run sim [name]` runs seeds of a simulation on all cores until one fails. It then finds a minimal set of faults
+ * that causes the failure, and prints the command to replay it.
  */
 import { faultsOf as derivedDataFaults } from "./derived-data/derived-data-chaos.js";
 import { faultsOf as logFaults } from "./chaos.js";

@@ -1,9 +1,9 @@
 /**
- * A disk of its own for a node under test: a file system in a file, on a loop device, that can lose its power, fill up and
- * freeze. Tests that use one declare `needs("loop disks")`.
+ * A dedicated disk for a node under test: a file system on a loop device that can lose power, fill up and freeze. Tests
+ * that use one declare `needs("loop disks")`.
  *
- * A guard process waits for the end of this one, however that comes, then thaws, unmounts and removes: no mount outlives
- * a test. The loop device goes with the mount.
+ * A guard process waits for this process to exit, even by a crash, and then thaws, unmounts and removes the disk, so no
+ * mount outlives a test. Unmounting releases the loop device.
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import {

@@ -365,11 +365,11 @@ export class SingleNode {
   readonly partitions: LocalPartitions;
   readonly database: DatabaseWithJobs;
   readonly feeding: FeedDriver;
-  /** Started by tests that want neither the other jobs nor to call `feed`. */
+  /** For tests that need automatic index feeding without the other jobs. */
   readonly feedRunner: JobRunner;
   /** For tests that create a job themselves. */
   readonly jobContext: JobContext;
-  /** What jobs have logged: the fields of each line, and its `message`. */
+  /** Log lines from jobs, each with its fields and `message`. */
   readonly logged: object[] = [];
 
   constructor(

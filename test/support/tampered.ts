@@ -1,4 +1,4 @@
-/** For every `step`th position: a copy with one bit flipped there, and a copy that ends there. */
+/** Returns two copies for every `step`th position: one with a bit flipped there, and one truncated there. */
 export function tampered(bytes: Uint8Array, step = 1): Uint8Array[] {
   return Array.from(bytes.keys())
     .filter((at) => at % step === 0)

@@ -31,11 +31,11 @@ export interface OutboxStats {
   readonly ageMs: number;
 }
 
-/** Leaders feed as soon as they `notice` new rows. The polled tasks are checks of the outbox by followers. */
+/** Feeds global indexes. Leaders start as soon as `notice` reports new rows; followers poll for stalled outboxes. */
 export class FeedDriver implements Job, OutboxPressure {
   readonly name = "index-feed";
   readonly owner = "anyNode";
-  /** Rows stay in a working outbox for a second, so its first row changes between two polls. */
+  /** Rows stay in a healthy outbox for one second, so its first row changes between polls. */
   readonly pollMs = 1_500;
   readonly jitter = false;
   readonly concurrency = Infinity;
@@ -58,7 +58,7 @@ export class FeedDriver implements Job, OutboxPressure {
     for (const { partition } of this.#options.local.localPartitions())
       this.#waiting.set(partition, undefined);
     void runner.poll();
-    // Nothing waits for runs in flight: the next leader sends them again.
+    // Runs in flight are not awaited, because the next leader resends them.
     return () => {
       this.#runner = undefined;
       for (const source of this.#sources.values()) source.stop();
@@ -66,7 +66,7 @@ export class FeedDriver implements Job, OutboxPressure {
     };
   }
 
-  /** Starts feeding from the partitions that this node has come to lead, and lists the others that may have rows. */
+  /** Starts feeding from partitions that this node now leads, and returns the others that may have outbox rows. */
   find(): readonly Task[] {
     const followed: Task[] = [];
     for (const partition of this.#waiting.keys()) {

@@ -123,7 +123,7 @@ export class SourceFeed {
   #pageOfAdded(added: readonly Row[]): OutboxPage | undefined {
     const after = this.#isReading ? undefined : this.feeder.caughtUpTo;
     const upTo = this.replica.position;
-    // Around an unsafe recovery, rows can be ahead of their replica's position (X11).
+    // During an unsafe recovery, rows can be ahead of their replica's position (X11).
     if (after?.recoveryEpoch !== upTo.recoveryEpoch) return undefined;
     const rows = added
       .toSorted((a, b) => compareBytes(a.key, b.key))

@@ -1,6 +1,6 @@
 /**
- * How many items one backfill command names. A partition loads all of them before it knows how many fit into an entry, and client writes
- * wait meanwhile: so it is asked for at most twice as many as fitted last.
+ * Chooses the number of items per backfill command. A partition loads all of them before it knows how many fit in an
+ * entry, which delays client writes, so each command asks for at most twice as many as fit last time.
  */
 const ITEMS_FIRST = 4;
 const ITEMS_MAX = 100;

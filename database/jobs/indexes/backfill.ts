@@ -17,7 +17,7 @@ export interface BackfillOptions {
   readonly partitions: Partitions;
   readonly tableId: number;
   readonly derivedId: number;
-  /** Whether the attachment is still to be backfilled. */
+  /** Whether the index still needs the backfill. */
   readonly isWanted: () => boolean;
   readonly pause: (delayMs: number) => Promise<void>;
 }
@@ -29,7 +29,7 @@ export class Backfill {
     this.#options = options;
   }
 
-  /** Goes on where the partition is; resolves to the position of its last backfill entry. */
+  /** Resumes the partition's backfill, and resolves to the position of its last backfill entry. */
   async run(partition: PartitionId): Promise<Position> {
     const { partitions, tableId, derivedId, isWanted, pause } = this.#options;
     const state = encodeReadRequest({ kind: "derived", tableId, derivedId });

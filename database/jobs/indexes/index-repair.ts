@@ -1,4 +1,4 @@
-/** Decides when the indexes of a table are repaired (table-repair.ts): after an unsafe recovery, and as a scrub every week. */
+/** Schedules index repairs (table-repair.ts): after an unsafe recovery, and as a weekly scrub. */
 import type { Epoch } from "../../../core/ids.js";
 import { derivedDataOf } from "../../tables/derived-data.js";
 import type { TableDefinition } from "../../tables/table-definition.js";
@@ -36,7 +36,7 @@ export class IndexRepair implements Job<TableTask> {
     this.#options = options;
   }
 
-  /** Rows of global indexes that scrubs on this node found missing or wrong, and repaired. */
+  /** Number of missing or wrong global index rows that scrubs on this node have repaired. */
   get wrongRows(): number {
     return this.#wrongRows;
   }

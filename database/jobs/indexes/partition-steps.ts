@@ -1,4 +1,7 @@
-/** Steps with partitions that both schema changes and repairs take. Each may be repeated, and rejects as a read or write does. */
+/**
+ * Partition-level steps shared by schema changes and repairs. Each is idempotent and rejects with the same errors as a
+ * read or write.
+ */
 import { forEachBounded } from "../../../core/for-each-bounded.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { Position } from "../../../core/position.js";

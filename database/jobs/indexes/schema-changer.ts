@@ -1,12 +1,11 @@
 /**
- * Carries out what the catalog says of a table's attachments, step by step. Each step can be repeated, and any node can go on
- * after another: the node that changed the table begins at once, others poll and take over what stands
- * still.
+ * Applies catalog changes to a table's derived data. Every step is idempotent, so any node can resume the work. The
+ * node that changed the table starts immediately; the others poll and take over stalled changes.
  *
  *     1. Every partition adopts the newest list (X1).
- *     2. Where every partition has dropped an attachment, its rows are swept, and then it is forgotten (X2).
- *     3. Where every partition has adopted a new one, its rows are made from the items that are there. It is active
- *        when all of them have arrived (X9, X10).
+ *     2. Once all partitions have dropped an index, its rows are swept and it is removed from the catalog (X2).
+ *     3. Once all partitions have adopted a new index, it is backfilled from the existing items. It becomes active
+ *        when all its rows have arrived (X9, X10).
  */
 import type { PartitionId } from "../../../core/ids.js";
 import { encodeReadRequest } from "../../commands/read-request.js";
@@ -25,7 +24,7 @@ import type { IndexRepair } from "./index-repair.js";
 import { adoptEverywhere, forEachPartition, sweepDerivedData, untilDelivered } from "./partition-steps.js";
 
 const PARTITION_CONCURRENCY = 8;
-/** How long a backfilled index waits for a repair of the table's indexes. */
+/** Poll interval while a backfilled index waits for the table's indexes to be repaired. */
 const REPAIR_POLL_MS = 1_000;
 
 /** An index whose rows this job backfills or sweeps. */

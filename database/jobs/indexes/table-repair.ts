@@ -1,12 +1,12 @@
 /**
- * Repairs global indexes (X12). After an unsafe recovery a partition's log has lost entries: indexes may have rows of items that
- * are gone, and may lack rows that nobody keeps any more. The same steps are also a scrub, every week.
+ * Repairs global indexes (X12). After an unsafe recovery has lost log entries, an index may have rows for items that no
+ * longer exist, and may be missing other rows. The weekly scrub runs the same steps.
  *
- *     1. Partitions whose list of attachments went back adopt it again, and forget what the table has no more.
- *     2. Fence: whatever the sources have fed up to now has arrived, and later copies of it are ignored.
- *     3. Every item whose row is missing or wrong is backfilled.
- *     4. Every row that its item does not have is sent to the item's partition, whose log decides.
- *     5. All of that has arrived.
+ *     1. Partitions whose list of derived data was rolled back adopt it again, and drop indexes that were deleted.
+ *     2. Fence: wait until everything the sources have fed so far has arrived, and ignore later duplicates of it.
+ *     3. Backfill every item whose row is missing or wrong.
+ *     4. Send every row that does not match its item to the item's partition, which decides in log order.
+ *     5. Wait until all these changes have arrived.
  *
  * Both sides are read first, so a correct index costs no writes.
  */
@@ -40,7 +40,7 @@ const KEYS_PER_PAGE = 25;
 /** Pause after each page to give client requests priority. */
 const PAGE_PAUSE_MS = 5;
 const SCRUB_PAGE_PAUSE_MS = 50;
-/** A change may be on its way to the index: a difference is checked again after this long. */
+/** Delay before rechecking a difference, which may just be a change in flight to the index. */
 const RECHECK_MS = 1_000;
 
 export interface TableRepairOptions {
@@ -49,7 +49,7 @@ export interface TableRepairOptions {
   /** Shared with earlier attempts, whose finished steps are skipped. */
   readonly progress: RepairProgress;
   readonly pause: (delayMs: number) => Promise<void>;
-  /** A scrub found this many rows missing or wrong, although no log had lost entries. It repairs them. */
+  /** Called with the number of missing or wrong rows that a scrub is repairing. No lost log entries explain them. */
   readonly onWrongRows: (index: GlobalIndex, count: number) => void;
 }
 
@@ -84,7 +84,7 @@ export class TableRepair {
     const derived = derivedDataOf(table);
     const open = liveDerivedData(derived);
     const { expiry } = open;
-    // A sweep by a schema change may have been before the recovery, even of what the table still has as closing.
+    // The recovery may have undone a schema change's sweep, even for an index that is still listed as closing.
     const fed = [...numbersOf(open)].sort((a, b) => a - b);
     await this.#everywhere(async (partition) => {
       let id = FIRST_DERIVED_ID;
@@ -169,8 +169,9 @@ export class TableRepair {
   }
 
   /**
-   * Those of `keys` that `find` finds now and a little later. A scrub counts faults: what has not changed in between, although
-   * all that its source had to feed at the first check has arrived. `sourceOf` gives the partition of a key's item.
+   * Returns the keys that `find` reports both now and after a delay. A scrub counts a difference as a fault if it is
+   * unchanged even though everything in the source's outbox at the first check has been delivered. `sourceOf` returns
+   * the partition of a key's item.
    */
   async #twice(
     keys: readonly Uint8Array[],

@@ -17,9 +17,9 @@ export class JobRunner<T extends Task = Task> implements JobHandle<T> {
   readonly #job: Job<T>;
   readonly #context: RunnerContext;
   readonly #tasks: TaskRunner;
-  /** By task id. A task keeps its place while it waits for a retry. */
+  /** Keyed by task id. A task keeps its slot while it waits for a retry. */
   readonly #running = new Map<string, Promise<void>>();
-  /** By task id, oldest first. */
+  /** Keyed by task id, oldest first. */
   readonly #queue = new Map<string, T>();
   /** The poll that is waiting for `find` or `isDue`. */
   #polling: Promise<unknown> | undefined;
@@ -92,7 +92,7 @@ export class JobRunner<T extends Task = Task> implements JobHandle<T> {
     });
   }
 
-  /** Creates no promise unless the job does: some jobs poll twice a second on an idle node. */
+  /** Avoids creating a promise for synchronous jobs, because some jobs poll twice a second on an idle node. */
   #poll(): Promise<unknown> | undefined {
     if (this.#polling !== undefined) return this.#polling;
     const found = this.#job.find(this.#tasks.signal);
@@ -137,7 +137,7 @@ export class JobRunner<T extends Task = Task> implements JobHandle<T> {
     }
   }
 
-  /** Makes `tasks` the queue. Those that were queued already keep their place, so that none starves. */
+  /** Replaces the queue with `tasks`. Tasks that were already queued keep their position, so none starves. */
   #schedule(tasks: readonly T[]): void {
     const ids = new Set(tasks.map(({ id }) => id));
     for (const id of this.#queue.keys()) if (!ids.has(id)) this.#queue.delete(id);

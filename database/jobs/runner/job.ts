@@ -1,4 +1,4 @@
-/** What a background job declares, and what it is given. See ../README.md. */
+/** The interface that background jobs implement, and their dependencies. See ../README.md. */
 import type { Clock } from "../../../core/clock.js";
 import type { PartitionId } from "../../../core/ids.js";
 import type { Random } from "../../../core/random.js";
@@ -15,12 +15,13 @@ export interface JobContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Record<"warn" | "error", (fields: object, message: string) => void>;
-  /** Whether this node is the first replica of the partition that is not dead. */
+  /** Whether this node is the partition's first live replica. */
   readonly isFirstReplica: (partition: PartitionId) => boolean;
 }
 
 /**
- * Which node runs a task that a poll has found. Nodes can disagree about it, so it saves work but excludes nobody.
+ * Selects the node that runs a polled task. Nodes can disagree, so ownership avoids duplicate work but does not
+ * guarantee mutual exclusion.
  *
  * - `leader`: the leader of the task's partition. An idle partition may have none.
  * - `firstReplica`: the first live replica of the task's partition.
@@ -28,9 +29,9 @@ export interface JobContext {
  */
 export type Owner = "leader" | "firstReplica" | "anyNode";
 
-/** One piece of a job's work. It must be safe to repeat, also on two nodes at the same time. */
+/** A unit of a job's work. It must be safe to repeat, even concurrently on two nodes. */
 export interface Task {
-  /** Names the task in the log, such as "partition 3". A node runs one task with this id at a time. */
+  /** Identifies the task in logs, such as "partition 3". A node runs only one task per id at a time. */
   readonly id: string;
   /** The partition that determines the task's owner. */
   readonly partition: PartitionId;
@@ -44,11 +45,11 @@ export interface Job<T extends Task = Task> {
   readonly owner: Owner;
   /** The interval between calls of `find`. Jitter makes each one up to twice as long. */
   readonly pollMs: number;
-  /** False: poll exactly every `pollMs`, on the timer that the whole process shares. Default true. */
+  /** If false, polls exactly every `pollMs` on the process-wide shared timer. Default true. */
   readonly jitter?: boolean;
-  /** The most tasks that run at a time. Others wait in order. */
+  /** Maximum number of concurrent tasks. The rest are queued in order. */
   readonly concurrency: number;
-  /** When a failed task runs again: after a `backoff`, until it succeeds, or when the `nextPoll` finds it. */
+  /** `backoff` retries a failed task until it succeeds. `nextPoll` reruns it only when a poll finds it again. */
   readonly retry: "backoff" | "nextPoll";
   /**
    * Lists the outstanding tasks, whichever node owns them. Must be cheap when there are none.
@@ -59,7 +60,7 @@ export interface Job<T extends Task = Task> {
   isDue?(task: T): Promise<boolean>;
   /** A CoveyError is logged, counted and retried. Any other error is a bug, and ends the process. */
   run(task: T, attempt: Attempt): Promise<void>;
-  /** For a job that also reacts to events. Called when the runner starts; the result is called when it stops. */
+  /** Subscribes the job to events when the runner starts. The returned function is called when the runner stops. */
   listen?(runner: JobHandle<T>): () => void;
 }
 
@@ -69,19 +70,22 @@ export interface Attempt {
   readonly signal: AbortSignal;
   /** Resolves after `delayMs`. Throws ServiceUnavailable as soon as the node is stopping. */
   readonly pause: (delayMs: number) => Promise<void>;
-  /** Lets the task continue after a CoveyError; the attempt fails with the first one at its end. Throws other errors. */
+  /**
+   * Records a CoveyError and lets the task continue. The attempt then ends with the first such error. Rethrows other
+   * errors.
+   */
   readonly deferFailure: (error: unknown) => void;
 }
 
-/** The runner, as an event handler uses it. */
+/** The runner's interface for event handlers. */
 export interface JobHandle<T extends Task> {
   /** Polls now. Resolves when the tasks that it started have ended. */
   poll(): Promise<void>;
   /** Starts the task unless it is running, regardless of owner and concurrency. A stopped runner does not retry it. */
   runNow(task: T): void;
-  /** Starts the task when there is room, regardless of its owner. A poll that does not find it removes it from the queue. */
+  /** Queues the task regardless of its owner. It is dequeued if a later poll does not find it. */
   enqueue(task: T): void;
-  /** Counts a run that the job has scheduled itself, and logs its error. Throws an error that is not a CoveyError. */
+  /** Counts a run that the job scheduled itself, and logs its error. Rethrows errors other than CoveyError. */
   report(taskId: string, error?: unknown): void;
 }
 
@@ -93,7 +97,7 @@ export function partitionTask(partition: PartitionId): Task {
   return { id: `partition ${partition}`, partition };
 }
 
-/** Tables are spread over the partitions by id, and so over the nodes. */
+/** Creates the task for a table. Table ids are mapped to partitions, which spreads the tasks over the nodes. */
 export function tableTask({ id, name }: TableDefinition, { partitionCount }: Partitions): TableTask {
   return { id: `table ${name} (id ${id})`, partition: id % partitionCount, tableId: id };
 }

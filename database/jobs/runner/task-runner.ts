@@ -4,7 +4,7 @@ import { CoveyError } from "../../../core/errors.js";
 import { pause } from "../../../core/pause.js";
 import type { Attempt, JobContext } from "./job.js";
 
-/** Each job logs at most one failure in this time. */
+/** Each job logs at most one failure per interval. */
 const LOG_INTERVAL_MS = 60_000;
 /** An attempt that lasts this long is assumed to make progress, so its task no longer counts as failing. */
 const PROGRESS_MS = 60_000;
@@ -16,7 +16,7 @@ export interface JobStats {
   readonly failures: number;
   /** In milliseconds since the epoch; 0 before the first success. */
   readonly lastSuccessMs: number;
-  /** The longest time for which one task has failed at every attempt; 0 if no task is failing. */
+  /** Duration of the longest current failure streak of any task, or 0 if no task is failing. */
   readonly failingMs: number;
 }
 
@@ -30,7 +30,7 @@ interface Streak {
 export class TaskRunner {
   readonly #name: string;
   readonly #context: Pick<JobContext, "clock" | "logger">;
-  /** By task id. */
+  /** Keyed by task id. */
   readonly #streaks = new Map<string, Streak>();
   #controller = new AbortController();
   #runs = 0;
@@ -66,7 +66,7 @@ export class TaskRunner {
   start(): void {
     if (!this.signal.aborted) return;
     this.#controller = new AbortController();
-    // Every pausing task listens to it.
+    // Every paused task adds a listener.
     setMaxListeners(0, this.signal);
   }
 
@@ -74,7 +74,7 @@ export class TaskRunner {
     this.#controller.abort();
   }
 
-  /** Runs `work` once for a caller who handles its errors. A failure while the node is stopping is not counted. */
+  /** Runs `work` once and leaves its errors to the caller. Failures during shutdown are not counted. */
   async run<R>(taskId: string, work: (attempt: Attempt) => Promise<R>): Promise<R> {
     const { signal } = this;
     let deferred: CoveyError | undefined;
@@ -126,7 +126,7 @@ export class TaskRunner {
     for (const taskId of this.#streaks.keys()) if (!isOutstanding(taskId)) this.#streaks.delete(taskId);
   }
 
-  /** Counts a run, and logs its error. Throws an error that is not a CoveyError. */
+  /** Counts a run and logs its error. Rethrows errors other than CoveyError. */
   report(taskId: string, error?: unknown): void {
     const { clock, logger } = this.#context;
     this.#runs++;

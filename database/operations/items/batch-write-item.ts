@@ -56,7 +56,7 @@ const WRITES_MAX = 25;
 /** One write of a batch, validated. */
 interface BatchWrite {
   readonly tableName: string;
-  /** As the client sent it, for UnprocessedItems. */
+  /** The original request, for UnprocessedItems. */
   readonly request: WriteRequest;
   /** The new item for a put, or the key for a delete. */
   readonly item: Item;

@@ -177,7 +177,7 @@ function schemaText({ partition, sort }: IndexKey): string {
   return `Schema:[${elements.map((element) => `SchemaElement: key{${element}}`).join(", ")}]`;
 }
 
-/** The index gets no more rows, and those that it has are deleted by `SchemaChanger`. */
+/** Stops writes to the index. `SchemaChanger` then deletes its rows. */
 function withClosedIndex(table: TableDefinition, derived: DerivedData, name: string): TableDefinition {
   const index = indexToChange(table, name, "delete");
   if (index.state === "building" && index.backfilling !== true) {

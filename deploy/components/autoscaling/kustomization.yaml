@@ -1,5 +1,5 @@
-# Adds and removes nodes with the load. The autoscaler decommissions a node before its pod goes, which a
-# HorizontalPodAutoscaler does not. docs/autoscaling.md says what to do before you add this to a cluster that runs already.
+# Scales the cluster with its load. Unlike a HorizontalPodAutoscaler, the autoscaler decommissions a node before
+# removing its pod. Read docs/autoscaling.md before adding this to a running cluster.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 namespace: covey
@@ -8,7 +8,7 @@ resources:
   - provision-key.yaml
   - role.yaml
 patches:
-  # The number of pods belongs to the autoscaler. With a number here, each `kubectl apply` would stop the nodes that it has added.
+  # The autoscaler owns the replica count. With a count here, each `kubectl apply` would stop the nodes it has added.
   - target: { kind: StatefulSet, name: covey }
     patch: |-
       - op: remove

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/name: covey
     app.kubernetes.io/component: provision-key
 spec:
-  # A Job cannot be changed. It goes when it is done, so that the next `kubectl apply` runs it again, with any image.
+  # Jobs are immutable. Delete this one when it finishes, so the next `kubectl apply` can rerun it with any image.
   ttlSecondsAfterFinished: 0
   template:
     metadata:
@@ -57,7 +57,7 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create]
-  # It starts the founders of a new cluster, which has no users before.
+  # The Job starts a new cluster's bootstrap nodes, because users cannot be created before the cluster exists.
   - apiGroups: [apps]
     resources: [statefulsets]
     resourceNames: [covey]

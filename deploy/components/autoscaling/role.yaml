@@ -20,7 +20,7 @@ rules:
     resources: [leases]
     resourceNames: [covey-autoscaler]
     verbs: [get, update]
-  # A name cannot be demanded of what does not exist yet.
+  # RBAC cannot restrict `create` by resource name.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [create]

@@ -1,5 +1,5 @@
-# Tells nodes their zone in clusters older than Kubernetes 1.35, where pods do not have the zone of their machine as a label: an
-# init container reads it from the API.
+# Sets each node's zone before Kubernetes 1.35, where pods are not labeled with their machine's zone. An init container
+# reads it from the API.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 namespace: covey

@@ -1,4 +1,4 @@
-# One node per machine, spread over zones, with resources of its own. Adjust resources.yaml, storage.yaml and the image.
+# One node per machine, spread over zones, with dedicated resources. Adjust resources.yaml, storage.yaml and the image.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

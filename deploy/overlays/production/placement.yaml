@@ -18,7 +18,7 @@ spec:
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          # A volume stays in the zone that its pod is first scheduled to, so a wrong zone would be wrong for good.
+          # A volume stays in the zone where its pod is first scheduled, so a wrong placement would be permanent.
           whenUnsatisfiable: DoNotSchedule
           labelSelector:
             matchLabels:

@@ -10,7 +10,7 @@ import * as topology from "./topology-schemas.js";
 export type AdminPermission =
   "covey:Read" | "covey:ChangeTopology" | "covey:RecoverUnsafely" | "covey:ManageKeys" | "covey:Administer";
 
-/** Required for paths that are not in the table, even to get a 404. */
+/** Required for unknown paths, even to get a 404. */
 export const UNKNOWN_PATH_PERMISSION: AdminPermission = "covey:Administer";
 
 export const BODY_BYTES_MAX = 64 * 1024;
@@ -21,7 +21,7 @@ export const LIVE = "live\n";
 interface RouteBase {
   /** Matched exactly, without the query string and without percent-decoding. */
   readonly path: `/${string}`;
-  /** One line for the reference. */
+  /** One-line description for docs/admin-api.md. */
   readonly description: string;
   readonly output: z.ZodType;
   /** How long a client should wait for the response. Default: 10 seconds. */
@@ -46,7 +46,7 @@ interface PostRoute extends RouteBase {
   readonly method: "POST";
   readonly permission: AdminPermission;
   readonly input: z.ZodType;
-  /** What the audit log records (W4). Use "body" only if the body cannot hold a secret. */
+  /** Level of detail in the audit log (W4). Use "body" only if the body cannot contain a secret. */
   readonly audit: "nothing" | "call" | "body";
 }
 

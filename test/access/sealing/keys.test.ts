@@ -1,4 +1,7 @@
-/** The test vectors come from Python. These bytes are on disk: a change needs a new data format. */
+/**
+ * The test vectors were generated with Python. These bytes are stored on disk, so changing them requires a new data
+ * format.
+ */
 import { randomBytes } from "node:crypto";
 import sodium from "sodium-native";
 import { afterEach, expect, it, vi } from "vitest";

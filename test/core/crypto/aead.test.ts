@@ -1,4 +1,7 @@
-/** The test vectors come from PyCryptodome and Python's hashlib. These bytes are on disk: a change needs a new data format. */
+/**
+ * The test vectors were generated with PyCryptodome and Python's hashlib. These bytes are stored on disk, so changing
+ * them requires a new data format.
+ */
 import { hash } from "node:crypto";
 import { expect, it } from "vitest";
 import { Aead } from "../../../core/crypto/aead.js";

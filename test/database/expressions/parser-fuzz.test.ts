@@ -1,6 +1,5 @@
 /**
- * Whatever text arrives, a parser accepts it or refuses it with a ValidationException; it never fails in another way.
- * `npm run test:long fuzz` runs it for longer.
+ * For any input, a parser either accepts it or throws a ValidationException. `npm run test:long fuzz` runs more cases.
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-/** Streams keep their records for 24 hours, and are forgotten 24 hours after they were disabled. */
+/** Streams keep their records for 24 hours, and are removed 24 hours after they are disabled. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { RecordKind } from "../../../core/record-kind.js";
 import type { Job, JobContext } from "../../../database/jobs/runner/job.js";

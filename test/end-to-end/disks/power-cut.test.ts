@@ -15,7 +15,7 @@ import { useLoopDisks } from "./use-disks.js";
 const TABLE = "messages";
 const LANES = 12;
 const WRITES = 500;
-/** How often it is done; more with `npm run test:long disks`. */
+/** Number of power cuts. `npm run test:long disks` does more. */
 const ROUNDS = IS_LONG ? 5 : 1;
 
 describe("a power cut", needs("loop disks"), () => {

@@ -1,7 +1,7 @@
 /**
- * Goal: on a real network, and with the faults that only one can have, nothing that Covey guarantees is broken. Method: a
- * few faults, always the same, strike four nodes under load; each proves that it was in force. `npm run test:long chaos` lets all of them
- * strike, at random and for longer.
+ * Goal: Covey's guarantees hold under faults that only a real network can have.
+ * Method: injects a fixed set of faults into four nodes under load, and verifies that each fault took effect. `npm run
+ * test:long chaos` injects all faults, at random and for longer.
  */
 import { describe, expect, it } from "vitest";
 import { recoveriesOf } from "../../chaos/report/recovery.js";

@@ -1,9 +1,10 @@
 /**
- * Goal: a replica that was away gets what it missed, entry by entry while its peers keep its hints, and as a copy of the
- * partition past their bounds; and then serves all of it by itself (alone.ts).
- * Method: one of three nodes is killed while clients write to the others. The metrics of all tell which way it went.
+ * Goal: a replica catches up after downtime, from hints while its peers still have them and by a partition transfer
+ * otherwise. It can then serve all the data alone (alone.ts).
+ * Method: kills one of three nodes while clients write to the others. Metrics show how it caught up.
  *
- * `npm run test:long handoff` keeps it away for a minute under full load, with 128 partitions, and times its recovery.
+ * `npm run test:long handoff` keeps the node down for a minute under full load, with 128 partitions, and times its
+ * recovery.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { beforeAll, describe, expect, it } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * Goal: the image can be built, and runs as a user without rights, on a root that nobody can write to. Method: it is built and run
- * without Docker, from Debian's packages and this machine's Node.js. Takes minutes: `npm run test:long image`, as root on Debian.
+ * Goal: the image builds, and runs as an unprivileged user on a read-only root file system.
+ * Method: builds and runs it without Docker, from Debian's packages and this machine's Node.js. This takes minutes; run
+ * `npm run test:long image` as root on Debian.
  */
 import { execFileSync, spawn } from "node:child_process";
 import {

@@ -1,10 +1,10 @@
 /**
- * Goal: the topology of a cluster changes under load, and nobody loses an acknowledged write or sees an order of events
- * that cannot be. Method: clients of every node write down what they see while 3 nodes grow to 5, one is decommissioned,
- * one is killed for good and another takes its place, and the cluster shrinks to 3 again. Clients try once, and leave a
- * node alone for a second that refuses them.
+ * Goal: topology changes under load lose no acknowledged write and preserve linearizability.
+ * Method: clients on every node record their histories while 3 nodes grow to 5, one is decommissioned, one is killed
+ * and replaced, and the cluster shrinks back to 3. Clients do not retry, and avoid a node for a second after it refuses
+ * them.
  *
- * `npm run test:long growth` runs it with more of everything, for measurements: a load without pauses, more partitions and data.
+ * `npm run test:long growth` runs a larger version for measurements, with continuous load and more partitions and data.
  */
 import { rmSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";

@@ -1,9 +1,9 @@
 /**
- * Goal: a node that drives a move, gives a partition away or gets it may be killed at every step of the move; the move is
- * resumed or cancelled, there are never two majorities of a partition, and nobody loses an acknowledged write. Method:
- * see move-strikes.ts and topology-watch.ts; a seed chooses the nodes and, in the short run, the steps.
+ * Goal: the driver, source or target of a move can be killed at any step. The move is resumed or canceled, a partition
+ * never has two majorities, and no acknowledged write is lost.
+ * Method: see move-strikes.ts and topology-watch.ts. A seed chooses the nodes and, in the short run, the steps.
  *
- * `npm run test:long kills` strikes every role at every step. `--seed` repeats the choices of a run, not its timing.
+ * `npm run test:long kills` kills every role at every step. `--seed` repeats a run's choices, but not its timing.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { SeededRandom } from "../../../core/random.js";

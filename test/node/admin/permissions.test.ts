@@ -13,7 +13,7 @@ import { startAdminServer } from "./admin-fixture.js";
 const ACTIONS = ["Read", "ChangeTopology", "RecoverUnsafely", "ManageKeys", "Administer"] as const;
 
 interface Expected {
-  /** Absent: public. */
+  /** Absent for public routes. */
   readonly action?: (typeof ACTIONS)[number];
   readonly input?: object;
   readonly audit?: "call" | "body";
@@ -52,7 +52,7 @@ async function start() {
   ) as unknown as AdminHandlers;
   const { port } = await startAdminServer({}, { handlers, gate: world.gate, clock: world.clock });
 
-  /** Sends `path` exactly as written, unsigned without credentials. Resolves to the status. */
+  /** Sends `path` exactly as written, signed if there are credentials. Resolves to the status. */
   const send = async (method: string, path: string, credentials?: Credentials, input?: object) => {
     const body = Buffer.from(input === undefined ? "" : JSON.stringify(input));
     const unsigned = { host: "a", "content-type": "application/json" };

@@ -1,8 +1,7 @@
 /**
- * Whatever arrives at the DynamoDB endpoint, it responds, and never with an internal error: the real handler and the real
- * operations over a store in memory. Requests are valid ones that were mutated (members dropped, renamed, replaced by
- * other types and by extreme values), bodies that are no requests, and heads that no SDK sends.
- * `npm run test:long fuzz` runs it for longer.
+ * Fuzzes the DynamoDB endpoint, which must always respond and never with an internal error. Uses the real handler and
+ * operations on an in-memory store. Inputs are mutated valid requests (members dropped, renamed, or replaced by other
+ * types and extreme values), malformed bodies, and headers that no SDK sends. `npm run test:long fuzz` runs more cases.
  */
 import { connect } from "node:net";
 import { gzipSync } from "node:zlib";

@@ -1,4 +1,4 @@
-/** `npm run sim catalog` runs more seeds, and shortens what fails. */
+/** `npm run sim catalog` runs more seeds and shrinks failures. */
 import { expect, test } from "vitest";
 import { runTestSeeds } from "../seeds/test-seeds.js";
 

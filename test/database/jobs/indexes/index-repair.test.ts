@@ -99,7 +99,7 @@ describe("the repair of indexes", () => {
     partitions.write = async (partition, bytes, options) => {
       const result = await write(partition, bytes, options);
       if (decodeCommand(bytes).kind === "fence" && ++fences === PARTITIONS) {
-        // Longer than from one check to the next.
+        // Stop the feed for longer than the delay between two checks.
         await node.feedRunner.stop();
         setTimeout(() => node.feedRunner.start(), 100);
         change = node.run("PutItem", {
