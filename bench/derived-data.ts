@@ -1,12 +1,12 @@
 /**
  * Measures the cost and speed of global indexes, streams and expiry on a three-node cluster.
  *
- *     node dist/bench/derived-data.js [--only costs,lag,fill,stream] [--items 1000000] [--writes 500] [--rounds 20]
+ *     node dist/bench/derived-data.js [--only costs,lag,backfill,stream] [--items 1000000] [--writes 500] [--rounds 20]
  *
  * - `costs` compares CPU per PutItem between a plain table and tables with one index, stream or TTL, in alternating
  *   windows.
  * - `lag` measures the time from a write's acknowledgment until an index query returns it, at half of peak load.
- * - `fill` backfills an index over `--items` small items while running `--writes` PutItem/s.
+ * - `backfill` backfills an index over `--items` small items while running `--writes` PutItem/s.
  * - `stream` reads 100,000 records with one consumer.
  */
 import { setTimeout as sleep } from "node:timers/promises";
@@ -35,7 +35,7 @@ let writes = 0;
 
 const { values } = parseArgs({
   options: {
-    only: { type: "string", default: "costs,lag,fill,stream" },
+    only: { type: "string", default: "costs,lag,backfill,stream" },
     items: { type: "string", default: "1000000" },
     writes: { type: "string", default: "500" },
     rounds: { type: "string", default: "20" },
@@ -45,7 +45,7 @@ const { values } = parseArgs({
 const PARTS: Readonly<Record<string, (client: CoveyClient, cluster: BenchCluster) => Promise<void>>> = {
   costs: measureCosts,
   lag: measureLag,
-  fill: measureBackfill,
+  backfill: measureBackfill,
   stream: measureStream,
 };
 
@@ -173,7 +173,9 @@ async function measureCosts(client: CoveyClient, cluster: BenchCluster): Promise
     }
   }
   const plain = costs.get("plain")!;
-  console.log(`PutItem on three nodes, ${median(plain).toFixed(0)} µs of CPU without attachments`);
+  console.log(
+    `PutItem on three nodes, ${median(plain).toFixed(0)} µs of CPU without indexes, streams or TTL`,
+  );
   for (const [name, found] of costs) {
     if (name === "plain") continue;
     const ratio = median(found.map((cost, round) => cost / plain[round]!));
@@ -237,8 +239,8 @@ async function loadSmallItems(client: CoveyClient, items: number): Promise<void>
         putRequest: { item: { id: `small-${i}`, owner: `owner-${i % 1_000}` } },
       })) as Parameters<CoveyClient["batchWriteItem"]>[0]["requestItems"][string];
       while (requests.length > 0) {
-        const response = await client.batchWriteItem({ requestItems: { fill: requests } });
-        requests = response.unprocessedItems["fill"] ?? [];
+        const response = await client.batchWriteItem({ requestItems: { backfill: requests } });
+        requests = response.unprocessedItems["backfill"] ?? [];
       }
       loaded += batch.length;
     }
@@ -274,13 +276,13 @@ async function watchFeed(cluster: BenchCluster): Promise<() => Promise<string>> 
 
 async function measureBackfill(client: CoveyClient, cluster: BenchCluster): Promise<void> {
   const items = Number(values.items);
-  await createTable(client, "fill");
+  await createTable(client, "backfill");
   await loadSmallItems(client, items);
   const fed = await watchFeed(cluster);
   const cpuBefore = await cluster.cpuMicroseconds();
   const began = performance.now();
   await client.raw("UpdateTable", {
-    TableName: "fill",
+    TableName: "backfill",
     AttributeDefinitions: ["id", "owner"].map((AttributeName) => ({ AttributeName, AttributeType: "S" })),
     GlobalSecondaryIndexUpdates: [{ Create: ownerIndex() }],
   });
@@ -290,7 +292,7 @@ async function measureBackfill(client: CoveyClient, cluster: BenchCluster): Prom
       isProgressDue = afterMs(PROGRESS_MS);
       console.log(`  ${secondsSince(began).toFixed(0)} s: ${await fed()}`);
     }
-    const indexes = (await describe(client, "fill"))?.["GlobalSecondaryIndexes"];
+    const indexes = (await describe(client, "backfill"))?.["GlobalSecondaryIndexes"];
     return (indexes as { IndexStatus: string }[] | undefined)?.[0]?.IndexStatus === "ACTIVE";
   };
   let isOver = false;
@@ -299,7 +301,7 @@ async function measureBackfill(client: CoveyClient, cluster: BenchCluster): Prom
     until(isActive, DESCRIBE_MS)
       .then(() => secondsSince(began))
       .finally(() => (isOver = true)),
-    write(client, "fill", () => isOver, { perSecond: Number(values.writes), latenciesMs }),
+    write(client, "backfill", () => isOver, { perSecond: Number(values.writes), latenciesMs }),
   ]);
   const cpu = (await cluster.cpuMicroseconds()) - cpuBefore;
   const at = (share: number): string => quantile(latenciesMs, share).toFixed(1);

@@ -80,5 +80,5 @@ function residentMebibytes(pid: number): number {
 }
 
 function summary(statuses: ReadonlyMap<string, number>): string {
-  return `; answers: ${Array.from(statuses, ([status, count]) => `${count} × ${status}`).join(", ")}`;
+  return `; responses: ${Array.from(statuses, ([status, count]) => `${count} × ${status}`).join(", ")}`;
 }

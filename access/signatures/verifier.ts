@@ -180,10 +180,10 @@ function signedValue({ rawHeaders }: SignedHead, signer: Signer, name: string): 
 function checkTime(signedMs: number, validForMs: number, nowMs: number): void {
   if (signedMs >= nowMs - validForMs && signedMs <= nowMs + SKEW_MS) return;
   const [date, now] = [signatureDate(signedMs), signatureDate(nowMs)];
-  const life = validForMs === SKEW_MS ? "5 min." : `${validForMs / 1_000} sec.`;
+  const validity = validForMs === SKEW_MS ? "5 min." : `${validForMs / 1_000} sec.`;
   throw invalid(
     signedMs < nowMs
-      ? `Signature expired: ${date} is now earlier than ${signatureDate(nowMs - validForMs)} (${now} - ${life})`
+      ? `Signature expired: ${date} is now earlier than ${signatureDate(nowMs - validForMs)} (${now} - ${validity})`
       : `Signature not yet current: ${date} is still later than ${signatureDate(nowMs + SKEW_MS)} (${now} + 5 min.)`,
   );
 }

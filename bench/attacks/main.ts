@@ -28,4 +28,4 @@ sendUnfinishedMessages(grpc, 40);
 await openIdle(http, 1_000);
 console.log("all attacks completed");
 await unpacked;
-console.log("every compressed request was answered");
+console.log("every compressed request got a response");

@@ -44,7 +44,7 @@ export function withResults(page: string, markdown: string): string {
   const chart = "![Covey's throughput as a multiple of dynalite's](performance.svg)";
   return page.replace(
     GENERATED,
-    () => `\n${chart}\n\n${markdown}\n[All figures as JSON](performance.json).\n\n`,
+    () => `\n${chart}\n\n${markdown}\n[All results as JSON](performance.json).\n\n`,
   );
 }
 

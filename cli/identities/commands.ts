@@ -82,7 +82,7 @@ function addRoleCommands(add: Add, context: CommandContext): void {
   add("show <name>", "show its trust policy and policies", showRole);
   addCommonCommands(add, "Role", deleteRole, context);
   add("assume <name-or-arn>", "print temporary credentials", assumeRole)
-    .option("--session-name <name>", "names the session in the audit log", "covey")
+    .option("--session-name <name>", "session name for the audit log", "covey")
     .addOption(durationOption("--duration", "how long they are valid, at least 15m (default: 1h)"))
     .option("--policy <file>", "a session policy, which narrows the role's permissions")
     .option("--external-id <id>", "the external id that the trust policy requires");

@@ -15,7 +15,7 @@ const FORMAT = 1;
 
 const markerSchema = z
   .object({ format: z.literal(FORMAT), nodes: z.int().min(1), initialMembers: z.int().min(1).optional() })
-  .refine(({ nodes, initialMembers = nodes }) => initialMembers <= nodes, "more founders than nodes");
+  .refine(({ nodes, initialMembers = nodes }) => initialMembers <= nodes, "more bootstrap nodes than nodes");
 
 export interface ClusterSize {
   readonly nodes: number;

@@ -86,7 +86,7 @@ export class BootstrapDriver {
   get joinBlocker(): string {
     const { record, writing } = this.#bootstrap.state;
     if ((writing?.record ?? record).accepted === undefined) return "";
-    return `this node is pledged to a cluster that is not formed yet: ${this.status.reason}`;
+    return `this node has accepted a bootstrap proposal whose cluster has not formed yet: ${this.status.reason}`;
   }
 
   start(): void {
@@ -189,7 +189,7 @@ async function readRecord({ directory, inCluster }: BootstrapDriverOptions): Pro
     if (!(error instanceof FormatError)) throw error;
     const remedy = inCluster
       ? "this node is already in a cluster and does not need the file: move it away and start again"
-      : "it is the only record of this node's pledge to found a cluster: keep this data directory and start the node with another one";
+      : "it is the only record of the bootstrap proposal that this node accepted: keep this data directory and start the node with another one";
     throw new StartError("directory-unusable", `${path} is damaged (${error.message}); ${remedy}`, {
       cause: error,
     });

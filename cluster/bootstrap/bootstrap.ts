@@ -145,17 +145,17 @@ export class Bootstrap {
     if (round?.cluster !== undefined) {
       return {
         kind: "proposing",
-        reason: `${round.accepted.length} of ${count} founders have pledged`,
+        reason: `${round.accepted.length} of ${count} bootstrap nodes have accepted the proposal`,
       };
     }
     if (round !== undefined) {
       return {
         kind: "proposing",
-        reason: `${round.promised.length} of ${count} founders have joined the round`,
+        reason: `${round.promised.length} of ${count} bootstrap nodes have joined the round`,
       };
     }
     if (record.promised.round === 0)
-      return { kind: "waiting", reason: "all founders are here, waiting for a proposal" };
+      return { kind: "waiting", reason: "all bootstrap nodes are present, waiting for a proposal" };
     return { kind: "accepted", reason: `waiting for ${record.promised.nodeId} to form the cluster` };
   }
 
@@ -424,7 +424,7 @@ function missingNames(
 }
 
 function acceptedProposalOf(names: readonly string[]): string {
-  return `pledged to a cluster with ${names.join(", ")}: start each of them, or a new node with the same name`;
+  return `already accepted a bootstrap proposal with ${names.join(", ")}: start each of them, or a new node with the same name`;
 }
 
 function differenceOf(a: BootstrapSettings, b: BootstrapSettings): string | undefined {

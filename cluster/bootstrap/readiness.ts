@@ -85,7 +85,7 @@ export function readinessOf(
   }
   const [anchor] = seeds;
   if (anchor !== undefined && !candidates.some(({ nodeId }) => nodeId === anchor.nodeId)) {
-    return notReady(`the first seed, ${anchor.address}, must be a founder and has not replied`);
+    return notReady(`the first seed, ${anchor.address}, must be a bootstrap node and has not replied`);
   }
   return { kind: "ready", initialMembers: candidates.map(({ nodeId, name }) => ({ nodeId, name })) };
 }

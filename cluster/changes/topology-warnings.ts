@@ -38,7 +38,7 @@ function replicaWarnings(topology: Topology): string[] {
     fewest === 1
       ? "only 1 replica: if a node's disk is lost, so is its data."
       : fewest === 2
-        ? "only 2 replicas, and both are needed for a majority: while either node is down, writes and strong reads fail, and losing one for good takes an unsafe recovery."
+        ? "only 2 replicas, and both are needed for a majority: while either node is down, writes and strong reads fail, and losing one permanently requires an unsafe recovery."
         : `only ${fewest} of ${replicationFactor} replicas.`;
   const missing = wanted - stayingMembers(topology).length;
   const remedies = [

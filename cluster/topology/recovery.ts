@@ -222,7 +222,7 @@ export class Recovery {
         if (clock.monotonicMs() >= untilMs)
           throw new CoveyError(
             "ServiceUnavailable",
-            `the recovery is in force as epoch ${topology.epoch}, but the system group is not available yet: ${error.message}`,
+            `the recovery took effect at epoch ${topology.epoch}, but the system group is not available yet: ${error.message}`,
             { cause: error },
           );
       }

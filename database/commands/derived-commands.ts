@@ -46,14 +46,14 @@ export interface BackfillCommand {
 
 export type BackfillResult =
   /** The first `count` items were processed; the rest did not fit in the entry. */
-  | { readonly kind: "filled"; readonly count: number; readonly position: Position }
+  | { readonly kind: "backfilled"; readonly count: number; readonly position: Position }
   /** The partition's outbox is too full. */
   | { readonly kind: "paused" }
   /** The partition has not adopted this index. */
   | { readonly kind: "notAdopted" };
 
 const NO_BYTES = new Uint8Array(0);
-const RESULTS = ["filled", "paused", "notAdopted"] as const;
+const RESULTS = ["backfilled", "paused", "notAdopted"] as const;
 
 export function encodeAdopt({ tableId, revision }: AdoptCommand): Uint8Array {
   return new ByteWriter(16).byte(WriteCode.adopt).uint32(tableId).varint(revision).finish();
@@ -90,13 +90,13 @@ export function readBackfill(reader: ByteReader): BackfillCommand {
 
 export function encodeBackfillResult(result: BackfillResult): Uint8Array {
   const writer = new ByteWriter(16).byte(RESULTS.indexOf(result.kind));
-  if (result.kind === "filled") writer.varint(result.count).raw(encodePosition(result.position));
+  if (result.kind === "backfilled") writer.varint(result.count).raw(encodePosition(result.position));
   return writer.finish();
 }
 
 export function decodeBackfillResult(bytes: Uint8Array): BackfillResult {
   const reader = new ByteReader(bytes);
   const kind = RESULTS[reader.byte()]!;
-  if (kind !== "filled") return { kind };
+  if (kind !== "backfilled") return { kind };
   return { kind, count: reader.varint(), position: decodePosition(reader.raw(POSITION_BYTES)) };
 }

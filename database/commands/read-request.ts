@@ -7,7 +7,7 @@
  *     keys        gte, lt, limit: only the keys of a range
  *     stream      see stream-request.ts
  *     derived     table id, index id: returns its backfill record (backfill-record.ts) and statistics
- *     look, record, claim  see transaction-read.ts
+ *     inspect, record, claim  see transaction-read.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import { readClauses, writeClauses, type Clauses } from "./clauses.js";

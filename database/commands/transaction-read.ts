@@ -1,9 +1,9 @@
 /**
  * Strong reads for transactions.
  *
- *     look    code, 0, whether to show the items, clauses, key count, keys: items with their locks and versions (T14 to T16)
- *     record  code, 1, token: what the partition knows of a transaction (T14)
- *     claim   code, 2, token: the hash of the request that the token belongs to (T13)
+ *     inspect  code, 0, include items, clauses, key count, keys: items with their locks and versions (T14 to T16)
+ *     record   code, 1, token: the partition's record of a transaction (T14)
+ *     claim    code, 2, token: the hash of the request that the token belongs to (T13)
  */
 import { ByteReader, ByteWriter } from "../../core/byte-writer.js";
 import type { LogIndex } from "../../core/ids.js";

@@ -52,12 +52,14 @@ export function backfillWrite(
       if (table === undefined || derived === "outdated") return { kind: "tooEarly" };
       const rowOf = derived?.adopts === undefined && rowMaker(table, derivedId, derived?.fed);
       if (!rowOf) return resultOnly({ kind: "notAdopted" });
-      return unlessUnreadable(() => fill(command, context, rowOf, outboxBound)) ?? { kind: "tooEarly" };
+      return (
+        unlessUnreadable(() => evaluateBackfill(command, context, rowOf, outboxBound)) ?? { kind: "tooEarly" }
+      );
     },
   };
 }
 
-function fill(
+function evaluateBackfill(
   { tableId, derivedId, purpose, items }: BackfillCommand,
   { values, position }: WriteContext,
   rowOf: RowOf,
@@ -67,7 +69,7 @@ function fill(
   const isRepair = purpose === "repair";
   // Another node has already finished the backfill.
   if (!isRepair && completeAt !== undefined)
-    return resultOnly({ kind: "filled", count: items.length, position: completeAt });
+    return resultOnly({ kind: "backfilled", count: items.length, position: completeAt });
   const effects: Effect[] = [];
   let bytes = 0;
   let count = 0;
@@ -92,7 +94,7 @@ function fill(
     const progress = isComplete ? { completeAt: position } : { lastKey: laterKey(lastKey, last!) };
     effects.push({ key: backfillKey(tableId, derivedId), value: encodeBackfillProgress(progress) });
   }
-  return { kind: "write", effects, result: encodeBackfillResult({ kind: "filled", count, position }) };
+  return { kind: "write", effects, result: encodeBackfillResult({ kind: "backfilled", count, position }) };
 }
 
 function laterKey(a: Uint8Array | undefined, b: Uint8Array): Uint8Array {

@@ -28,13 +28,13 @@ interface IndexChanges {
 
 export function feedWrite(command: FeedCommand, tables: TableLookup): WriteCommand {
   const keys = new Map<string, Uint8Array>();
-  const need = (key: Uint8Array): void => void keys.set(bytesToMapKey(key), key);
-  need(fedKey(command.source));
+  const addKey = (key: Uint8Array): void => void keys.set(bytesToMapKey(key), key);
+  addKey(fedKey(command.source));
   const indexes = byIndex(command.changes);
   for (const { tableId, indexId, changes } of indexes) {
-    need(statisticsKey(tableId));
-    need(indexStatisticsKey(tableId, indexId));
-    for (const { key } of changes) need(key);
+    addKey(statisticsKey(tableId));
+    addKey(indexStatisticsKey(tableId, indexId));
+    for (const { key } of changes) addKey(key);
   }
   const names = [...keys.keys()];
   return {

@@ -90,8 +90,8 @@ function indexRowWrite(
     derivedId: indexId,
     items: [{ key }],
   } as const;
-  const fill = backfillWrite(command, tables, undefined);
-  return fill.evaluate({ ...context, values: fill.keys.map((row) => draft.get(row)) });
+  const backfill = backfillWrite(command, tables, undefined);
+  return backfill.evaluate({ ...context, values: backfill.keys.map((row) => draft.get(row)) });
 }
 
 /** An empty value in the outbox deletes a row. */

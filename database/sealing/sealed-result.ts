@@ -36,10 +36,14 @@ export function openResult(
   } catch (cause) {
     if (!(cause instanceof CoveyError)) throw cause;
     // The write did happen, and ServiceUnavailable would imply that it did not (R10).
-    throw new CoveyError("InternalServerError", `the result of the write cannot be shown: ${cause.message}`, {
-      outcome: "unknown",
-      cause,
-    });
+    throw new CoveyError(
+      "InternalServerError",
+      `the result of the write cannot be decrypted: ${cause.message}`,
+      {
+        outcome: "unknown",
+        cause,
+      },
+    );
   }
 }
 

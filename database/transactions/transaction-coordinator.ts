@@ -92,7 +92,7 @@ export class TransactionCoordinator {
       if (outcome !== undefined) return outcome;
     }
     if (this.#context.retry !== true) throw inProgress();
-    throw unknownOutcome(this.#decider, "an earlier attempt of the transaction may still be under way");
+    throw unknownOutcome(this.#decider, "an earlier attempt of the transaction may still be in progress");
   }
 
   /** Runs a single-partition transaction as one entry (T1). */

@@ -12,7 +12,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: No node responds
+          summary: No node is responding
           description: Prometheus cannot read the metrics of any node.
           runbook_url: docs/runbooks/CoveyDown.md
       - alert: CoveyMajorityLost
@@ -30,8 +30,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The loss of one more node would stop partitions
-          description: "{{ $value }} partitions have only just a majority of their replicas."
+          summary: Losing one more node would make partitions unavailable
+          description: "{{ $value }} partitions have a bare majority of their replicas."
           runbook_url: docs/runbooks/CoveyMajorityAtRisk.md
       - alert: CoveyNodeDown
         expr: up{job="covey"} == 0
@@ -39,7 +39,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} does not respond"
+          summary: "{{ $labels.instance }} is not responding"
           description: Prometheus cannot read the metrics of {{ $labels.instance }}.
           runbook_url: docs/runbooks/CoveyNodeDown.md
       - alert: CoveyNodeNotReady
@@ -49,7 +49,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} is not ready"
-          description: "{{ $labels.instance }} runs, but has not been ready for 10 minutes."
+          description: "{{ $labels.instance }} is running but has not been ready for 10 minutes."
           runbook_url: docs/runbooks/CoveyNodeNotReady.md
       - alert: CoveyRequestsWaitForLeader
         expr: covey_partitions_waiting_for_leader > 0
@@ -57,7 +57,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Requests wait for an election
+          summary: Requests are waiting for an election
           description: "On {{ $labels.instance }}, {{ $value }} partitions have had requests but no leader for a minute."
           runbook_url: docs/runbooks/CoveyRequestsWaitForLeader.md
   - name: covey-requests
@@ -70,8 +70,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: More than 1% of requests fail
-          description: "{{ $value | humanizePercentage }} of requests fail for reasons that are not their clients'."
+          summary: More than 1% of requests are failing
+          description: "{{ $value | humanizePercentage }} of requests are failing, not counting client errors."
           runbook_url: docs/runbooks/CoveyRequestsFail.md
       - alert: CoveyRequestsThrottled
         expr: |
@@ -82,7 +82,7 @@ groups:
           severity: warning
         annotations:
           summary: More than 1% of requests are throttled
-          description: "{{ $value | humanizePercentage }} of requests are refused because a limit is reached."
+          description: "{{ $value | humanizePercentage }} of requests are being rejected because a limit was reached."
           runbook_url: docs/runbooks/CoveyRequestsThrottled.md
       - alert: CoveyRequestsSlow
         expr: |
@@ -103,7 +103,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} is overloaded"
-          description: "The event loop of {{ $labels.instance }} is late by {{ $value | humanizeDuration }}."
+          description: "The event loop of {{ $labels.instance }} lags by {{ $value | humanizeDuration }}."
           runbook_url: docs/runbooks/CoveyEventLoopSlow.md
   - name: covey-disks
     rules:
@@ -113,7 +113,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The disk of {{ $labels.instance }} does not respond
+          summary: The disk of {{ $labels.instance }} is not responding
           description: "A write to the disk of {{ $labels.instance }} has been waiting for {{ $value | humanizeDuration }}."
           runbook_url: docs/runbooks/CoveyDiskNotResponding.md
       - alert: CoveyDiskSlow
@@ -149,8 +149,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Writes on {{ $labels.instance }} wait for compactions
-          description: RocksDB on {{ $labels.instance }} slows down writes because compactions are behind.
+          summary: Writes on {{ $labels.instance }} are waiting for compactions
+          description: RocksDB on {{ $labels.instance }} is throttling writes because compactions are behind.
           runbook_url: docs/runbooks/CoveyCompactionBehind.md
       - alert: CoveyCorruptionFound
         expr: increase(covey_partitions_quarantined_total[1h]) + increase(covey_scrub_rows_different_total[1h]) > 0 or (covey_partitions_quarantined_total > 0 unless covey_partitions_quarantined_total offset 1h)
@@ -158,7 +158,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} found corrupt data"
-          description: Data on a disk was not what had been written there. Covey repairs it from other replicas.
+          description: Data read from disk differs from what was written. Covey repairs it from other replicas.
           runbook_url: docs/runbooks/CoveyCorruptionFound.md
   - name: covey-replication
     rules:
@@ -188,7 +188,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has an old topology"
-          description: "{{ $labels.instance }} has not learned of topologies that other nodes have had for more than 10 minutes."
+          description: "{{ $labels.instance }} has been behind the other nodes' topology for more than 10 minutes."
           runbook_url: docs/runbooks/CoveyTopologiesDiffer.md
       - alert: CoveyNodesSuspected
         expr: max by (job) (increase(covey_gossip_events_total{event="recovered"}[15m])) > 5
@@ -197,7 +197,7 @@ groups:
           severity: warning
         annotations:
           summary: Healthy nodes are suspected of having failed
-          description: "In 15 minutes, a node suspected others {{ $value | humanize }} times that were alive."
+          description: "In 15 minutes, a node wrongly suspected live nodes {{ $value | humanize }} times."
           runbook_url: docs/runbooks/CoveyNodesSuspected.md
       - alert: CoveyClocksDiffer
         expr: abs(covey_clock_offset_seconds) > 5
@@ -205,7 +205,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The clocks of nodes differ
+          summary: Node clocks differ
           description: "The clocks of {{ $labels.instance }} and node {{ $labels.peer }} differ by {{ $value | humanizeDuration }}."
           runbook_url: docs/runbooks/CoveyClocksDiffer.md
   - name: covey-indexes-and-streams
@@ -227,7 +227,7 @@ groups:
           severity: warning
         annotations:
           summary: Readers of the stream of {{ $labels.table }} are behind
-          description: "They read records that are {{ $value | humanizeDuration }} old. Records are deleted after 24 hours."
+          description: "They are reading records that are {{ $value | humanizeDuration }} old. Records are deleted after 24 hours."
           runbook_url: docs/runbooks/CoveyStreamReadersBehind.md
       - alert: CoveyJobFailing
         expr: covey_job_failing_seconds > 600
@@ -246,6 +246,6 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: A node runs with the setting insecure
+          summary: A node is running in insecure mode
           description: "Anyone who reaches {{ $labels.instance }} may be able to read and change all data."
           runbook_url: docs/runbooks/CoveyInsecure.md

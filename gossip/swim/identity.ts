@@ -64,11 +64,11 @@ export class Identity {
    */
   evaluateClaim(
     claim: Claim,
-    teller: Source,
+    reporter: Source,
     isKnown: boolean,
   ): "defend" | "askTeller" | "syncWithDuplicate" | "yield" {
     const { record, state } = claim;
-    const isReply = teller.asked !== undefined;
+    const isReply = reporter.asked !== undefined;
     if (!this.#isBehind(claim, isKnown)) {
       // An earlier run that is still alive has not learned of this one yet. If we contact it, its reply will supersede
       // our record.
@@ -81,7 +81,7 @@ export class Identity {
     if (!isReply) return "askTeller";
     // That run continued from our data or from newer data, so we yield regardless of its address.
     const isLater = !isKnown && record.bootCount >= this.#record.bootCount;
-    const isThere = teller.host === record.host && teller.port === record.port;
+    const isThere = reporter.host === record.host && reporter.port === record.port;
     return isLater || isThere ? "yield" : "syncWithDuplicate";
   }
 

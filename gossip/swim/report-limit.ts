@@ -7,7 +7,7 @@ export class ReportLimit {
   readonly #intervalMs: number;
   readonly #keysMax: number;
   /** When each key was last allowed, oldest first. */
-  readonly #passedMs = new Map<string, number>();
+  readonly #reportedMs = new Map<string, number>();
 
   constructor(intervalMs: number, keysMax: number) {
     this.#intervalMs = intervalMs;
@@ -15,14 +15,14 @@ export class ReportLimit {
   }
 
   /** Returns true and records the time if `key` is allowed now. */
-  pass(key: string, nowMs: number): boolean {
-    const before = this.#passedMs.get(key);
+  allows(key: string, nowMs: number): boolean {
+    const before = this.#reportedMs.get(key);
     if (before !== undefined && nowMs - before < this.#intervalMs) return false;
-    this.#passedMs.delete(key);
-    this.#passedMs.set(key, nowMs);
-    if (this.#passedMs.size > this.#keysMax) {
-      const [oldest] = this.#passedMs.keys();
-      this.#passedMs.delete(oldest!);
+    this.#reportedMs.delete(key);
+    this.#reportedMs.set(key, nowMs);
+    if (this.#reportedMs.size > this.#keysMax) {
+      const [oldest] = this.#reportedMs.keys();
+      this.#reportedMs.delete(oldest!);
     }
     return true;
   }

@@ -278,11 +278,11 @@ export class Swim {
    * Processes one claim. Returns `accused` if it says that this node is not alive, in which case the sender needs our
    * refutation.
    */
-  #consider(claim: Claim, teller: Requester, nowMs: number): "heard" | "accused" | "forged" {
+  #consider(claim: Claim, reporter: Requester, nowMs: number): "heard" | "accused" | "forged" {
     const { record } = claim;
     if (record.nodeId === this.self.nodeId) {
       if (!isAuthentic(claim)) return "forged";
-      this.#handleClaimAboutSelf(claim, teller, nowMs);
+      this.#handleClaimAboutSelf(claim, reporter, nowMs);
       return claim.state === "alive" ? "heard" : "accused";
     }
     const admission = this.#roster.consider(claim, nowMs);
@@ -292,7 +292,7 @@ export class Swim {
     } else if (admission.kind === "storeFenced") {
       // Other nodes may still gossip about a removed member, so send a refusal only if the claim says that it is live.
       if (isLive(claim)) this.#refuseFenced(record, nowMs);
-    } else if (admission.kind === "nameConflict" && this.#reports.pass(`name ${record.nodeId}`, nowMs)) {
+    } else if (admission.kind === "nameConflict" && this.#reports.allows(`name ${record.nodeId}`, nowMs)) {
       const { nodeId, name } = record;
       const address = addressOf(record);
       this.#effects.report({ kind: "nameConflict", name, refusedSelf: false, nodeId, address });
@@ -302,13 +302,13 @@ export class Swim {
   }
 
   /** Handles a claim about this node's own id. */
-  #handleClaimAboutSelf(claim: Claim, teller: Requester, nowMs: number): void {
+  #handleClaimAboutSelf(claim: Claim, reporter: Requester, nowMs: number): void {
     if (this.#leaving || this.#yielded) return;
-    switch (this.#identity.evaluateClaim(claim, teller, this.#joined)) {
+    switch (this.#identity.evaluateClaim(claim, reporter, this.#joined)) {
       case "defend":
         return this.#defend(claim, nowMs);
       case "askTeller":
-        if (!this.#askAgain(teller.nodeId, nowMs)) this.#defend(claim, nowMs);
+        if (!this.#askAgain(reporter.nodeId, nowMs)) this.#defend(claim, nowMs);
         return;
       case "syncWithDuplicate":
         return this.#syncWithDuplicate(claim.record, nowMs);
@@ -330,14 +330,14 @@ export class Swim {
     if (defence.kind === "content") return;
     if (claim.state !== "alive") this.#health.refuted();
     this.#selfChanged(nowMs);
-    if (defence.twin && this.#reports.pass(`twin ${host}:${port}`, nowMs)) {
+    if (defence.twin && this.#reports.allows(`twin ${host}:${port}`, nowMs)) {
       const address = { host, port };
       this.#effects.report({ kind: "identityConflict", refusedSelf: false, nodeId, bootCount, address });
     }
   }
 
   #syncWithDuplicate({ nodeId, host, port }: MemberRecord, nowMs: number): void {
-    if (this.#reports.pass(`other life ${host}:${port}`, nowMs)) this.#sync({ nodeId, host, port }, nowMs);
+    if (this.#reports.allows(`other start ${host}:${port}`, nowMs)) this.#sync({ nodeId, host, port }, nowMs);
   }
 
   /**
@@ -347,7 +347,7 @@ export class Swim {
   #askAgain(nodeId: NodeId, nowMs: number): boolean {
     const member = this.#roster.get(nodeId);
     if (member === undefined || !isLive(member)) return false;
-    if (this.#reports.pass(`ask again ${nodeId}`, nowMs)) this.#sync(member, nowMs);
+    if (this.#reports.allows(`ask again ${nodeId}`, nowMs)) this.#sync(member, nowMs);
     return true;
   }
 
@@ -404,7 +404,7 @@ export class Swim {
     if (message.kind === "refusal") return;
     const refusal = { kind: "refusal", reason: "foreignCluster", holder: this.self } as const;
     if (source.transport === "stream") this.#effects.reply(refusal, []);
-    else if (this.#reports.pass(`refuse ${sender.nodeId}`, nowMs)) this.#effects.bare(source, refusal);
+    else if (this.#reports.allows(`refuse ${sender.nodeId}`, nowMs)) this.#effects.bare(source, refusal);
   }
 
   #reportForeign(
@@ -413,13 +413,13 @@ export class Swim {
     nowMs: number,
   ): void {
     const { nodeId, name, clusterId } = outsider;
-    if (!this.#reports.pass(`foreign ${nodeId}`, nowMs)) return;
+    if (!this.#reports.allows(`foreign ${nodeId}`, nowMs)) return;
     this.#effects.report({ kind: "foreignCluster", clusterId, nodeId, name, address: addressOf(address) });
   }
 
   #refuseFenced(member: MemberRecord, nowMs: number): void {
     const { nodeId, name, storeId } = member;
-    if (!this.#reports.pass(`fenced ${nodeId}`, nowMs)) return;
+    if (!this.#reports.allows(`fenced ${nodeId}`, nowMs)) return;
     const refused = { nodeId, name, storeId, address: addressOf(member) };
     this.#effects.report({ kind: "storeFenced", refusedSelf: false, bySeed: false, ...refused });
     this.#effects.bare(member, { kind: "refusal", reason: "storeFenced", holder: this.self });
@@ -431,29 +431,29 @@ export class Swim {
    */
   #refusedSelf(
     { reason, holder }: Extract<Message, { kind: "refusal" }>,
-    teller: Requester,
+    reporter: Requester,
     nowMs: number,
   ): void {
-    if (teller.asked === undefined) {
-      this.#askAgain(teller.nodeId, nowMs);
+    if (reporter.asked === undefined) {
+      this.#askAgain(reporter.nodeId, nowMs);
       return;
     }
-    const bySeed = teller.asked.nodeId === undefined;
-    if (!bySeed && teller.asked.nodeId !== teller.nodeId) return;
-    if (!this.#reports.pass(`refused self ${reason} ${teller.nodeId}`, nowMs)) return;
+    const bySeed = reporter.asked.nodeId === undefined;
+    if (!bySeed && reporter.asked.nodeId !== reporter.nodeId) return;
+    if (!this.#reports.allows(`refused self ${reason} ${reporter.nodeId}`, nowMs)) return;
     const { nodeId, name } = holder;
     const address = addressOf(holder);
     if (reason === "nameConflict") {
       this.#effects.report({ kind: "nameConflict", name, refusedSelf: true, nodeId, address });
     } else if (reason === "storeFenced") {
       const { storeId } = this.self;
-      const refuser = { nodeId: teller.nodeId, bySeed, name, address };
+      const refuser = { nodeId: reporter.nodeId, bySeed, name, address };
       this.#effects.report({ kind: "storeFenced", refusedSelf: true, storeId, ...refuser });
     }
   }
 
   #refusePacket(reason: string, from: Address, nowMs: number): void {
-    if (!this.#reports.pass(`packet ${reason} ${from.host}`, nowMs)) return;
+    if (!this.#reports.allows(`packet ${reason} ${from.host}`, nowMs)) return;
     this.#effects.report({ kind: "packetRefused", reason, address: addressOf(from) });
   }
 

@@ -51,7 +51,9 @@ export class ControlMessages {
       receiver(from, bytes);
     } catch (error) {
       if (!(error instanceof FormatError)) throw error;
-      if (this.#reports.pass(`${this.#receivers.has(topic) ? topic : ""} ${from}`, this.#clock.monotonicMs()))
+      if (
+        this.#reports.allows(`${this.#receivers.has(topic) ? topic : ""} ${from}`, this.#clock.monotonicMs())
+      )
         this.#logger.warn(
           { err: error, peer: from, topic, bytes: bytes.length },
           "unreadable control message ignored",

@@ -81,7 +81,7 @@ export async function startGossip(options: NodeGossipOptions): Promise<GossipDri
         return logger.error(
           associatedData(event),
           event.refusedSelf
-            ? "name of this node is taken by another node: choose another name"
+            ? "this node's name is taken by another node: choose another name"
             : "node refused because its name is taken",
         );
       case "identityConflict":

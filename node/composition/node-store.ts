@@ -113,7 +113,7 @@ export class NodeStore {
       await store.close();
       const { storePath, bootCount } = directory;
       const aside = await setForeignAside(storePath, bootCount, systemFileSync);
-      logger.error({ path: aside }, "store of another node moved aside");
+      logger.error({ path: aside }, "moved aside a store that belongs to another node");
       store = await this.#open(partitionCount);
       await admitStore(store, directory);
     }

@@ -36,12 +36,12 @@ export async function openGate(
   );
   counter(
     "covey_auth_cpu_budgets_exhausted_total",
-    "Times that a user or role was throttled because its refused requests took too much time.",
+    "Number of times a user or role was throttled because its refused requests used too much CPU time.",
     () => counts.cpuBudgetsExhausted,
   );
   counter(
     "covey_auth_refreshes_total",
-    "Times that identities were read again because an access key was unknown.",
+    "Identity reloads triggered by an unknown access key.",
     () => counts.refreshes,
   );
   counter(

@@ -117,7 +117,7 @@ const cluster = {
     cost: "3 replicas survive the loss of one node, 5 the loss of two. Each replica costs disk space, and CPU for every write. A cluster with fewer nodes keeps one replica on each, and adds more as nodes join. To change it later, run `covey set-replication-factor`.",
   }),
   joinPolicy: choice(["automatic", "manual"], "automatic", {
-    summary: "Whether a node that joins receives its share of the partitions at once",
+    summary: "Whether a node that joins receives its share of the partitions immediately",
     cost: "`manual`: it holds no partitions until an operator commits a plan on the admin port.",
   }),
   replacePolicy: choice(["automatic", "manual"], "automatic", {
@@ -169,7 +169,7 @@ const network = {
 const storage = {
   durability: choice(["fsync", "os"], "fsync", {
     summary: "Failures that an acknowledged write survives",
-    cost: "`fsync`: a power failure of all replicas at once. `os`: a crash of the process, but a power failure can lose the last seconds of writes on this node; writes use less CPU and do not wait for the disk. After a power failure the node has no vote until its replicas are rebuilt from other nodes; if all nodes lost power, run `covey accept-loss` on each.",
+    cost: "`fsync`: a power failure of all replicas at the same time. `os`: a crash of the process, but a power failure can lose the last seconds of writes on this node; writes use less CPU and do not wait for the disk. After a power failure the node has no vote until its replicas are rebuilt from other nodes; if all nodes lost power, run `covey accept-loss` on each.",
   }),
   ballastBytes: size("128MiB", {
     range: ["0", "64GiB"],
@@ -210,7 +210,7 @@ const replication = {
   }),
   hintWindowMs: duration("3h", {
     range: ["1s", "30d"],
-    summary: "Time for which log entries are kept as hints for an unavailable replica",
+    summary: "How long log entries are kept as hints for an unavailable replica",
     cost: "A replica that is unavailable for longer needs a copy of the whole partition. A longer time costs disk space on the other replicas.",
   }),
   hintBytesMax: size("64MiB", {
@@ -264,7 +264,7 @@ const connections = {
   httpConnectionsMax: count(10_000, {
     range: [1, 1_000_000],
     summary: "Maximum number of open connections to the DynamoDB endpoint",
-    cost: "At the limit, an unauthenticated connection is closed to make room; if there is none, new ones are closed at once. Each costs about 20 KB and an open file; if the open file limit is too low, the node allows fewer connections and logs how many.",
+    cost: "At the limit, an unauthenticated connection is closed to make room; if there is none, new ones are closed immediately. Each costs about 20 KB and an open file; if the open file limit is too low, the node allows fewer connections and logs how many.",
   }),
   grpcConnectionsMax: count(4_000, {
     range: [1, 1_000_000],
@@ -305,8 +305,8 @@ const lifecycle = {
   }),
   shutdownGraceMs: duration("10s", {
     range: ["0", "10m"],
-    summary: "Time that a stopping node waits for requests in flight",
-    cost: "The supervisor of the process should wait longer than this before it kills the node.",
+    summary: "How long a stopping node waits for requests in flight",
+    cost: "The process supervisor should wait longer than this before it kills the node.",
   }),
 };
 

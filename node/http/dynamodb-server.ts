@@ -99,7 +99,7 @@ function registerMetrics(
   gauge("covey_http_connections", "Open connections to the DynamoDB endpoint.", () => connections);
   counter(
     "covey_http_connections_refused_total",
-    "Connections closed at once because the connection limit was reached.",
+    "Connections closed immediately because the connection limit was reached.",
     () => refused,
   );
   gauge(

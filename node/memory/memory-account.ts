@@ -49,7 +49,7 @@ export class MemoryAccount {
     );
     gauge(
       "covey_memory_held_bytes_max",
-      "Limit of the bytes that the node holds for clients and peers, by kind of data.",
+      "Limit on the bytes that the node holds for clients and peers, by kind of data.",
       ofEach("bytesMax"),
     );
     const counter = metricsOf(registry, "counter");

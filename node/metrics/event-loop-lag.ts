@@ -54,14 +54,14 @@ function poll(seen: (lagMs: number) => void, intervalMs = POLL_MS.idle): void {
   const idleMs = performance.nodeTiming.idleTime;
   // Align with the node's other intervals to share wakeups. Timers can fire up to a millisecond early.
   const dueMs = nextMultiple(startMs + 1, intervalMs, PHASE_MS);
-  const looked = (): void => {
+  const onTimer = (): void => {
     const nowMs = performance.now();
     seen(nowMs - dueMs);
     const utilization = 1 - (performance.nodeTiming.idleTime - idleMs) / (nowMs - startMs);
     if (utilization > UTILIZATION_MIN.busy) poll(seen, POLL_MS.busy);
     else poll(seen, utilization > UTILIZATION_MIN.working ? POLL_MS.working : POLL_MS.idle);
   };
-  setTimeout(looked, Math.ceil(dueMs - startMs)).unref();
+  setTimeout(onTimer, Math.ceil(dueMs - startMs)).unref();
 }
 
 function presentLagSeconds(): Promise<number> {

@@ -30,7 +30,7 @@ export function registerGossipMetrics(
   );
   metricsOf(registry, "counter")(
     "covey_gossip_events_total",
-    "Changes of other nodes' states seen by this node; recovered: a suspicion was refuted.",
+    "State changes of other nodes seen by this node; recovered means that a suspicion was refuted.",
     () => Array.from(counts, ([event, value]) => ({ labels: { event }, value })),
   );
 }

@@ -26,7 +26,7 @@ export function registerJobMetrics(registry: Registry, jobs: Jobs): void {
   );
   gauge(
     "covey_job_failing_seconds",
-    "The longest time for which one task of a background job has failed at every attempt, by job name.",
+    "Duration of the longest current failure streak among a background job's tasks, by job name.",
     byJob(({ failingMs }) => failingMs / 1_000),
   );
   counter(

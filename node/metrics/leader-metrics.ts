@@ -30,7 +30,7 @@ export function registerLeaderMetrics(
   );
   gauge(
     "covey_partitions_waiting_for_leader",
-    "Partitions on this node in which requests wait for an election.",
+    "Partitions on this node with requests waiting for an election.",
     () => sum((replica) => (replica.isWaitingForBallot ? 1 : 0)),
   );
   const { elections } = replication;
@@ -44,7 +44,7 @@ export function registerLeaderMetrics(
   gauge("covey_log_uncommitted_entries", "Log entries not known to be committed.", () =>
     sum(({ consensus }) => consensus.lastIndex - consensus.commitIndex),
   );
-  gauge("covey_log_unapplied_entries", "Committed log entries that reads on this node do not show yet.", () =>
+  gauge("covey_log_unapplied_entries", "Committed log entries not yet visible to reads on this node.", () =>
     sum(({ consensus, visibleIndex }) => Math.max(0, consensus.commitIndex - visibleIndex)),
   );
   gauge(

@@ -60,12 +60,12 @@ export function registerReplicationMetrics(
   );
   counter(
     "covey_scrub_rows_different_total",
-    "Rows found by scrubs of this node to differ between replicas because of silent corruption.",
+    "Rows that differ between replicas because of silent corruption, as found by this node's scrubs.",
     () => counters.rowsDifferent,
   );
   counter(
     "covey_scrub_rows_undecided_total",
-    "Rows found to differ between replicas without a majority that agrees.",
+    "Rows that differ between replicas with no majority version.",
     () => counters.rowsUndecided,
   );
   counter(
@@ -85,7 +85,7 @@ export function registerReplicationMetrics(
   );
   counter(
     "covey_quorum_reads_served_total",
-    "Strong reads sent to all replicas and answered by a majority.",
+    "Strong reads sent to all replicas and served by a majority.",
     () => replication.quorumReads.replied,
   );
   counter(

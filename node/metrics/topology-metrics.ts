@@ -14,7 +14,7 @@ export function registerTopologyMetrics(
   unappliedSettings: () => number,
 ): void {
   const gauge = metricsOf(registry, "gauge");
-  gauge("covey_topology_epoch", "Epoch of the topology in force on this node.", () => driver.topology.epoch);
+  gauge("covey_topology_epoch", "Epoch of this node's current topology.", () => driver.topology.epoch);
   gauge(
     "covey_topology_fenced_stores",
     "Stores that are permanently fenced.",

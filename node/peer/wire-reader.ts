@@ -128,7 +128,7 @@ export class WireReader {
    * Skips the remaining fields of a message that was read with `next`, and leaves it. `key` is the message's own key.
    */
   finish(outerEnd: number, key: number): void {
-    while (this.more) this.#pass(this.key());
+    while (this.more) this.#skipField(this.key());
     this.#end = outerEnd;
     this.#passed = key;
   }
@@ -165,12 +165,12 @@ export class WireReader {
         this.#position = at;
         return false;
       }
-      this.#pass(found);
+      this.#skipField(found);
     }
     return false;
   }
 
-  #pass(key: number): void {
+  #skipField(key: number): void {
     if (key >>> 3 < this.#passed >>> 3) throw new WireError("fields out of order");
     this.#passed = key;
     this.skip(key);

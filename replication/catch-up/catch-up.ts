@@ -140,7 +140,7 @@ export class CatchUp {
   }
 
   /**
-   * Handles a peer's reply to the Prepare from `#advancePast` by asking a voter to take over. If the peer has promised its
+   * Handles a peer's reply to the Prepare from `#requestNewBallot` by asking a voter to take over. If the peer has promised its
    * own ballot, it is the leader and will not take a new one, so we ask a follower. The follower is picked at random
    * because some may have no vote either.
    */

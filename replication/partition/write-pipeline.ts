@@ -370,7 +370,7 @@ export class WritePipeline {
    */
   #failWrite(write: PendingRequest, error: unknown): true {
     this.#options.onBug(error);
-    return this.#settle(write, this.#unknownOutcome("an internal error occurred at the leader"));
+    return this.#settle(write, this.#unknownOutcome("an internal error occurred on the leader"));
   }
 
   /**

@@ -52,7 +52,7 @@ export class Backfill {
       });
       const result = decodeBackfillResult(await partitions.write(partition, command, REPEATABLE));
       switch (result.kind) {
-        case "filled":
+        case "backfilled":
           if (isLast && result.count === keys.length) return result.position;
           after = keys[result.count - 1];
           pace.accepted(result.count);
@@ -61,7 +61,7 @@ export class Backfill {
           await pace.refused();
           break;
         case "notAdopted":
-          throw new CoveyError("ServiceUnavailable", `partition ${partition} has not adopted the attachment`);
+          throw new CoveyError("ServiceUnavailable", `partition ${partition} has not adopted the index`);
       }
     }
     return POSITION_NONE;

@@ -82,7 +82,10 @@ export class IndexRepair implements Job<TableTask> {
       pause: attempt.pause,
       onWrongRows: (index, rows) => {
         this.#wrongRows += rows;
-        logger.error({ table: table.name, index: index.name, rows }, "rows of a global index were wrong");
+        logger.error(
+          { table: table.name, index: index.name, rows },
+          "scrub found incorrect rows in a global index",
+        );
       },
     }).run();
     const isSame = (now: TableDefinition): boolean =>

@@ -164,7 +164,9 @@ export const recoveryPlan = planHeader.extend({
     .array(recoveredGroup.extend({ partition: count }))
     .describe("Partitions that lost their majority."),
   emptied: partitionIds.describe("Partitions without a complete copy: they restart empty."),
-  stuck: partitionIds.describe("Such partitions that no survivor has room for: they stay unavailable."),
+  stuck: partitionIds.describe(
+    "Partitions without a complete copy that no survivor has room for. They stay unavailable.",
+  ),
   warnings: sentences,
   confirmation: z.string().describe("Send this with the commit."),
 });

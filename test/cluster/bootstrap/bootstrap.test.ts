@@ -300,7 +300,7 @@ describe("nodes that expect three", () => {
     nodes.seeds = [{ address: "10.0.0.9:7100" }];
     for (const nodeId of ["a", "b", "c"]) nodes.start(nodeId);
     nodes.run(2_000);
-    expect(nodes.status("a")).toMatch(/the first seed, 10.0.0.9:7100, must be a founder/);
+    expect(nodes.status("a")).toMatch(/the first seed, 10.0.0.9:7100, must be a bootstrap node/);
     expect(nodes.formed.size).toBe(0);
   });
 

@@ -65,7 +65,7 @@ it(
         const get = new GetItemCommand({ TableName: LARGE_TABLE, Key: key, ConsistentRead: true });
         expect((await client.send(get)).Item).toEqual(key);
       }
-      await attacks.shown(/^every compressed request was answered$/);
+      await attacks.shown(/^every compressed request got a response$/);
       // The attackers are still connected, so the node itself must release the memory.
       for (const share of ["messages", "responses"])
         await untilMetric(
