@@ -1,5 +1,6 @@
 /**
- * The key of a table that never changes. It hides what must be found or compared later, so equal inputs give equal outputs (E3).
+ * A table's lookup key, which is never rotated. It encrypts values that must be looked up or compared later, so equal
+ * inputs give equal outputs (E3).
  *
  *     sealed   IV: keyed BLAKE2b of the plaintext (16 bytes) · XChaCha20 ciphertext, with the zero-padded IV as nonce
  *

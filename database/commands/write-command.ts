@@ -1,15 +1,15 @@
 /**
- * The writes that travel to a partition's leader. Each begins with its code (codes.ts).
+ * The write commands that are sent to a partition's leader. Each begins with its code (codes.ts).
  *
  *     put, update, delete  see item-command.ts
- *     sweep   keys: deletes rows, whatever they are
- *     close   table ids: refuses every later write to dropped tables, for good
- *     expire  see expire-command.ts
- *     retain  see retain-command.ts
- *     feed, fence  see feed-command.ts
- *     adopt, fill  see derived-commands.ts
- *     reseal  see reseal-command.ts
- *     transactions  see transaction-command.ts
+ *     sweep                keys: deletes these rows unconditionally
+ *     close                table ids: permanently rejects further writes to these dropped tables
+ *     expire               see expire-command.ts
+ *     retain               see retain-command.ts
+ *     feed, fence          see feed-command.ts
+ *     adopt, backfill      see derived-commands.ts
+ *     reseal               see reseal-command.ts
+ *     transaction          see transaction-command.ts
  */
 import { ByteReader, ByteWriter, MalformedRecordError } from "../../core/byte-writer.js";
 import {

@@ -1,11 +1,10 @@
 /**
- * Finishes what DeleteTable began: deletes the rows of a table in every partition, closes it there for good, and forgets
- * its definition. Every step may be repeated, and by any node, so a sweep that a crash interrupted is simply begun again:
- * each node polls for tables that have been deleted for longer than a sweep by the node that was
- * asked should take.
+ * Completes DeleteTable: closes the table in every partition, deletes its rows, and removes its definition. Every step
+ * is idempotent and can run on any node, so a sweep interrupted by a crash is simply restarted. Each node polls for
+ * deleted tables whose sweep is overdue.
  *
- * Order matters: partitions are closed first, so that no late write can add a row behind the sweep. The name is freed
- * last, so that every partition refuses the old table before a new one exists (F1).
+ * Partitions are closed first, so that a late write cannot add a row after the sweep. The name is freed last, so that
+ * every partition rejects the old table before a new one exists (F1).
  */
 import { forEachBounded } from "../../core/for-each-bounded.js";
 import { rangesOfTable } from "../records/derived-key.js";

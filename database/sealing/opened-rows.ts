@@ -1,6 +1,6 @@
 /**
- * The JSON of rows that this node has sealed or opened, so that it need not decrypt them again (M6). It is kept under the
- * row's key with the size and the authentication tag of the sealed row, and is returned only for a row that has the same.
+ * Caches the JSON of rows that this node has sealed or opened, to avoid decrypting them again (M6). An entry is stored
+ * under the row's key, and is returned only if the sealed row's size and authentication tag match.
  *
  *     note   the row's size · its authentication tag · JSON
  */

@@ -44,7 +44,7 @@ export class FeedDriver implements Job, OutboxPressure {
   readonly #options: FeedDriverOptions;
   /** The feed for each partition that this node leads. */
   readonly #sources = new Map<PartitionId, SourceFeed>();
-  /** Partitions whose outbox may have rows: the first one as of the last poll, if there was one. */
+  /** Partitions whose outbox may have rows, each with its first row at the last poll, if any. */
   readonly #waiting = new Map<PartitionId, Uint8Array | undefined>();
   /** Undefined while the job is stopped. */
   #runner: JobHandle<Task> | undefined;

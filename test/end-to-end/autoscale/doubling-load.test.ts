@@ -1,7 +1,8 @@
 /**
- * Goal: load that doubles and falls gives one way up and one way down, also when the active one of two autoscalers is killed in the
- * middle of a step. Method: as in autoscale.test.ts; the target follows from what this machine needs for the first load. Run it by
- * `npm run test:long autoscale`, which prints the timeline.
+ * Goal: when the load doubles and then falls, the cluster scales up once and down once, even if the active one of two
+ * autoscalers is killed in the middle of a step.
+ * Method: as in autoscale.test.ts. The CPU target is derived from this machine's usage under the initial load. `npm run
+ * test:long autoscale` runs it and prints the timeline.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

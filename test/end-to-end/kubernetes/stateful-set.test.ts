@@ -1,7 +1,8 @@
 /**
- * Goal: the manifests run a cluster that can be scaled, restarted and repaired while clients write, and loses none of what they
- * were told is written. Method: what `kubectl kustomize deploy/overlays/dev` prints is really run (test/support/kubernetes),
- * with the autoscaler's component. The test takes the autoscaler's part, with its access key.
+ * Goal: the manifests run a cluster that can be scaled, restarted and repaired under load without losing an
+ * acknowledged write.
+ * Method: runs the output of `kubectl kustomize deploy/overlays/dev` with the autoscaling component
+ * (test/support/kubernetes). The test acts as the autoscaler, using its access key.
  *
  * `npm run test:long kubelet` uses the delays of a real cluster, and 1 GB of data.
  */

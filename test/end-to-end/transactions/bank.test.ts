@@ -1,8 +1,8 @@
 /**
- * Goal: a bank in which no money is lost or moved twice while nodes are killed and come back (T1 to T15).
- * Method: tellers transfer through the AWS SDK and through every node, so each kill hits a coordinator. A TransactGetItems
- * reads 100 items at most, so accounts form branches that transfers stay within, and every audit of a branch must show
- * the same sum. At the end each account must hold exactly what the acknowledged transfers left in it.
+ * Goal: a bank never loses money or transfers it twice while nodes are killed and restarted (T1 to T15).
+ * Method: tellers make transfers with the AWS SDK through every node, so each kill hits a coordinator. TransactGetItems
+ * reads at most 100 items, so transfers stay within a branch of accounts, and every audit of a branch must show the
+ * same sum. At the end, each balance must match the acknowledged transfers.
  *
  * `npm run test:long transactions` runs it with 1,000 accounts and 64 tellers for two minutes.
  */

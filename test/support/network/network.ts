@@ -1,9 +1,10 @@
 /**
- * Hosts on a network of their own, on one machine: a network namespace for each, and a switch between them in another. Links
- * can be cut in one direction, lose packets and be slow. Tests that use one declare `needs("network namespaces")`.
+ * A private network on one machine, with a network namespace for each host and one for the switch. Links can be cut in
+ * one direction, drop packets and add delay. Tests that use one declare `needs("network namespaces")`.
  *
- * Nothing outside reaches these addresses, so any number of networks can exist side by side; `gateway.ts` lets a test in.
- * A guard process waits for the end of this one, however that comes, then ends what runs on the hosts and removes them.
+ * The addresses are unreachable from outside, so any number of networks can coexist. Tests connect through
+ * `gateway.ts`. A guard process waits for this process to exit, even by a crash, then kills the hosts' processes and
+ * removes the namespaces.
  */
 import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
