@@ -8,6 +8,8 @@ import type { Attempt, JobContext } from "./job.js";
 const LOG_INTERVAL_MS = 60_000;
 /** An attempt that lasts this long is assumed to make progress, so its task no longer counts as failing. */
 const PROGRESS_MS = 60_000;
+/** Work that the job schedules itself counts as given up if it reports nothing for this long. */
+const REPORT_MS = 60_000;
 
 export interface JobStats {
   readonly name: string;
@@ -25,6 +27,8 @@ interface Streak {
   readonly count: number;
   readonly firstMs: number;
   readonly lastMs: number;
+  /** Until then the streak is kept even if polls do not list its task. */
+  readonly keepUntilMs: number;
 }
 
 export class TaskRunner {
@@ -91,10 +95,10 @@ export class TaskRunner {
         },
       });
       if (deferred !== undefined) throw deferred;
-      this.report(taskId);
+      this.#count(taskId);
       return result;
     } catch (error) {
-      if (!signal.aborted) this.report(taskId, error);
+      if (!signal.aborted) this.#count(taskId, error);
       throw error;
     }
   }
@@ -112,10 +116,7 @@ export class TaskRunner {
       return 0;
     } catch (error) {
       if (!(error instanceof CoveyError)) throw error;
-      const nowMs = clock.monotonicMs();
-      const { count = 0, firstMs = nowMs } = streaks.get(taskId) ?? {};
-      streaks.set(taskId, { count: count + 1, firstMs, lastMs: nowMs });
-      return count + 1;
+      return this.#extendStreak(taskId, 0);
     } finally {
       cancelReset?.();
     }
@@ -123,11 +124,28 @@ export class TaskRunner {
 
   /** Forgets the failures of tasks that no longer need to run on this node. */
   forgetFailures(isOutstanding: (taskId: string) => boolean): void {
-    for (const taskId of this.#streaks.keys()) if (!isOutstanding(taskId)) this.#streaks.delete(taskId);
+    for (const [taskId, { keepUntilMs }] of this.#streaks)
+      if (!isOutstanding(taskId) && this.#context.clock.monotonicMs() >= keepUntilMs)
+        this.#streaks.delete(taskId);
+  }
+
+  /** Records the outcome of work that did not go through `attempt`. Throws an error that is not a CoveyError. */
+  report(taskId: string, error?: unknown): void {
+    this.#count(taskId, error);
+    if (error === undefined) this.#streaks.delete(taskId);
+    else this.#extendStreak(taskId, REPORT_MS);
+  }
+
+  /** Returns the new length of the streak. */
+  #extendStreak(taskId: string, keepMs: number): number {
+    const nowMs = this.#context.clock.monotonicMs();
+    const { count = 0, firstMs = nowMs } = this.#streaks.get(taskId) ?? {};
+    this.#streaks.set(taskId, { count: count + 1, firstMs, lastMs: nowMs, keepUntilMs: nowMs + keepMs });
+    return count + 1;
   }
 
   /** Counts a run and logs its error. Rethrows errors other than CoveyError. */
-  report(taskId: string, error?: unknown): void {
+  #count(taskId: string, error?: unknown): void {
     const { clock, logger } = this.#context;
     this.#runs++;
     if (error === undefined) {

@@ -3,6 +3,7 @@ import { beforeEach, expect, it, onTestFinished } from "vitest";
 import { throttled } from "../../../../core/errors.js";
 import { partitionTask, type Job, type Task } from "../../../../database/jobs/runner/job.js";
 import { JobRunner } from "../../../../database/jobs/runner/job-runner.js";
+import { TaskRunner } from "../../../../database/jobs/runner/task-runner.js";
 import { SingleNode } from "../../../support/single-node.js";
 
 const POLL_MS = 10_000;
@@ -166,6 +167,38 @@ it("reports a task as failing while others succeed, until polls no longer find i
   found = tasks(1);
   await pass(POLL_MS);
   expect(runner.stats.failingMs).toBe(0);
+});
+
+it.each<[string, Partial<Job>]>([
+  ["find", { find: fail }],
+  ["isDue", { find: () => tasks(0), isDue: fail }],
+])("reports a job as failing while %s keeps failing", async (_step, job) => {
+  const runner = start(job);
+  await pass(10 * POLL_MS);
+  expect(runner.stats.failingMs).toBe(9 * POLL_MS);
+});
+
+it.each(["succeeds", "is given up"])("reports the job's own work as failing until it %s", async (end) => {
+  const runner = start({});
+  for (let i = 0; i < 10; i++) {
+    runner.report("feed", throttled("everything"));
+    runner.report("another feed");
+    await pass(POLL_MS);
+  }
+  expect(runner.stats.failingMs).toBe(9 * POLL_MS);
+  if (end === "succeeds") runner.report("feed");
+  else await pass(7 * POLL_MS);
+  expect(runner.stats.failingMs).toBe(0);
+});
+
+it("does not report a job as failing for errors that an operator has received", async () => {
+  const runner = new TaskRunner("test", node.jobContext);
+  runner.start();
+  for (let i = 0; i < 2; i++) {
+    await expect(runner.run("rotate", fail)).rejects.toThrow("everything");
+    await pass(POLL_MS);
+  }
+  expect(runner.stats).toMatchObject({ failures: 2, failingMs: 0 });
 });
 
 it("does not report a task as failing while a long retry makes progress", async () => {
